@@ -65,11 +65,19 @@ final class ConnectedPeers implements LinkListener {
 
     @Override
     public void hostUnknown(String host) {
-        LOG.log(System.Logger.Level.WARNING, "cannot resolve {0}; retrying every minute", host);
+        LOG.log(System.Logger.Level.WARNING, "cannot resolve {0}; retrying", host);
     }
 
     @Override
     public void anotherSelf(PeerId by, long beganMillis, InetSocketAddress where) {
         LOG.log(System.Logger.Level.WARNING, "a peer at {0} uses the same key; give each peer its own", where);
+    }
+
+    void tcpUnavailable(int port, String why) {
+        LOG.log(
+                System.Logger.Level.WARNING,
+                "cannot listen on TCP port {0}: {1}; only UDP is accepted",
+                Integer.toString(port),
+                why);
     }
 }

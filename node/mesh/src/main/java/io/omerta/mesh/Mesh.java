@@ -4,12 +4,15 @@ import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
@@ -40,12 +43,19 @@ public final class Mesh implements AutoCloseable {
     private final Channels channels;
     private final ConnectedPeers peers;
     private final UdpMesh transport;
+    private final List<InetSocketAddress> advertised;
 
     /** Keeps callers' continuations off the network thread. Needs no shutdown: idle workers exit. */
     private final Executor completions =
             new ForkJoinPool(2, ForkJoinPool.defaultForkJoinWorkerThreadFactory, null, true);
 
-    Mesh(Membership membership, Channels channels, ConnectedPeers peers, UdpMesh transport) {
+    Mesh(
+            Membership membership,
+            Channels channels,
+            ConnectedPeers peers,
+            UdpMesh transport,
+            List<InetSocketAddress> advertised) {
+        this.advertised = advertised;
         this.membership = membership;
         this.channels = channels;
         this.peers = peers;
@@ -79,7 +89,7 @@ public final class Mesh implements AutoCloseable {
         return membership.identity().peerId();
     }
 
-    /** The local UDP port. */
+    /** The local port, for UDP and TCP. */
     public int port() {
         return transport.port();
     }
@@ -87,7 +97,7 @@ public final class Mesh implements AutoCloseable {
     /**
      * A link with which others join. It contains the network key, so share it like a password.
      *
-     * @param address {@code host:port} at which the newcomer reaches this peer
+     * @param address {@code host:port} at which the newcomer reaches this peer; its advertised, LAN and IPv6 addresses are added
      * @param validity how long this library accepts the link; the key in it does not expire
      */
     public String invite(String address, Duration validity) {
@@ -95,8 +105,7 @@ public final class Mesh implements AutoCloseable {
             throw new IllegalArgumentException(
                     "an invite must be valid for at least a second, but was given " + validity);
         }
-        BootstrapPeer at = BootstrapPeer.parse(address);
-        List<BootstrapPeer> self = List.of(new BootstrapPeer(id().toHex(), at.host(), at.port()));
+        List<BootstrapPeer> self = transport.inviteAddresses(List.of(BootstrapPeer.parse(address)), advertised);
         NetworkKey key = membership.network();
         Instant now = Instant.now();
         return InviteLink.of(Invite.create(
@@ -111,6 +120,14 @@ public final class Mesh implements AutoCloseable {
     /** The peers that are connected now, directly or through a relay. */
     public List<PeerId> peers() {
         return peers.snapshot();
+    }
+
+    /** How a peer is reached now; empty if it is not connected or the mesh is closed. */
+    public Optional<PeerPath> path(PeerId peer) {
+        return transport.status().thenApply(MeshStatus::peers).exceptionally(closed -> List.of()).join().stream()
+                .filter(known -> known.connected() && known.peer().equals(peer))
+                .findFirst()
+                .map(PeerPath::of);
     }
 
     /**

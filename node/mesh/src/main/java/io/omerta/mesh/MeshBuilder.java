@@ -9,7 +9,9 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.apiguardian.api.API;
@@ -43,6 +45,10 @@ public final class MeshBuilder {
     private @Nullable String invite;
     private int queueCapacity = 1024;
     private boolean relay = true;
+    private RelayLimits relayLimits = RelayLimits.DEFAULT;
+    private boolean tcp = true;
+    private long uploadBytesPerSecond;
+    private final List<InetSocketAddress> advertised = new ArrayList<>();
 
     MeshBuilder() {}
 
@@ -77,6 +83,43 @@ public final class MeshBuilder {
     /** Whether to relay encrypted traffic for members that cannot reach each other; true by default. */
     public MeshBuilder relay(boolean enabled) {
         this.relay = enabled;
+        return this;
+    }
+
+    /** Limits the bytes relayed for each member; 1 MiB a second and 1 GiB an hour by default. */
+    public MeshBuilder relayLimits(long bytesPerSecond, long bytesPerHour) {
+        RelayLimits usual = RelayLimits.DEFAULT;
+        this.relayLimits = new RelayLimits(
+                true, usual.peersMax(), usual.routesPerPeer(), bytesPerSecond, bytesPerHour, usual.reservation());
+        return this;
+    }
+
+    /** Limits what this peer sends and relays to all others together, to at least 32 KiB a second. By default there is no limit. */
+    public MeshBuilder uploadLimit(long bytesPerSecond) {
+        if (bytesPerSecond < 32 << 10) {
+            throw new IllegalArgumentException(
+                    "an upload limit must be at least 32768 bytes a second, but was " + bytesPerSecond);
+        }
+        this.uploadBytesPerSecond = bytesPerSecond;
+        return this;
+    }
+
+    /** Adds an address at which every member reaches this peer, such as a forwarded port. It goes into announcements and invites. */
+    public MeshBuilder advertise(InetSocketAddress address) {
+        if (address.isUnresolved()
+                || address.getPort() == 0
+                || address.getAddress().isAnyLocalAddress()
+                || address.getAddress().isMulticastAddress()) {
+            throw new IllegalArgumentException(
+                    "cannot advertise " + address + "; give the address and port that other members call");
+        }
+        advertised.add(address);
+        return this;
+    }
+
+    /** Whether to accept TCP at the UDP port's number, for members whose UDP is blocked; true by default. */
+    public MeshBuilder acceptTcp(boolean enabled) {
+        this.tcp = enabled;
         return this;
     }
 
@@ -128,14 +171,17 @@ public final class MeshBuilder {
                     address,
                     membership.bootstrap(),
                     folder == null ? null : folder.resolve("peers"),
-                    MeshSettings.DEFAULT.relaying(relay ? RelayLimits.DEFAULT : RelayLimits.OFF));
+                    MeshSettings.DEFAULT.advertising(advertised).relaying(relay ? relayLimits : RelayLimits.OFF),
+                    tcp);
             UdpMesh transport = UdpMesh.open(
                     membership.identity(),
                     membership.network(),
                     settings,
                     peers,
                     Map.of(ChannelFrame.TOPIC, channels::dispatch));
-            return new Mesh(membership, channels, peers, transport);
+            transport.limitUpload(uploadBytesPerSecond);
+            transport.tcpProblem().ifPresent(why -> peers.tcpUnavailable(transport.port(), why));
+            return new Mesh(membership, channels, peers, transport, List.copyOf(advertised));
         } catch (IOException | RuntimeException e) {
             membership.close();
             throw e;

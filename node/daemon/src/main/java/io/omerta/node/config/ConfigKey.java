@@ -32,7 +32,7 @@ public record ConfigKey<T>(
 
     /** Where a node listens. */
     public static final ConfigKey<InetAddress> LISTEN_ADDRESS = new ConfigKey<>(
-            "listen.address", "address", "0.0.0.0", "Address on which the mesh listens, UDP.", false, Quantity::host);
+            "listen.address", "address", "0.0.0.0", "Address on which the mesh listens.", false, Quantity::host);
 
     public static final ConfigKey<Integer> LISTEN_PORT = new ConfigKey<>(
             "listen.port", "port, 0 for any free one", "9999", "Port of the mesh.", false, Quantity::port);
@@ -45,6 +45,27 @@ public record ConfigKey<T>(
             false,
             Quantity::addresses);
 
+    public static final ConfigKey<Boolean> LISTEN_TCP = new ConfigKey<>(
+            "listen.tcp",
+            "true or false",
+            "true",
+            "Accept TCP at the same port, for members whose UDP is blocked.",
+            false,
+            Quantity::truth);
+    public static final ConfigKey<Boolean> MAP_PORT = new ConfigKey<>(
+            "listen.map_port",
+            "true or false",
+            "false",
+            "Ask the router to forward the port, by PCP, NAT-PMP or UPnP. --open-port turns it on.",
+            true,
+            Quantity::truth);
+    public static final ConfigKey<Long> UPLOAD_LIMIT = new ConfigKey<>(
+            "listen.upload_limit",
+            "none or a size from 32 KiB",
+            "none",
+            "Bytes sent to all members together in a second, relayed ones included.",
+            true,
+            ConfigKey::uploadLimit);
     public static final ConfigKey<List<BootstrapPeer>> BOOTSTRAP = new ConfigKey<>(
             "bootstrap",
             "list of peer@host:port",
@@ -323,6 +344,17 @@ public record ConfigKey<T>(
         JSON
     }
 
+    private static long uploadLimit(String text) {
+        if (text.equals("none")) {
+            return 0;
+        }
+        long bytes = Quantity.bytes(text);
+        if (bytes < 32 << 10) {
+            throw new IllegalArgumentException("the limit is none, or at least 32 KiB");
+        }
+        return bytes;
+    }
+
     /** All keys, in the order of the file. */
     public static List<ConfigKey<?>> all() {
         return List.of(
@@ -330,6 +362,9 @@ public record ConfigKey<T>(
                 LISTEN_ADDRESS,
                 LISTEN_PORT,
                 ADVERTISE,
+                LISTEN_TCP,
+                MAP_PORT,
+                UPLOAD_LIMIT,
                 BOOTSTRAP,
                 RELAY,
                 RELAY_RATE,

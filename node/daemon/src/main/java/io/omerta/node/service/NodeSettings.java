@@ -33,7 +33,17 @@ final class NodeSettings {
                 MeshSettings.DEFAULT
                         .advertising(config.get(ConfigKey.ADVERTISE))
                         .seeking(config.get(ConfigKey.NEIGHBOURS))
-                        .relaying(ofRelay(config)));
+                        .relaying(ofRelay(config)),
+                config.get(ConfigKey.LISTEN_TCP) && !httpHasMeshPort(config));
+    }
+
+    /** The status page keeps its TCP port if that has the mesh's number. */
+    static boolean httpHasMeshPort(NodeConfig config) {
+        int port = config.get(ConfigKey.LISTEN_PORT);
+        return port != 0
+                && config.get(ConfigKey.HTTP)
+                        .filter(http -> http.getPort() == port)
+                        .isPresent();
     }
 
     /** Whom the node asks first: as it is configured, and as it was invited. */

@@ -1,7 +1,10 @@
 package io.omerta.node.identity;
 
+import io.netty.util.NetUtil;
 import io.omerta.protocol.wire.PeerId;
+import java.net.InetSocketAddress;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -43,6 +46,31 @@ public record BootstrapPeer(String peer, String host, int port) {
         return new BootstrapPeer(peer, host, Integer.parseInt(matcher.group(4)));
     }
 
+    /** The same for a text that may lack the port. */
+    public static BootstrapPeer parse(String text, int defaultPort) {
+        String bare = text.strip();
+        if (NetUtil.isValidIpV6Address(bare) && !bare.startsWith("[")) {
+            return new BootstrapPeer("", bare, defaultPort);
+        }
+        return parse(bare.contains(":") && !bare.endsWith("]") ? bare : bare + ":" + defaultPort);
+    }
+
+    /** As {@code host:port}. */
+    public String address() {
+        return (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+    }
+
+    /** The address if the host is written as one; no name is looked up. */
+    public Optional<InetSocketAddress> literal() {
+        return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(host))
+                .map(ip -> new InetSocketAddress(ip, port));
+    }
+
+    public boolean isLoopback() {
+        return host.equalsIgnoreCase("localhost")
+                || literal().filter(at -> at.getAddress().isLoopbackAddress()).isPresent();
+    }
+
     /** Whether a peer that answers there is the one meant. */
     public boolean admits(PeerId candidate) {
         return peer.isEmpty()
@@ -52,6 +80,6 @@ public record BootstrapPeer(String peer, String host, int port) {
 
     @Override
     public String toString() {
-        return (peer.isEmpty() ? "" : peer + "@") + (host.contains(":") ? "[" + host + "]" : host) + ":" + port;
+        return (peer.isEmpty() ? "" : peer + "@") + address();
     }
 }

@@ -1,16 +1,12 @@
 package io.omerta.node.identity;
 
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
 import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.FileAttribute;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.Set;
@@ -54,39 +50,17 @@ final class PrivateFile {
      * @throws InvalidIdentityException if there is one already, or it cannot be written
      */
     static void create(Path file, byte[] content) {
-        Path next = file.resolveSibling(file.getFileName() + ".next");
         try {
             if (Files.exists(file)) {
                 throw new FileAlreadyExistsException(file.toString());
             }
-            Files.deleteIfExists(next);
-            FileAttribute<?>[] attributes = isPosix(file)
-                    ? new FileAttribute<?>[] {PosixFilePermissions.asFileAttribute(OWNER_ONLY)}
-                    : new FileAttribute<?>[0];
-            Files.createFile(next, attributes);
-            try (FileChannel channel = FileChannel.open(next, StandardOpenOption.WRITE)) {
-                ByteBuffer bytes = ByteBuffer.wrap(content);
-                while (bytes.hasRemaining()) {
-                    channel.write(bytes);
-                }
-                channel.force(true);
-            }
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.writePrivate(file, content);
         } catch (FileAlreadyExistsException e) {
             throw new InvalidIdentityException(
                     file + ": exists already and is left as it is; move it away to make a new one", e);
         } catch (IOException e) {
-            discard(next, e);
-            throw new InvalidIdentityException(file + ": cannot be written: " + FileTrouble.reason(e), e);
-        }
-    }
 
-    /** Half a file may hold a whole key. */
-    private static void discard(Path draft, IOException why) {
-        try {
-            Files.deleteIfExists(draft);
-        } catch (IOException stays) {
-            why.addSuppressed(stays);
+            throw new InvalidIdentityException(file + ": cannot be written: " + FileTrouble.reason(e), e);
         }
     }
 

@@ -8,7 +8,7 @@ import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** Addresses as bytes: length of the IP address (4 or 16), the IP address, the port. */
-final class Addresses {
+public final class Addresses {
     private static final int IPV4_BYTES = 4;
     private static final int IPV6_BYTES = 16;
     private static final int IPV4_PREFIX_BYTES = 3;
@@ -48,7 +48,7 @@ final class Addresses {
     }
 
     /** Whether an address can be one on the Internet: not of this machine, a private network or a provider's inner one. */
-    static boolean isGlobal(InetSocketAddress address) {
+    public static boolean isGlobal(InetSocketAddress address) {
         InetAddress ip = address.getAddress();
         byte[] bytes = ip.getAddress();
         boolean inner = bytes.length == IPV4_BYTES
@@ -58,7 +58,10 @@ final class Addresses {
     }
 
     /** The network that an address belongs to, as far as one party usually has all of it: /24, or /56 of IPv6. */
-    static ByteBuffer prefix(InetSocketAddress address) {
+    public static ByteBuffer prefix(InetSocketAddress address) {
+        if (StandIn.isTcp(address)) {
+            return StandIn.tcpSubnet(address);
+        }
         byte[] ip = address.getAddress().getAddress();
         return ByteBuffer.wrap(Arrays.copyOf(ip, ip.length == IPV4_BYTES ? IPV4_PREFIX_BYTES : IPV6_PREFIX_BYTES));
     }

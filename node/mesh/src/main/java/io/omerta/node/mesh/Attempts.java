@@ -13,6 +13,9 @@ final class Attempts {
     private static final long REPEAT_AFTER = SECOND / 4;
     private static final long WAIT_MAX = 60 * SECOND;
 
+    /** The third attempt comes after about three seconds. */
+    private static final int UDP_ONLY = 2;
+
     private final MeshContext context;
     private @Nullable Dial dial;
     private boolean repeated;
@@ -32,6 +35,16 @@ final class Attempts {
     /** How many there were since the last success. */
     int count() {
         return count;
+    }
+
+    /** Whether UDP has been silent for so long that the next attempt uses TCP too. */
+    boolean needsTcp() {
+        return count >= UDP_ONLY;
+    }
+
+    /** Makes the next attempt no later than a time. */
+    void dueBy(long time) {
+        nextAt = Math.min(nextAt, time);
     }
 
     boolean isUnderWay() {

@@ -9,6 +9,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,14 +43,14 @@ final class Connection {
     private final MessageHandler handler;
     final Outbox outbox;
     final Inbox inbox = new Inbox(MessageKind.ENCODED_BYTES_MAX);
-    private final Reachability reachability;
+    final Reachability reachability;
     private final Attempts attempts;
     private final SessionPair sessions;
     private final FrameSender frames;
     private final PeerLiveness pulse;
     private final Path path;
     private final FrameReader reader;
-    private final Rebuffs rebuffs = new Rebuffs();
+    final Rebuffs rebuffs = new Rebuffs();
 
     private byte @Nullable [] machineKey;
     private long latestHello = -1;
@@ -74,7 +75,7 @@ final class Connection {
         this.context = context;
         this.handler = handler;
         this.peer = peer;
-        this.outbox = new Outbox(firstMessage);
+        this.outbox = new Outbox(firstMessage, context.uploadLimit);
         this.reachability = new Reachability(context);
         this.handshakes = new TokenBucket(HANDSHAKES_PER_SECOND, NANOSECONDS.toMillis(now));
         this.announcements = new TokenBucket(ANNOUNCEMENTS_PER_SECOND, NANOSECONDS.toMillis(now));
@@ -129,17 +130,25 @@ final class Connection {
         return new MeshStatus.Peer(
                 peer,
                 up,
-                path.isRelayed() ? null : address,
+                address(),
                 relay == null ? null : relay.peer,
                 passage.usedUpRelay(now),
                 now - pulse.heardAt(),
                 outbox.roundTripNanos(),
-                outbox.queuedBytes());
+                outbox.queuedBytes(),
+                StandIn.isTcp(address));
     }
 
     @Nullable
     InetSocketAddress path() {
         return path.address();
+    }
+
+    /** The peer's address on the path, or null if that is no direct one. */
+    @Nullable
+    InetSocketAddress address() {
+        InetSocketAddress used = path.address();
+        return used == null || StandIn.is(context.real(used)) ? null : context.real(used);
     }
 
     /** Above the numbers of all messages to the peer. */
@@ -226,7 +235,7 @@ final class Connection {
         } else if (pulse.heardAt() > earlierSpokeAt && earlier.createdAt > earlierSpokeAt) {
             frames.twin(earlier, from, later.incarnation, address);
             frames.twin(later, address, earlier.incarnation, from);
-            context.effects.twins(peer, from, address);
+            context.effects.twins(peer, context.real(from), context.real(address));
         }
     }
 
@@ -272,6 +281,9 @@ final class Connection {
         if (path.isProvedBy(token, from)) {
             usePath(from);
         }
+        if (from.equals(path.address())) {
+            pulse.ponged();
+        }
     }
 
     /** The peer has said good-bye. */
@@ -311,8 +323,7 @@ final class Connection {
 
     /** Sends something to where the peer may be, so that a router lets in what comes from there. */
     void probe(InetSocketAddress address) {
-        context.contacts.add(address);
-        frames.ping(address, context.randomLong());
+        path.probe(address);
     }
 
     /** There is a way through a relay. */
@@ -373,6 +384,11 @@ final class Connection {
         List<InetSocketAddress> addresses = reachability.everywhere(needsRelay(now));
         attempts.repeat(addresses, now);
         if (machineKey != null && !addresses.isEmpty() && attempts.isDue(now) && needsSession(now)) {
+            if (attempts.needsTcp() && needsRelay(now)) {
+                addresses = Stream.concat(addresses.stream(), reachability.overTcp().stream())
+                        .distinct()
+                        .toList();
+            }
             attempts.begin(Dial.known(context, attempts.count(), peer, machineKey, now), addresses, now);
         }
     }

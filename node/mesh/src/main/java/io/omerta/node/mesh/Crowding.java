@@ -58,8 +58,6 @@ final class Crowding {
     }
 
     private static ByteBuffer network(@Nullable InetSocketAddress path) {
-        return path == null
-                ? ByteBuffer.allocate(0)
-                : Addresses.prefix(StandIn.isRoute(path) ? path : StandIn.real(path));
+        return path == null ? ByteBuffer.allocate(0) : Addresses.prefix(StandIn.real(path));
     }
 }

@@ -71,6 +71,7 @@ final class Delivery implements MessageHandler {
     @Override
     public void joined(Connection connection) {
         neighbourhood.greet(connection, agenda.now());
+        traversal.joined(agenda.now());
         context.effects.joined(connection.peer);
     }
 

@@ -42,7 +42,7 @@ final class FrameSender {
         Session session = sessions.current();
         if (session != null) {
             ByteBuffer datagram = Session.begin(context.datagram, Datagram.BYTES_SAFE);
-            datagram.put(Frame.PONG).putLong(token).put(Addresses.encode(StandIn.isRoute(to) ? to : StandIn.real(to)));
+            datagram.put(Frame.PONG).putLong(token).put(Addresses.encode(StandIn.real(to)));
             transmit(session, datagram, to);
         }
     }
@@ -69,9 +69,7 @@ final class FrameSender {
     /** Tells a peer that another node has its identity, too. */
     void twin(Session session, InetSocketAddress to, long beganMillis, InetSocketAddress twin) {
         ByteBuffer datagram = Session.begin(context.datagram, Datagram.BYTES_SAFE);
-        datagram.put(Frame.TWIN)
-                .putLong(beganMillis)
-                .put(Addresses.encode(StandIn.isRoute(twin) ? twin : StandIn.real(twin)));
+        datagram.put(Frame.TWIN).putLong(beganMillis).put(Addresses.encode(context.real(twin)));
         transmit(session, datagram, to);
     }
 

@@ -62,6 +62,10 @@ final class HolePuncher {
     private long probeAt = Long.MAX_VALUE;
     private long endAt = Long.MAX_VALUE;
     private int guesses;
+    private boolean wasRelayed;
+
+    /** Whether the peer has reported a symmetric NAT in an attempt without a port search, in which nobody merely assumes one. */
+    private boolean peerIsSymmetric;
 
     private @Nullable PeerId usedUpRelay;
     private long usedUpAt;
@@ -100,7 +104,18 @@ final class HolePuncher {
         return Math.min(probeAt, endAt);
     }
 
+    /** Looks for a route no later than a time, if one is needed then. */
+    void seekBy(long time) {
+        seekAt = Math.min(seekAt, time);
+    }
+
+    /** Whether the present connection has needed a relay. */
+    boolean wasRelayed() {
+        return wasRelayed;
+    }
+
     void tick(long now) {
+        wasRelayed = connection.isRelayed() || (wasRelayed && connection.isUp());
         if (connection.isUp() && !connection.isDoubtful(now)) {
             seeks = 0;
         }
@@ -124,11 +139,16 @@ final class HolePuncher {
         } else if (now >= probeAt) {
             probe(now);
         } else if (offering && endAt == Long.MAX_VALUE && now >= meetAt) {
-            ours = traversal.offer(Control.OFFER, attempt, now);
+            ours = traversal.offer(Control.OFFER, attempt, isOwnTurn(now), now);
             offeredAt = now;
             endAt = now + OFFER_PATIENCE;
             connection.tell(ours, now);
         }
+    }
+
+    /** Detecting a NAT's type takes three subnets. Without them the sides take the symmetric role in turn, the likelier one first. */
+    private boolean isOwnTurn(long now) {
+        return !peerIsSymmetric && attempt % 4 == (traversal.keepsPort(now) ? 3 : 1);
     }
 
     private void end() {
@@ -146,7 +166,7 @@ final class HolePuncher {
                     taken++;
                     attempt = (int) Math.min(Integer.MAX_VALUE, Math.max(0, control.number()));
                     theirs = control;
-                    ours = traversal.offer(Control.ACCEPT, attempt, now);
+                    ours = traversal.offer(Control.ACCEPT, attempt, attempt % 2 == 1 && !isHard(control), now);
                     probeAt = Long.MAX_VALUE;
                     endAt = now + OFFER_PATIENCE;
                     connection.tell(ours, now);
@@ -159,6 +179,7 @@ final class HolePuncher {
                         && control.number() == attempt
                         && endAt != Long.MAX_VALUE) {
                     theirs = control;
+                    peerIsSymmetric = attempt % 2 == 0 ? isHard(control) : peerIsSymmetric;
                     connection.tell(Control.of(Control.GO, attempt, 0), now);
                     begin(now + (now - offeredAt) / 2);
                 }

@@ -11,6 +11,7 @@ final class Intake {
     private final Connections connections;
     private final Responder responder;
     private final Traversal traversal;
+    private boolean decrypted;
 
     Intake(MeshContext context, Agenda agenda, Connections connections, Responder responder, Traversal traversal) {
         this.context = context;
@@ -21,7 +22,17 @@ final class Intake {
     }
 
     /** Takes a datagram: the first {@code length} bytes of the array, which is written to. */
-    void take(InetSocketAddress from, byte[] datagram, int length) {
+    Arrival take(InetSocketAddress from, byte[] datagram, int length) {
+        long dropped = context.dropped();
+        decrypted = false;
+        dispatch(from, datagram, length);
+        if (decrypted) {
+            return Arrival.AUTHENTIC;
+        }
+        return context.dropped() == dropped ? Arrival.PLAUSIBLE : Arrival.DROPPED;
+    }
+
+    private void dispatch(InetSocketAddress from, byte[] datagram, int length) {
         if (length < Datagram.HEADER_BYTES + Datagram.INDEX_BYTES
                 || ByteBuffer.wrap(datagram).getInt() != Datagram.MAGIC) {
             context.drop(Drop.MALFORMED);
@@ -64,7 +75,7 @@ final class Intake {
         long route = ByteBuffer.wrap(datagram).getLong(Datagram.HEADER_BYTES);
         Connection relay = context.routes.relay(route);
         if (relay != null && from.equals(relay.path())) {
-            take(StandIn.ofRoute(route), Arrays.copyOfRange(datagram, header, length), length - header);
+            dispatch(StandIn.ofRoute(route), Arrays.copyOfRange(datagram, header, length), length - header);
         } else if (!traversal.desk().forward(from, datagram, length, agenda.now())) {
             context.drop(Drop.UNKNOWN_SESSION);
         }
@@ -110,6 +121,7 @@ final class Intake {
         if (frames == null) {
             return;
         }
+        decrypted = true;
         if (session.connection == null) {
             connections.adopt(session, from);
         }

@@ -3,6 +3,7 @@ package io.omerta.node.mesh;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.MachineCertificate;
 import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.transfer.UploadLimit;
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.Verifier;
 import java.net.InetSocketAddress;
@@ -14,6 +15,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +41,8 @@ final class MeshContext {
     final byte[] datagram;
 
     final Contacts contacts = new Contacts();
+    final UploadLimit uploadLimit = new UploadLimit(0);
+    final TcpPaths tcp = new TcpPaths();
 
     /** Routes through relays that end here. */
     final Routes routes = new Routes();
@@ -56,6 +60,7 @@ final class MeshContext {
     private long lastStamp;
     private long sentDatagrams;
     private long sentBytes;
+    private long dropped;
 
     MeshContext(
             Identity identity,
@@ -114,11 +119,22 @@ final class MeshContext {
             if (path != null && !StandIn.isRoute(path)) {
                 send(path, relayed, Routes.wrap(StandIn.route(to), content, length, relayed));
             }
+        } else if (StandIn.isTcp(to)) {
+            InetSocketAddress address = tcp.address(to);
+            if (address != null) {
+                count(length);
+                effects.sendTcp(address, tcp.listens(address), content, length);
+            }
         } else {
             sockets.add(StandIn.socket(to));
             count(length);
             effects.sendFrom(StandIn.socket(to), StandIn.real(to), content, length);
         }
+    }
+
+    /** Where a path leads. Routes and closed connections keep their stand-in. */
+    InetSocketAddress real(InetSocketAddress path) {
+        return StandIn.isTcp(path) ? Objects.requireNonNullElse(tcp.address(path), path) : StandIn.real(path);
     }
 
     void count(int datagramBytes) {
@@ -223,7 +239,12 @@ final class MeshContext {
         return owners.size();
     }
 
+    long dropped() {
+        return dropped;
+    }
+
     void drop(Drop reason) {
+        dropped++;
         drops.merge(reason, 1L, Long::sum);
     }
 

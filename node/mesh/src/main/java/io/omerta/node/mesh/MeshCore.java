@@ -1,5 +1,6 @@
 package io.omerta.node.mesh;
 
+import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.relay.RelayLimits;
@@ -60,8 +61,25 @@ public final class MeshCore {
      * @param expected whether a peer that answers there is the one meant
      */
     public void bootstrap(long time, InetSocketAddress address, Predicate<PeerId> expected) {
+        bootstrap(time, address, expected, 0);
+    }
+
+    /** The same for one of several addresses of a member. They start in the order of their rank, from 0, until one answers. */
+    public void bootstrap(long time, InetSocketAddress address, Predicate<PeerId> expected, int rank) {
         agenda.advance(time);
-        neighbourhood.add(new Seed(context, address, expected, time));
+        neighbourhood.add(new Seed(context, address, expected, rank, time));
+        agenda.wakeNow();
+    }
+
+    /** Stops looking at an address that was given to {@link #bootstrap}. */
+    public void forget(InetSocketAddress address) {
+        neighbourhood.removeSeed(address);
+    }
+
+    /** Announces the public addresses that a router claims to forward. The node keeps its relays, since a router may be wrong. */
+    public void setMappedAddresses(long time, List<InetSocketAddress> addresses) {
+        agenda.advance(time);
+        neighbourhood.mapped(addresses, time);
         agenda.wakeNow();
     }
 
@@ -75,13 +93,28 @@ public final class MeshCore {
     }
 
     /** Takes a datagram: the first {@code length} bytes of the array, which is written to. */
-    public void receive(long time, InetSocketAddress from, byte[] datagram, int length) {
+    public Arrival receive(long time, InetSocketAddress from, byte[] datagram, int length) {
         agenda.advance(time);
         if (StandIn.is(from)) {
             context.drop(Drop.MALFORMED);
-        } else {
-            intake.take(from, datagram, length);
+            return Arrival.DROPPED;
         }
+        return intake.take(from, datagram, length);
+    }
+
+    /** Takes a datagram from the TCP connection with an address. */
+    public Arrival receiveTcp(long time, InetSocketAddress from, byte[] datagram, int length) {
+        agenda.advance(time);
+        if (StandIn.is(from)) {
+            context.drop(Drop.MALFORMED);
+            return Arrival.DROPPED;
+        }
+        return intake.take(context.tcp.from(from), datagram, length);
+    }
+
+    /** A TCP connection has ended, or could not be opened. */
+    public void tcpClosed(InetSocketAddress address, TcpOutcome outcome) {
+        context.tcp.closed(address, outcome);
     }
 
     /** Takes a datagram that has come to a port which {@link MeshEffects#sendFrom} opened. */
@@ -176,9 +209,14 @@ public final class MeshCore {
         context.use(keys);
     }
 
+    /** Limits the rate of all messages and relayed datagrams together; 0 removes the limit. */
+    public void limitUpload(long bytesPerSecond) {
+        context.uploadLimit.set(bytesPerSecond);
+    }
+
     /** Relays with other limits from now on. */
     public void relay(RelayLimits limits) {
-        traversal.desk().limit(limits);
+        traversal.desk().limit(limits, agenda.now());
     }
 
     /** This node may have another address: tells all peers, and tries again at once to reach those that are missing. */
@@ -225,6 +263,16 @@ public final class MeshCore {
                 traversal.relays(agenda.now()),
                 traversal.desk().status(agenda.now()),
                 context.sent());
+    }
+
+    /** Public neighbours through which a newcomer can reach this node. They have short ids, so that it does not take them for its inviter. */
+    public List<BootstrapPeer> entryPoints() {
+        return traversal.entryPoints();
+    }
+
+    /** Why members that this node looks for are not connected. */
+    public List<Obstacle> obstacles() {
+        return new Diagnosis(context, connections, neighbourhood, traversal, agenda.now()).obstacles();
     }
 
     /** The peers that can be reached. */

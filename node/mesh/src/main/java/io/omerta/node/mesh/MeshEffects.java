@@ -17,6 +17,14 @@ public interface MeshEffects {
      */
     void sendFrom(int socket, InetSocketAddress to, byte[] datagram, int length);
 
+    /**
+     * Send a datagram on the TCP connection with an address, or drop it if that is full. What arrives there goes to {@link
+     * MeshCore#receiveTcp}, and the connection's end to {@link MeshCore#tcpClosed}. A host without TCP does nothing.
+     *
+     * @param connect whether to open the connection if there is none
+     */
+    default void sendTcp(InetSocketAddress to, boolean connect, byte[] datagram, int length) {}
+
     /** Close such a port, after what was sent from it. */
     void closeSocket(int socket);
 

@@ -41,6 +41,7 @@ public record MeshStatus(
      * @param silentNanos since when nothing came from it
      * @param roundTripNanos to it and back
      * @param queuedBytes what waits for it
+     * @param tcp whether the path is a TCP connection
      */
     public record Peer(
             PeerId peer,
@@ -50,7 +51,8 @@ public record MeshStatus(
             @Nullable PeerId usedUpRelay,
             long silentNanos,
             long roundTripNanos,
-            int queuedBytes) {}
+            int queuedBytes,
+            boolean tcp) {}
 
     /** For a mesh that has sent nothing. */
     public MeshStatus(

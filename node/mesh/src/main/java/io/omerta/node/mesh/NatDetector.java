@@ -24,9 +24,6 @@ final class NatDetector {
     /** For how long a router may let in what answers an earlier life of this node; RFC 4787 recommends five minutes. */
     private static final long ROUTER_MEMORY = 300 * SECOND;
 
-    /** Enough to find out again what has just run out. */
-    private static final long GRACE = 15 * SECOND;
-
     private static final int NETWORKS_MAX = 64;
     private static final int AGREEING_MIN = 2;
     private static final int DIFFERING_MIN = 3;
@@ -91,15 +88,6 @@ final class NatDetector {
                 || (now < presumedUntil
                         && now >= portUntil
                         && (agreed(now) != null || seen(now).size() < AGREEING_MIN));
-    }
-
-    /**
-     * Whether nothing speaks against it that all are let in. A router that is open to all cannot be told from one that is open
-     * to known addresses where every member has been spoken to.
-     */
-    boolean mayBeOpen(long now) {
-        long until = Math.max(addressUntil, openUntil);
-        return isOpen(now) || (until != 0 && now < until + GRACE && now >= portUntil);
     }
 
     /**

@@ -6,6 +6,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -63,8 +64,29 @@ final class Neighbourhood {
     }
 
     void add(Seed seed) {
-        seeds.removeIf(known -> known.address().equals(seed.address()));
+        removeSeed(seed.address());
         seeds.add(seed);
+    }
+
+    void removeSeed(InetSocketAddress address) {
+        seeds.stream()
+                .filter(seed -> seed.address().equals(address))
+                .findFirst()
+                .ifPresent(seed -> {
+                    seed.end();
+                    seeds.remove(seed);
+                });
+    }
+
+    List<Seed> seeds() {
+        return Collections.unmodifiableList(seeds);
+    }
+
+    void mapped(List<InetSocketAddress> forwarded, long now) {
+        addresses.mapped(forwarded);
+        if (!addresses.toAnnounce().equals(announced)) {
+            announceAt = now;
+        }
     }
 
     void hurry(long now) {

@@ -33,8 +33,14 @@ final class OwnAddresses {
     /** By whether it is of IPv4. */
     private final Map<Boolean, InetSocketAddress> chosen = new HashMap<>();
 
+    private List<InetSocketAddress> mapped = List.of();
+
     OwnAddresses(List<InetSocketAddress> advertised) {
         this.advertised = advertised;
+    }
+
+    void mapped(List<InetSocketAddress> addresses) {
+        mapped = List.copyOf(addresses);
     }
 
     /** @param from where the peer is that sees this node at an address */
@@ -62,9 +68,11 @@ final class OwnAddresses {
                 .ifPresent(entry -> reports.remove(entry.getKey()));
     }
 
-    /** What to tell others: at most one address that was observed of each family, and those that were configured. */
+    /** What to tell others: at most one address that was observed of each family, and those that were configured or mapped. */
     List<InetSocketAddress> toAnnounce() {
-        return Stream.concat(advertised.stream(), Stream.of(true, false).map(chosen::get))
+        return Stream.concat(
+                        Stream.concat(advertised.stream(), mapped.stream()),
+                        Stream.of(true, false).map(chosen::get))
                 .filter(Objects::nonNull)
                 .distinct()
                 .limit(Announcement.ADDRESSES_MAX)

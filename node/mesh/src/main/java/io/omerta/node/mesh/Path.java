@@ -8,11 +8,18 @@ final class Path {
     /** How long the peer may take to answer after a change of this node's address. */
     private static final long PATIENCE_NANOS = 500_000_000;
 
+    /** The wait before a cheaper path is tried doubles between these. Hole punching gets the first chance. */
+    private static final long UPGRADE_NANOS_MIN = 8_000_000_000L;
+
+    private static final long UPGRADE_NANOS_MAX = 300_000_000_000L;
+
     private final MeshContext context;
     private final SessionPair sessions;
     private final FrameSender frames;
     private final Reachability reachability;
     private final PeerLiveness pulse;
+    private long upgradeAt;
+    private long upgradeWait;
 
     Path(MeshContext context, SessionPair sessions, FrameSender frames, Reachability reachability, PeerLiveness pulse) {
         this.context = context;
@@ -40,6 +47,7 @@ final class Path {
         }
         reachability.use(address);
         pulse.restart();
+        upgradeWait = 0;
         return true;
     }
 
@@ -73,6 +81,7 @@ final class Path {
 
     /** This node may have another address now: the peer is to see it at once. */
     void networkChanged(long now) {
+        upgradeWait = 0;
         pulse.suspect(PATIENCE_NANOS, now);
         ping(now);
     }
@@ -91,6 +100,26 @@ final class Path {
         if (pulse.isDue(now)) {
             ping(now);
         }
+        if (isRelayed() || StandIn.isTcp(address)) {
+            tryCheaperPaths(now);
+        }
+    }
+
+    private void tryCheaperPaths(long now) {
+        if (upgradeWait > 0) {
+            if (now < upgradeAt) {
+                return;
+            }
+            (isRelayed() ? reachability.overTcp() : reachability.overUdp()).forEach(this::probe);
+        }
+        upgradeWait = Math.min(UPGRADE_NANOS_MAX, Math.max(UPGRADE_NANOS_MIN, 2 * upgradeWait));
+        upgradeAt = now + upgradeWait;
+    }
+
+    /** Pings an address at which the peer may be. If the ping arrives, both sides validate that path. */
+    void probe(InetSocketAddress address) {
+        context.contacts.add(address);
+        frames.ping(address, context.randomLong());
     }
 
     /** Whether something is being found out, which wants looking after more often. */

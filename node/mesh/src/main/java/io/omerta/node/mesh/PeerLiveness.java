@@ -17,6 +17,10 @@ final class PeerLiveness {
     private long heardAt;
     private long askedAt;
     private long pingedAt;
+
+    /** Whether a pong has told this node its own address on the present path. Other traffic does not. */
+    private boolean ponged;
+
     private long unansweredSince = Long.MAX_VALUE;
 
     PeerLiveness(long now) {
@@ -30,6 +34,10 @@ final class PeerLiveness {
         if (alongThePath) {
             unansweredSince = Long.MAX_VALUE;
         }
+    }
+
+    void ponged() {
+        ponged = true;
     }
 
     long heardAt() {
@@ -49,11 +57,13 @@ final class PeerLiveness {
 
     /** There is another path, of which nothing is known. */
     void restart() {
+        ponged = false;
         unansweredSince = Long.MAX_VALUE;
     }
 
     /** The path may have changed: it is suspect soon if nothing comes. */
     void suspect(long patienceNanos, long now) {
+        ponged = false;
         unansweredSince = Math.min(unansweredSince, now - SUSPICION + patienceNanos);
     }
 
@@ -72,7 +82,7 @@ final class PeerLiveness {
 
     /** Whether the peer is to be asked again. */
     boolean isDue(long now) {
-        if (isUnanswered()) {
+        if (isUnanswered() || !ponged) {
             return now - askedAt >= PING_AGAIN;
         }
         return now - askedAt >= (now - pingedAt < AFTER_ITS_PING ? 2 * KEEPALIVE : KEEPALIVE);

@@ -6,6 +6,7 @@ import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -72,19 +73,42 @@ final class Reachability {
     /**
      * Everywhere a handshake may find the peer.
      *
-     * @param routes whether also through relays
+     * @param routes whether also through relays, and on TCP connections other than the path
      */
     List<InetSocketAddress> everywhere(boolean routes) {
         Set<InetSocketAddress> all = new LinkedHashSet<>(known);
         all.removeIf(address -> StandIn.isRoute(address) && (!routes || !context.isOpen(address)));
-        if (context.surroundings.epochMillis() <= announcedUntilMillis) {
-            all.addAll(announced);
-        }
+        all.removeIf(address -> StandIn.isTcp(address) && !routes && !address.equals(path));
+        all.addAll(announced());
         return List.copyOf(all);
     }
 
+    private Set<InetSocketAddress> announced() {
+        return context.surroundings.epochMillis() <= announcedUntilMillis ? announced : Set.of();
+    }
+
+    /** The addresses at which the peer may receive UDP. */
+    List<InetSocketAddress> overUdp() {
+        return everywhere(true).stream()
+                .map(address -> StandIn.isTcp(address) && context.tcp.listens(context.real(address))
+                        ? context.real(address)
+                        : address)
+                .filter(address -> !StandIn.is(address))
+                .distinct()
+                .toList();
+    }
+
+    /** TCP paths to the peer. Only public addresses count, so that no member can make this node connect into its own LAN. */
+    List<InetSocketAddress> overTcp() {
+        return Stream.concat(Stream.ofNullable(path), announced().stream())
+                .filter(Addresses::isGlobal)
+                .distinct()
+                .map(context.tcp::to)
+                .toList();
+    }
+
     /**
-     * Whether an address from which the peer has sent something may be a better path: a relay only is if nothing else works.
+     * Whether an address from which the peer has sent something may be a better path: a costlier one only is if nothing else works.
      *
      * @param latest whether it was sent later than all that has come before
      * @param doubtful whether the path may no longer work
@@ -93,7 +117,12 @@ final class Reachability {
         if (path == null || from.equals(path)) {
             return path == null;
         }
-        return StandIn.isRoute(from) ? latest && (StandIn.isRoute(path) || doubtful) : latest || StandIn.isRoute(path);
+        return cost(from) < cost(path) || (latest && (cost(from) == cost(path) || doubtful));
+    }
+
+    /** UDP is better than TCP, which is better than a relay. */
+    private static int cost(InetSocketAddress address) {
+        return StandIn.isRoute(address) ? 2 : StandIn.isTcp(address) ? 1 : 0;
     }
 
     /** Begins to ask whether the peer receives at an address; gives false if it is being asked already, or has to wait. */
@@ -102,8 +131,7 @@ final class Reachability {
             waiting = null;
             return false;
         }
-        boolean sparesARelay = StandIn.isRoute(challenged) && !StandIn.isRoute(address);
-        if (challenged != null && now < heldUntil && !sparesARelay) {
+        if (challenged != null && now < heldUntil && cost(address) >= cost(challenged)) {
             waiting = address;
             return false;
         }

@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** What this node has of the relays of others: reservations, so that it can be reached, and routes to those who need one. */
 final class RelayClient {
@@ -20,8 +21,8 @@ final class RelayClient {
     private static final long BACKOFF_MAX = 600 * SECOND;
     private static final long ANSWER = 2 * SECOND;
 
-    /** How often a relay is asked whether it still relays: it may have begun anew, or been turned off. */
-    private static final long CONFIRMATION = 60 * SECOND;
+    /** How often a relay is asked whether it still relays: older versions do not say when they are turned off. */
+    private static final long CONFIRMATION = 600 * SECOND;
 
     /** A peer that may relay for this node. */
     private static final class Helper {
@@ -35,6 +36,9 @@ final class RelayClient {
         private long until;
         private long renewAt;
         private long askAt;
+
+        /** Of the relay when it accepted; a restart loses the reservation. */
+        private long incarnation;
 
         /** Since when it has said that it is not reachable itself. */
         private long unreachableSince = Long.MAX_VALUE;
@@ -76,6 +80,7 @@ final class RelayClient {
         if (helper != null && helper.reserving) {
             helper.reserving = false;
             helper.unreachableSince = Long.MAX_VALUE;
+            helper.incarnation = from.incarnation();
             helper.until = now + seconds * SECOND;
             helper.renewAt = now + Math.min(CONFIRMATION, (long) (RENEWAL * seconds * SECOND));
         }
@@ -94,7 +99,7 @@ final class RelayClient {
         }
     }
 
-    /** Its NAT detection may end within seconds, or never find it reachable. */
+    /** Older versions relay only if they are public. Their NAT detection may end within seconds, or never. */
     private static long backoff(Helper helper, long now) {
         helper.unreachableSince = Math.min(helper.unreachableSince, now);
         return Math.max(ASK_AGAIN, Math.min(BACKOFF_MAX, (now - helper.unreachableSince) / 2));
@@ -144,7 +149,7 @@ final class RelayClient {
         context.routes.removeLost(connections);
         helpers.keySet().removeIf(peer -> {
             Connection connection = connections.get(peer);
-            return connection == null || !connection.isUp();
+            return connection == null || !connection.isDirect();
         });
         if (!reachable || hasOneFamily) {
             reserve(reachable ? 0 : RELAYS_WANTED, hasOneFamily, now);
@@ -154,51 +159,88 @@ final class RelayClient {
     /** @param wanted how many relays of any kind */
     private void reserve(int wanted, boolean hasOneFamily, long now) {
         int missing = wanted;
+        int missingPublic = wanted;
         boolean lacksBoth = hasOneFamily;
-        for (Connection relay : connections.values()) {
-            Helper helper = helpers.get(relay.peer);
-            if (helper != null && (helper.until > now || (helper.reserving && now < helper.answerBy))) {
-                boolean joins = hasOneFamily && neighbourhood.hasBothFamilies(relay.peer);
-                missing--;
-                lacksBoth &= !joins;
-                if (helper.until > now && now >= helper.renewAt && (wanted > 0 || joins)) {
-                    ask(relay, now);
-                }
+        int confirmed = 0;
+        for (Connection relay : held(now)) {
+            Helper helper = Objects.requireNonNull(helpers.get(relay.peer));
+            boolean joins = lacksBoth && neighbourhood.hasBothFamilies(relay.peer);
+            if (wanted > 0 && confirmed >= wanted && !joins) {
+                helper.until = 0; // better ones have accepted
+                continue;
+            }
+            confirmed += helper.until > now ? 1 : 0;
+            missing--;
+            missingPublic -= seemsPublic(relay) ? 1 : 0;
+            lacksBoth &= !joins;
+            boolean isDue = now >= helper.renewAt || helper.incarnation != relay.incarnation();
+            if (helper.until > now && isDue && (wanted > 0 || joins)) {
+                ask(relay, now);
             }
         }
-        for (Connection candidate : candidates(missing > 0, lacksBoth, now)) {
+        for (Connection candidate : candidates(missing > 0, missingPublic > 0, lacksBoth, now)) {
             boolean joins = lacksBoth && neighbourhood.hasBothFamilies(candidate.peer);
-            if (missing > 0 || joins) {
+            boolean isPublic = seemsPublic(candidate);
+            if (missing > 0 || joins || (missingPublic > 0 && isPublic)) {
                 missing--;
+                missingPublic -= isPublic ? 1 : 0;
                 lacksBoth &= !joins;
                 ask(candidate, now);
             }
         }
     }
 
-    /**
-     * Who may be asked to become a relay: first those who name no relays themselves, and else at random, so that the load is
-     * spread and no names that came early have all the turns.
-     */
-    private List<Connection> candidates(boolean any, boolean ofBothFamilies, long now) {
+    /** The relays that have accepted or are being asked, public ones first. */
+    private List<Connection> held(long now) {
+        List<Connection> held = new ArrayList<>();
+        helpers.forEach((peer, helper) -> {
+            Connection relay = connections.get(peer);
+            if (relay != null && (helper.until > now || (helper.reserving && now < helper.answerBy))) {
+                held.add(relay);
+            }
+        });
+        held.sort(Comparator.comparing(relay -> !seemsPublic(relay)));
+        return held;
+    }
+
+    /** Whether a peer is reached at its bootstrap address, or without hole punching while it needs no relays itself. */
+    boolean seemsPublic(Connection peer) {
+        Announcement announcement = neighbourhood.book().get(peer.peer);
+        return (announcement != null
+                        && !announcement.addresses().isEmpty()
+                        && announcement.relays().size() < RELAYS_WANTED
+                        && !peer.passage.wasRelayed())
+                || neighbourhood.seeds().stream().anyMatch(seed -> seed.isPathOf(peer));
+    }
+
+    /** Public peers first, and otherwise at random, so that the load is spread and early identities do not get all turns. */
+    List<Connection> preferred(List<Connection> peers) {
+        return Crowding.mixed(peers, context).stream()
+                .sorted(Comparator.comparing((Connection peer) -> !seemsPublic(peer))
+                        .thenComparing(
+                                peer -> !neighbourhood.relaysOf(peer.peer).isEmpty()))
+                .toList();
+    }
+
+    /** The peers of the missing kinds that may be asked to become a relay. */
+    private List<Connection> candidates(boolean any, boolean isPublic, boolean ofBothFamilies, long now) {
         List<Connection> candidates = new ArrayList<>();
-        if (any || ofBothFamilies) {
+        if (any || isPublic || ofBothFamilies) {
             for (Connection connection : connections.values()) {
-                InetSocketAddress path = connection.path();
+                InetSocketAddress address = connection.address();
                 Helper helper = helpers.get(connection.peer);
                 if (connection.isDirect()
-                        && path != null
-                        && Addresses.isGlobal(path)
+                        && address != null
+                        && Addresses.isGlobal(address)
                         && (helper == null || (helper.until <= now && now >= helper.askAt))
-                        && (any || neighbourhood.hasBothFamilies(connection.peer))) {
+                        && (any
+                                || (isPublic && seemsPublic(connection))
+                                || (ofBothFamilies && neighbourhood.hasBothFamilies(connection.peer)))) {
                     candidates.add(connection);
                 }
             }
         }
-        return Crowding.mixed(candidates, context).stream()
-                .sorted(Comparator.comparing(
-                        candidate -> !neighbourhood.relaysOf(candidate.peer).isEmpty()))
-                .toList();
+        return candidates.isEmpty() ? candidates : preferred(candidates);
     }
 
     private void ask(Connection relay, long now) {

@@ -25,13 +25,20 @@ final class RelayDesk {
         this.relay = new Relay(context.settings.relay());
     }
 
-    void limit(RelayLimits limits) {
+    void limit(RelayLimits limits, long now) {
+        if (relay.isEnabled() && !limits.enabled()) {
+            for (RelayStatus.Client client : relay.status(now).clients()) {
+                Connection connection = connections.get(client.peer());
+                if (connection != null) {
+                    connection.tell(Control.of(Control.REFUSED, 0, Refusal.OFF.number()), now);
+                }
+            }
+        }
         relay.limit(limits);
     }
 
-    /** @param reachable whether strangers may reach this node */
-    void reserve(Connection from, boolean reachable, long now) {
-        Refusal refusal = isOfNoUse(from, reachable) ? Refusal.NOT_REACHABLE : relay.reserve(from.peer, now);
+    void reserve(Connection from, long now) {
+        Refusal refusal = isOfNoUse(from) ? Refusal.NOT_REACHABLE : relay.reserve(from.peer, now);
         if (refusal == null) {
             int seconds = (int) (relay.nanosLeft(from.peer, now) / 1_000_000_000L);
             from.tell(Control.of(Control.RESERVED, 0, seconds), now);
@@ -40,13 +47,13 @@ final class RelayDesk {
         }
     }
 
-    private boolean isOfNoUse(Connection to, boolean reachable) {
-        return relay.isEnabled() && !(reachable && to.isDirect());
+    private boolean isOfNoUse(Connection to) {
+        return relay.isEnabled() && !to.isDirect();
     }
 
     /** A peer wants to be joined with another; by that it asks to be a guest. */
-    void connect(Connection from, PeerId wanted, boolean reachable, long now) {
-        Refusal refusal = isOfNoUse(from, reachable) ? Refusal.NOT_REACHABLE : relay.admit(from.peer, now);
+    void connect(Connection from, PeerId wanted, long now) {
+        Refusal refusal = isOfNoUse(from) ? Refusal.NOT_REACHABLE : relay.admit(from.peer, now);
         Connection to = connections.get(wanted);
         if (refusal == null) {
             refusal = to == null || !to.isDirect() ? Refusal.NOT_RESERVED : relay.refusal(from.peer, wanted, now);
@@ -70,7 +77,7 @@ final class RelayDesk {
         InetSocketAddress first = path(route.first());
         InetSocketAddress second = path(route.second());
         InetSocketAddress to = from.equals(first) ? second : from.equals(second) ? first : null;
-        if (to != null && relay.admits(route, length, now)) {
+        if (to != null && relay.admits(route, length, now) && context.uploadLimit.admitRelayed(length, now)) {
             context.send(to, datagram, length);
         }
         return true;

@@ -54,8 +54,8 @@ final class Routes {
         return routes.values().stream().anyMatch(route -> route.peer.equals(peer));
     }
 
-    /** Forgets the routes of relays that cannot be reached any more. */
+    /** Forgets the routes of relays that cannot be reached directly any more. */
     void removeLost(Map<PeerId, Connection> connections) {
-        routes.values().removeIf(route -> !route.relay.isUp() || connections.get(route.relay.peer) != route.relay);
+        routes.values().removeIf(route -> !route.relay.isDirect() || connections.get(route.relay.peer) != route.relay);
     }
 }

@@ -4,43 +4,82 @@ import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** An address at which there is said to be a member of the network. It is asked as long as nobody from there answers. */
+/** An address at which a member is said to be. It is tried, over UDP and then TCP, until that member is connected directly. */
 final class Seed {
     private static final long SECOND = 1_000_000_000L;
+
+    /** Between the addresses of one member, as in RFC 8305. */
+    private static final long STAGGER = SECOND / 4;
+
+    /** Routers keep an unanswered mapping for about 30 s. A node without peers keeps it open for the other side's hello. */
+    private static final long WAIT_ALONE = 20 * SECOND;
 
     private final MeshContext context;
     private final InetSocketAddress address;
     private final Predicate<PeerId> expected;
+    private final boolean acceptsAnyone;
+    private final long delay;
     private final Attempts attempts;
     private @Nullable PeerId found;
+    private long silentSince;
 
-    Seed(MeshContext context, InetSocketAddress address, Predicate<PeerId> expected, long now) {
+    Seed(MeshContext context, InetSocketAddress address, Predicate<PeerId> expected, int rank, long now) {
         this.context = context;
         this.address = address;
         this.expected = expected;
-        this.attempts = new Attempts(context, now);
+        this.acceptsAnyone = expected.test(context.identity.peerId());
+        this.delay = rank * STAGGER;
+        this.attempts = new Attempts(context, now + delay);
+        this.silentSince = now;
     }
 
     InetSocketAddress address() {
         return address;
     }
 
+    long silentSince() {
+        return silentSince;
+    }
+
+    /** Whether this address is known to be a member's. */
+    boolean belongsTo(PeerId peer) {
+        return acceptsAnyone ? Objects.equals(peer, found) : expected.test(peer);
+    }
+
+    /** Whether a connection is with this member, at this address. */
+    boolean isPathOf(Connection connection) {
+        return Objects.equals(connection.peer, found) && address.equals(connection.address());
+    }
+
     /** Somebody is connected from some address. */
     void reached(PeerId peer, InetSocketAddress path) {
-        if (address.equals(path) && expected.test(peer)) {
+        if (expected.test(peer) && (!acceptsAnyone || address.equals(context.real(path)))) {
             found = peer;
         }
     }
 
     void tick(long now, Map<PeerId, Connection> connections) {
+        if (found == null && attempts.isDue(now)) {
+            found = connections.keySet().stream()
+                    .filter(this::belongsTo)
+                    .findFirst()
+                    .orElse(null);
+        }
         Connection connection = found == null ? null : connections.get(found);
-        if (connection != null && (connection.isUp() || connection.isTurnedAway(now))) {
-            attempts.restart(now + SECOND);
+        if (connection != null && (connection.isDirect() || connection.isTurnedAway(now))) {
+            attempts.restart(now + SECOND + delay);
+            silentSince = now;
         } else if (attempts.isDue(now)) {
-            attempts.begin(Dial.stranger(context, attempts.count(), expected, now), List.of(address), now);
+            List<InetSocketAddress> paths =
+                    attempts.needsTcp() ? List.of(address, context.tcp.to(address)) : List.of(address);
+            attempts.begin(Dial.stranger(context, attempts.count(), expected, now), paths, now);
+            if (connections.values().stream().noneMatch(Connection::isUp)) {
+                attempts.dueBy(now + WAIT_ALONE);
+            }
         } else {
             attempts.repeat(List.of(address), now);
         }
@@ -50,8 +89,12 @@ final class Seed {
         return attempts.wakeAt();
     }
 
-    /** This node may have another address now, or the old way may be open again. */
+    /** This node may have another address now, or the old path may be open again. */
     void hurry(long now) {
-        attempts.restart(now);
+        attempts.restart(now + delay);
+    }
+
+    void end() {
+        attempts.end();
     }
 }

@@ -2,6 +2,9 @@ package io.omerta.node.mesh;
 
 import static java.util.concurrent.TimeUnit.NANOSECONDS;
 
+import io.omerta.node.identity.BootstrapPeer;
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.link.AddressText;
 import io.omerta.protocol.wire.PeerId;
 import java.net.Inet4Address;
 import java.net.InetSocketAddress;
@@ -9,6 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.TreeSet;
+import java.util.stream.Stream;
 
 /**
  * What it takes to reach peers behind routers: knowing what stands before this node, having relays that others can use to
@@ -22,7 +26,16 @@ final class Traversal {
     private static final long HURRIED = SECOND / 4;
     private static final int CHECK_SOCKET = 2;
     private static final int CALLERS = 2;
-    private static final int LOCAL_MAX = 6;
+    private static final int LOCAL_MAX = 8;
+    private static final int ENTRY_POINTS = 3;
+    private static final int ENTRY_ADDRESSES = 2;
+
+    /** How many of its own neighbours a node asks for a route when a peer's relays do not help. */
+    private static final int MUTUAL_ASKED = 3;
+
+    /** With no more neighbours than this, each new one may be the only link to a missing member. */
+    private static final int FEW_NEIGHBOURS = 8;
+
     private static final long HURRY = 10 * SECOND;
 
     private final MeshContext context;
@@ -92,10 +105,6 @@ final class Traversal {
         return !context.settings.advertised().isEmpty() || ipv4.isReachable(local, now) || ipv6.isReachable(local, now);
     }
 
-    private boolean canRelay(long now) {
-        return isReachable(now) || ipv4.mayBeOpen(now) || ipv6.mayBeOpen(now);
-    }
-
     /** Whether this node seems to have one family of addresses only; others may have only the other one. */
     private boolean hasOneFamily(long now) {
         return has(ipv4, true, now) != has(ipv6, false, now);
@@ -135,22 +144,77 @@ final class Traversal {
                 break;
             }
         }
+        if (turn >= Math.max(1, relays.size()) && neighbourhood.book().get(wanted.peer) != null) {
+            // The peer does the same. Asking makes each a guest, so the later request to a common neighbour succeeds.
+            client.preferred(connections.reached()).stream()
+                    .filter(neighbour -> neighbour != wanted && neighbour.isDirect())
+                    .limit(MUTUAL_ASKED)
+                    .forEach(neighbour -> client.connect(neighbour, wanted.peer, now));
+        }
         return relays.size();
     }
 
-    /** Where a peer may try to reach this node, and what stands before it. */
-    Control offer(byte type, int attempt, long now) {
+    /** A peer has connected. */
+    void joined(long now) {
+        if (connections.reached().size() <= FEW_NEIGHBOURS) {
+            connections.all().values().forEach(connection -> connection.passage.seekBy(now + SECOND));
+        }
+    }
+
+    /**
+     * Where a peer may try to reach this node, and what stands before it.
+     *
+     * @param assumeSymmetric whether to take the symmetric role in a port search if the NAT type is unknown
+     */
+    Control offer(byte type, int attempt, boolean assumeSymmetric, long now) {
         NatType nat = ipv4.type(local, now);
-        List<InetSocketAddress> addresses = new ArrayList<>(ipv4.candidates(now));
-        addresses.addAll(ipv6.candidates(now));
-        addresses.addAll(local.subList(0, Math.min(LOCAL_MAX, local.size())));
+        if (assumeSymmetric && nat == NatType.UNKNOWN && ipv4.isSeen(now) && ipv4.agreed(now) == null) {
+            nat = NatType.SYMMETRIC;
+        }
+        List<InetSocketAddress> addresses = Stream.of(
+                        ipv4.candidates(now),
+                        ipv6.candidates(now),
+                        local.subList(0, Math.min(LOCAL_MAX, local.size())),
+                        neighbourhood.announced())
+                .flatMap(List::stream)
+                .distinct()
+                .limit(Control.ADDRESSES_MAX)
+                .toList();
         return Control.of(type, attempt, nat.number() << Byte.SIZE | ipv4.portStep(now), addresses);
+    }
+
+    /** Whether peers see this node's own port number, which speaks against a symmetric NAT. */
+    boolean keepsPort(long now) {
+        return !local.isEmpty()
+                && ipv4.candidates(now).stream()
+                        .allMatch(seen -> seen.getPort() == local.get(0).getPort());
+    }
+
+    List<BootstrapPeer> entryPoints() {
+        return client.preferred(connections.reached()).stream()
+                .filter(peer -> peer.isDirect() && client.seemsPublic(peer))
+                .limit(ENTRY_POINTS)
+                .flatMap(peer -> Stream.concat(
+                                neighbourhood.seeds().stream()
+                                        .filter(seed -> seed.belongsTo(peer.peer))
+                                        .map(Seed::address),
+                                peer.reachability.overUdp().stream())
+                        .filter(Addresses::isGlobal)
+                        .distinct()
+                        .limit(ENTRY_ADDRESSES)
+                        .map(address ->
+                                BootstrapPeer.parse(ShortPeerId.of(peer.peer).hex() + "@" + AddressText.of(address))))
+                .toList();
+    }
+
+    List<InetSocketAddress> local() {
+        return local;
     }
 
     void received(Connection from, Control control, long now) {
         switch (control.type()) {
-            case Control.RESERVE -> desk.reserve(from, canRelay(now), now);
-            case Control.CONNECT -> desk.connect(from, control.peer(), canRelay(now), now);
+            case Control.RESERVE -> desk.reserve(from, now);
+            case Control.CONNECT -> desk.connect(from, control.peer(), now);
             case Control.RESERVED -> client.reserved(from, control.detail(), now);
             case Control.REFUSED -> client.refused(from, control, now);
             case Control.ROUTE -> client.joined(from, control.number(), control.peer(), now);

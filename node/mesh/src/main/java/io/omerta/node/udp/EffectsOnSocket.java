@@ -1,23 +1,17 @@
 package io.omerta.node.udp;
 
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.socket.DatagramPacket;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.mesh.MeshEffects;
 import io.omerta.protocol.wire.PeerId;
-import java.net.Inet6Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeoutException;
-import java.util.function.IntFunction;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -31,14 +25,10 @@ final class EffectsOnSocket implements MeshEffects {
         void respond(PeerId to, long request, byte[] content);
     }
 
-    private final Channel channel;
+    private final MeshSockets sockets;
     private final LinkListener listener;
     private final Answering answering;
-    private final IntFunction<ChannelFuture> opening;
     private final Map<Long, CompletableFuture<byte[]>> awaited = new HashMap<>();
-    private final Map<Integer, ChannelFuture> sockets = new HashMap<>();
-
-    private boolean hasIpv6 = true;
 
     /** Handlers of the requests that start with these ASCII texts. */
     final Map<String, RequestHandler> topics = new ConcurrentHashMap<>();
@@ -52,55 +42,30 @@ final class EffectsOnSocket implements MeshEffects {
     @Nullable
     volatile TunnelHandler tunnelHandler;
 
-    /** @param opening opens a further socket, by its number */
-    EffectsOnSocket(Channel channel, LinkListener listener, Answering answering, IntFunction<ChannelFuture> opening) {
-        this.channel = channel;
+    EffectsOnSocket(MeshSockets sockets, LinkListener listener, Answering answering) {
+        this.sockets = sockets;
         this.listener = listener;
         this.answering = answering;
-        this.opening = opening;
-    }
-
-    /** The socket takes no addresses of IPv6; peers there are reached through others. */
-    void lacksIpv6() {
-        if (hasIpv6) {
-            hasIpv6 = false;
-            listener.lacksIpv6();
-        }
     }
 
     @Override
     public void send(InetSocketAddress to, byte[] datagram, int length) {
-        if (!hasIpv6 && to.getAddress() instanceof Inet6Address) {
-            return;
-        }
-        ChannelFuture unused = channel.write(
-                new DatagramPacket(channel.alloc().directBuffer(length).writeBytes(datagram, 0, length), to),
-                channel.voidPromise());
+        sockets.send(to, datagram, length);
+    }
+
+    @Override
+    public void sendTcp(InetSocketAddress to, boolean connect, byte[] datagram, int length) {
+        sockets.sendTcp(to, connect, datagram, length);
     }
 
     @Override
     public void sendFrom(int socket, InetSocketAddress to, byte[] datagram, int length) {
-        DatagramPacket packet =
-                new DatagramPacket(channel.alloc().directBuffer(length).writeBytes(datagram, 0, length), to);
-        // Opening takes a moment; what is sent meanwhile follows in order.
-        sockets.computeIfAbsent(socket, opening::apply).addListener((ChannelFuture opened) -> {
-            if (opened.isSuccess()) {
-                ChannelFuture unused =
-                        opened.channel().writeAndFlush(packet, opened.channel().voidPromise());
-            } else {
-                packet.release();
-            }
-        });
+        sockets.sendFrom(socket, to, datagram, length);
     }
 
     @Override
     public void closeSocket(int socket) {
-        ChannelFuture opened = sockets.remove(socket);
-        if (opened != null) {
-            opened.addListener((ChannelFuture open) -> {
-                ChannelFuture unused = open.channel().close();
-            });
-        }
+        sockets.closeSocket(socket);
     }
 
     @Override
@@ -188,7 +153,7 @@ final class EffectsOnSocket implements MeshEffects {
 
     /** Nothing will be answered any more. */
     void close() {
-        List.copyOf(sockets.keySet()).forEach(this::closeSocket);
+
         awaited.values()
                 .forEach(answer -> answer.completeExceptionally(new IllegalStateException("the mesh is closed")));
         awaited.clear();

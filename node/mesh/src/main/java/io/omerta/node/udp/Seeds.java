@@ -1,7 +1,9 @@
 package io.omerta.node.udp;
 
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.mesh.MeshCore;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.net.Inet6Address;
 import java.net.InetAddress;
@@ -9,13 +11,13 @@ import java.net.InetSocketAddress;
 import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.Future;
@@ -25,6 +27,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Whom a node asks first: peers with host names, which are looked up again and again on a thread of their own because that
@@ -36,10 +39,17 @@ final class Seeds {
     /** Of one host. */
     private static final int ADDRESSES_MAX = 16;
 
+    /** Looks up a host name. */
+    interface Resolver {
+        InetAddress[] resolve(String host) throws UnknownHostException;
+    }
+
     private final UdpSettings settings;
+    private final PeerId self;
+    private final Resolver resolver;
     private final Consumer<Runnable> onMesh;
     private final Consumer<String> hostUnknown;
-    private final Set<String> unknownHosts = new HashSet<>();
+    private final Set<String> unknownHosts = new CopyOnWriteArraySet<>();
     private final Set<BootstrapPeer> members = new CopyOnWriteArraySet<>();
     private final Map<BootstrapPeer, List<InetSocketAddress>> known = new HashMap<>();
 
@@ -53,12 +63,22 @@ final class Seeds {
             },
             new ThreadPoolExecutor.DiscardPolicy());
 
+    private @Nullable Future<?> nextLookUp;
+    private long retrySeconds = 1;
+
     /**
      * @param onMesh does something on the mesh's thread
      * @param hostUnknown is told once of each name that cannot be looked up
      */
-    Seeds(UdpSettings settings, Consumer<Runnable> onMesh, Consumer<String> hostUnknown) {
+    Seeds(
+            UdpSettings settings,
+            PeerId self,
+            Resolver resolver,
+            Consumer<Runnable> onMesh,
+            Consumer<String> hostUnknown) {
         this.settings = settings;
+        this.self = self;
+        this.resolver = resolver;
         this.onMesh = onMesh;
         this.hostUnknown = hostUnknown;
         members.addAll(settings.bootstrap());
@@ -73,34 +93,84 @@ final class Seeds {
                 // It only saves time; the peers to begin with are asked in any case.
             }
         }
-        Future<?> unused =
-                background.scheduleWithFixedDelay(() -> lookUp(core, now), 0, LOOK_UP_SECONDS, TimeUnit.SECONDS);
-        unused = background.scheduleWithFixedDelay(
-                () -> onMesh.accept(() -> remember(core)), LOOK_UP_SECONDS, LOOK_UP_SECONDS, TimeUnit.SECONDS);
+        lookUpSoon(core, now);
+        Future<?> unused = background.scheduleWithFixedDelay(
+                () -> onMesh.accept(() -> {
+                    byte[] peers = core.remember();
+                    background.execute(() -> store(peers, false));
+                }),
+                LOOK_UP_SECONDS,
+                LOOK_UP_SECONDS,
+                TimeUnit.SECONDS);
     }
 
     /** Asks further members, too. */
     void add(MeshCore core, List<BootstrapPeer> more, LongSupplier now) {
         if (members.addAll(more)) {
-            background.execute(() -> lookUp(core, now));
+            lookUpSoon(core, now);
         }
     }
 
-    private void lookUp(MeshCore core, LongSupplier now) {
-        for (BootstrapPeer peer : members) {
-            try {
-                List<InetSocketAddress> addresses = inTurn(InetAddress.getAllByName(peer.host())).stream()
-                        .map(address -> new InetSocketAddress(address, peer.port()))
-                        .toList();
-                if (!addresses.equals(known.put(peer, addresses))) {
-                    onMesh.accept(
-                            () -> addresses.forEach(address -> core.bootstrap(now.getAsLong(), address, peer::admits)));
+    void lookUpSoon(MeshCore core, LongSupplier now) {
+        background.execute(() -> {
+            retrySeconds = 1;
+            lookUpAll(core, now);
+        });
+    }
+
+    List<String> unknownHosts() {
+        return List.copyOf(unknownHosts);
+    }
+
+    /** Repeats every minute, and after 1, 2, 4 and more seconds while a name fails. */
+    private void lookUpAll(MeshCore core, LongSupplier now) {
+        List<BootstrapPeer> others = members.stream()
+                .filter(peer -> peer.peer().isEmpty() || !peer.admits(self))
+                .toList();
+        // Literal addresses first, so that they do not wait for a name server.
+        others.stream()
+                .sorted(Comparator.comparing(peer -> peer.literal().isEmpty()))
+                .forEach(peer -> lookUp(core, now, peer, rank(peer, others)));
+        if (nextLookUp != null) {
+            nextLookUp.cancel(false);
+        }
+        nextLookUp = background.schedule(
+                () -> lookUpAll(core, now), unknownHosts.isEmpty() ? LOOK_UP_SECONDS : retrySeconds, TimeUnit.SECONDS);
+        retrySeconds = unknownHosts.isEmpty() ? 1 : Math.min(LOOK_UP_SECONDS, 2 * retrySeconds);
+    }
+
+    /** How many entries for the same member come before one. */
+    private static int rank(BootstrapPeer entry, List<BootstrapPeer> all) {
+        return entry.peer().isEmpty()
+                ? 0
+                : all.stream()
+                        .filter(other -> other.peer().equals(entry.peer()))
+                        .toList()
+                        .indexOf(entry);
+    }
+
+    private void lookUp(MeshCore core, LongSupplier now, BootstrapPeer peer, int rank) {
+        try {
+            List<InetSocketAddress> addresses = inTurn(resolver.resolve(peer.host())).stream()
+                    .map(address -> new InetSocketAddress(address, peer.port()))
+                    .toList();
+            unknownHosts.remove(peer.host());
+            List<InetSocketAddress> before = Objects.requireNonNullElse(known.put(peer, addresses), List.of());
+            List<InetSocketAddress> outdated = before.stream()
+                    .filter(address -> known.values().stream().noneMatch(each -> each.contains(address)))
+                    .toList();
+            onMesh.accept(() -> {
+                outdated.forEach(core::forget);
+                for (int i = 0; i < addresses.size(); i++) {
+                    if (!before.contains(addresses.get(i))) {
+                        core.bootstrap(now.getAsLong(), addresses.get(i), peer::admits, rank + i);
+                    }
                 }
-            } catch (UnknownHostException e) {
-                // Perhaps the network is not there yet, or the name is wrong.
-                if (unknownHosts.add(peer.host())) {
-                    hostUnknown.accept(peer.host());
-                }
+            });
+        } catch (UnknownHostException e) {
+            // Perhaps the network is not there yet, or the name is wrong.
+            if (unknownHosts.add(peer.host())) {
+                hostUnknown.accept(peer.host());
             }
         }
     }
@@ -120,14 +190,16 @@ final class Seeds {
         return inTurn.subList(0, Math.min(ADDRESSES_MAX, inTurn.size()));
     }
 
-    /** Stores where peers are. */
+    /** Stores where peers are, for the last time. */
     void remember(MeshCore core) {
+        store(core.remember(), true);
+    }
+
+    private synchronized void store(byte[] peers, boolean isLast) {
         Path file = settings.peersFile();
-        if (file != null) {
+        if (file != null && (isLast || !background.isShutdown())) {
             try {
-                Path next = file.resolveSibling(file.getFileName() + ".next");
-                Files.write(next, core.remember());
-                Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+                DurableFile.write(file, peers);
             } catch (IOException e) {
                 // As above: the next start asks the peers to begin with.
             }

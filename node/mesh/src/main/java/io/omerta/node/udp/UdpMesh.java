@@ -1,15 +1,8 @@
 package io.omerta.node.udp;
 
-import io.netty.bootstrap.Bootstrap;
-import io.netty.channel.Channel;
-import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelHandler;
-import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
-import io.netty.channel.FixedRecvByteBufAllocator;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.nio.NioIoHandler;
-import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.Future;
 import io.netty.util.concurrent.ScheduledFuture;
@@ -21,16 +14,19 @@ import io.omerta.node.link.Link;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.mesh.MeshCore;
 import io.omerta.node.mesh.MeshStatus;
+import io.omerta.node.mesh.Obstacle;
 import io.omerta.node.mesh.Surroundings;
 import io.omerta.node.relay.RelayLimits;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -40,14 +36,13 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A mesh over UDP. All of it happens on one thread; every method may be called from any.
+ * A mesh over UDP, with TCP as a fallback. All of it happens on one thread; every method may be called from any.
  */
 public final class UdpMesh implements Link {
-    /** Taken at once, before one stranger is answered. */
-    static final int DATAGRAMS_PER_READ = 64;
 
     /** Requested for each direction; the operating system may grant less. */
     public static final int SOCKET_BUFFER_BYTES = 4 << 20;
@@ -60,32 +55,27 @@ public final class UdpMesh implements Link {
     private static final long CLOSING_MILLIS = 5000;
 
     private final EventLoopGroup loop;
-    private final int datagramBytesMax;
+    private final PeerId self;
     private final long startedAt = System.nanoTime();
     private final AtomicLong handedOverBytes = new AtomicLong();
     private final Set<CompletableFuture<?>> pending = ConcurrentHashMap.newKeySet();
     private final EffectsOnSocket effects;
-    private final LocalAddresses localAddresses = new LocalAddresses();
-    private final Channel channel;
+    private final MeshSockets sockets;
     private final MeshCore core;
     private final Seeds seeds;
     private @Nullable ScheduledFuture<?> alarm;
     private long alarmAt = Long.MAX_VALUE;
 
     private UdpMesh(
-            EventLoopGroup loop,
-            Channel channel,
-            Identity identity,
-            NetworkKey network,
-            UdpSettings settings,
-            LinkListener listener) {
+            EventLoopGroup loop, Identity identity, NetworkKey network, UdpSettings settings, LinkListener listener)
+            throws IOException {
         this.loop = loop;
-        this.datagramBytesMax = settings.mesh().datagramBytesMax();
-        this.channel = channel;
-        this.effects = new EffectsOnSocket(channel, listener, this::respond, this::openSocket);
+        this.self = identity.peerId();
+        this.sockets = new MeshSockets(loop, settings, this::now, listener);
+        this.effects = new EffectsOnSocket(sockets, listener, this::respond);
         Surroundings surroundings = new SystemSurroundings(() -> effects.wallNanos.getAsLong());
         this.core = new MeshCore(identity, network, settings.mesh(), surroundings, effects, now());
-        this.seeds = new Seeds(settings, this::run, listener::hostUnknown);
+        this.seeds = new Seeds(settings, self, InetAddress::getAllByName, this::run, listener::hostUnknown);
         loop.terminationFuture()
                 .addListener(ended -> pending.forEach(
                         future -> future.completeExceptionally(new IllegalStateException("the mesh is closed"))));
@@ -111,56 +101,21 @@ public final class UdpMesh implements Link {
             throws IOException {
         EventLoopGroup loop =
                 new MultiThreadIoEventLoopGroup(1, new DefaultThreadFactory("mesh", true), NioIoHandler.newFactory());
-        Incoming incoming = new Incoming(0);
-        ChannelFuture bound = socket(loop, settings.mesh().datagramBytesMax(), incoming)
-                .option(ChannelOption.SO_RCVBUF, SOCKET_BUFFER_BYTES)
-                .option(ChannelOption.SO_SNDBUF, SOCKET_BUFFER_BYTES)
-                .option(ChannelOption.AUTO_READ, false)
-                .bind(settings.bind())
-                .awaitUninterruptibly();
-        if (!bound.isSuccess()) {
+        UdpMesh mesh;
+        try {
+            mesh = new UdpMesh(loop, identity, network, settings, listener);
+        } catch (IOException | RuntimeException e) {
             Future<?> unused = loop.shutdownGracefully(0, 0, TimeUnit.SECONDS);
-            throw new IOException(
-                    "cannot listen on UDP " + AddressText.of(settings.bind()) + ": "
-                            + bound.cause().getMessage()
-                            + "; another program uses the port, or the address is not this computer's",
-                    bound.cause());
+            throw e;
         }
-        UdpMesh mesh = new UdpMesh(loop, bound.channel(), identity, network, settings, listener);
         topics.forEach(mesh::onRequest);
         mesh.run(() -> {
-            incoming.mesh = mesh;
-            mesh.core.setLocalAddresses(LocalAddresses.withPort(mesh.address()));
+            mesh.sockets.start(mesh.core, mesh::settle);
             mesh.seeds.start(mesh.core, mesh::now);
-            mesh.channel.config().setAutoRead(true);
         });
         Future<?> unused = loop.next()
-                .scheduleWithFixedDelay(
-                        mesh::checkWhetherMoved, MOVE_CHECK_MILLIS, MOVE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+                .scheduleWithFixedDelay(mesh::maintain, MOVE_CHECK_MILLIS, MOVE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
         return mesh;
-    }
-
-    /** How each socket of a mesh is set up. */
-    static Bootstrap socket(EventLoopGroup loop, int datagramBytesMax, ChannelHandler incoming) {
-        return new Bootstrap()
-                .group(loop)
-                .channel(NioDatagramChannel.class)
-                .option(
-                        ChannelOption.RECVBUF_ALLOCATOR,
-                        new FixedRecvByteBufAllocator(datagramBytesMax + 1).maxMessagesPerRead(DATAGRAMS_PER_READ))
-                .handler(incoming);
-    }
-
-    /** Opens a further socket on any free port, for datagrams that must not come from the usual one. */
-    private ChannelFuture openSocket(int number) {
-        Incoming incoming = new Incoming(number);
-        incoming.mesh = this;
-        return socket(loop, datagramBytesMax, incoming)
-                .bind(new InetSocketAddress(address().getAddress(), 0));
-    }
-
-    private InetSocketAddress address() {
-        return (InetSocketAddress) channel.localAddress();
     }
 
     /** Nanoseconds since the mesh began, and a little: the core's time is never 0. */
@@ -170,7 +125,7 @@ public final class UdpMesh implements Link {
 
     /** The port on which it listens. */
     public int port() {
-        return address().getPort();
+        return sockets.address().getPort();
     }
 
     @Override
@@ -257,6 +212,11 @@ public final class UdpMesh implements Link {
                         : OptionalLong.empty());
     }
 
+    /** See {@link MeshCore#limitUpload}. */
+    public void limitUpload(long bytesPerSecond) {
+        run(() -> core.limitUpload(bytesPerSecond));
+    }
+
     /** Relays with other limits from now on. */
     public void relay(RelayLimits limits) {
         run(() -> core.relay(limits));
@@ -265,6 +225,48 @@ public final class UdpMesh implements Link {
     /** How the mesh is now. */
     public CompletableFuture<MeshStatus> status() {
         return look(core::status);
+    }
+
+    /** See {@link MeshCore#obstacles}. */
+    public CompletableFuture<List<Obstacle>> obstacles() {
+        return look(core::obstacles);
+    }
+
+    /** The bootstrap host names whose latest look-up failed. */
+    public List<String> unknownHosts() {
+        return seeds.unknownHosts();
+    }
+
+    /** Why the TCP port could not be opened. UDP and outgoing TCP work without it. */
+    public Optional<String> tcpProblem() {
+        return sockets.tcpProblem();
+    }
+
+    /** See {@link MeshCore#setMappedAddresses}. */
+    public void setMappedAddresses(List<InetSocketAddress> addresses) {
+        run(() -> core.setMappedAddresses(now(), addresses));
+    }
+
+    /**
+     * The addresses for an invite: the given ones, the public ones that are known, this computer's LAN and IPv6 addresses, and those of
+     * a few public neighbours. An invite for a loopback address is meant for this computer and gets no others.
+     */
+    public List<BootstrapPeer> inviteAddresses(List<BootstrapPeer> given, List<InetSocketAddress> known) {
+        boolean isLocal = !given.isEmpty() && given.stream().allMatch(BootstrapPeer::isLoopback);
+        Stream<BootstrapPeer> own = isLocal
+                ? Stream.empty()
+                : Stream.concat(known.stream(), LocalAddresses.forInvite(sockets.address()).stream())
+                        .map(address -> BootstrapPeer.parse(AddressText.of(address)))
+                        .filter(address -> given.isEmpty() || !address.isLoopback());
+        List<BootstrapPeer> neighbours = isLocal
+                ? List.of()
+                : look(core::entryPoints).exceptionally(closed -> List.of()).join();
+        return Stream.concat(
+                        Stream.concat(given.stream(), own)
+                                .map(at -> new BootstrapPeer(self.toHex(), at.host(), at.port())),
+                        neighbours.stream())
+                .distinct()
+                .toList();
     }
 
     /** See {@link MeshCore#members}. */
@@ -304,7 +306,7 @@ public final class UdpMesh implements Link {
         try {
             loop.execute(() -> {
                 try {
-                    if (channel.isOpen()) {
+                    if (sockets.isOpen()) {
                         action.run();
                     }
                 } finally {
@@ -317,40 +319,19 @@ public final class UdpMesh implements Link {
         }
     }
 
-    private void checkWhetherMoved() {
-        if (channel.isOpen() && localAddresses.haveChanged()) {
-            core.setLocalAddresses(LocalAddresses.withPort(address()));
-            core.networkChanged(now());
+    private void maintain() {
+        if (sockets.isOpen() && sockets.maintain()) {
+            seeds.lookUpSoon(core, this::now);
             settle();
         }
     }
 
-    /** Takes a datagram of a socket, of which 0 is the usual one: the first bytes of the array, which is written to. */
-    void received(int socket, InetSocketAddress from, byte[] datagram, int length) {
-        if (socket == 0) {
-            core.receive(now(), from, datagram, length);
-        } else {
-            core.receive(now(), socket, from, datagram, length);
-        }
-    }
-
-    /** A datagram could not be sent to an address of IPv6. */
-    void lacksIpv6() {
-        effects.lacksIpv6();
-    }
-
-    /** All that had arrived is taken. */
-    void receivedAll() {
-        core.answerStranger(now());
-        settle();
-    }
-
     /** Sends what was written, and sets the alarm for what is due next. */
     private void settle() {
-        if (!channel.isOpen()) {
+        if (!sockets.isOpen()) {
             return;
         }
-        channel.flush();
+        sockets.flush();
         long wakeAt = core.wakeAt();
         if (wakeAt < alarmAt) {
             if (alarm != null) {
@@ -366,7 +347,7 @@ public final class UdpMesh implements Link {
         alarmAt = Long.MAX_VALUE;
         alarm = null;
         try {
-            if (channel.isOpen()) {
+            if (sockets.isOpen()) {
                 core.tick(now());
             }
         } finally {
@@ -382,10 +363,9 @@ public final class UdpMesh implements Link {
             seeds.remember(core);
             core.close(now());
             effects.close();
-            channel.flush();
-            Future<?> unused = channel.close();
+            sockets.close();
             // Not before: an event loop that shuts down closes its channels first.
-            unused = loop.shutdownGracefully(0, CLOSING_MILLIS, TimeUnit.MILLISECONDS);
+            Future<?> unused = loop.shutdownGracefully(0, CLOSING_MILLIS, TimeUnit.MILLISECONDS);
         });
         if (open && !loop.next().inEventLoop()) {
             loop.terminationFuture().awaitUninterruptibly(CLOSING_MILLIS);

@@ -13,11 +13,22 @@ import org.jspecify.annotations.Nullable;
  * @param bind address and port; the address that stands for all of them is IPv4 and IPv6, port 0 is any free one
  * @param bootstrap members to begin with
  * @param peersFile where to remember other members, so that the next start does not depend on those; null to forget them
+ * @param tcp whether to accept TCP connections at the same port number
  */
 public record UdpSettings(
-        InetSocketAddress bind, List<BootstrapPeer> bootstrap, @Nullable Path peersFile, MeshSettings mesh) {
+        InetSocketAddress bind,
+        List<BootstrapPeer> bootstrap,
+        @Nullable Path peersFile,
+        MeshSettings mesh,
+        boolean tcp) {
     public UdpSettings {
         bootstrap = List.copyOf(bootstrap);
+    }
+
+    /** Accepts TCP too. */
+    public UdpSettings(
+            InetSocketAddress bind, List<BootstrapPeer> bootstrap, @Nullable Path peersFile, MeshSettings mesh) {
+        this(bind, bootstrap, peersFile, mesh, true);
     }
 
     /** Listens on all addresses. */

@@ -70,9 +70,9 @@ class IdleMeshTest {
     @Test
     void anIdleLinkCostsUnderAMegabyteADayAndAddressesAreRenewedHourly() {
         MeshStatus.Sent before = left.core.status().sent();
-        network.runFor(3_000 * SECOND);
+        network.runFor(2_700 * SECOND);
         assertEquals(0, announcementDatagrams(left, hub));
-        network.runFor(4_200 * SECOND);
+        network.runFor(4_500 * SECOND);
         MeshStatus.Sent after = left.core.status().sent();
 
         long bytesPerDay =

@@ -14,6 +14,7 @@ import io.netty.channel.MultiThreadIoEventLoopGroup;
 import io.netty.channel.SimpleChannelInboundHandler;
 import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.DatagramPacket;
+import io.netty.channel.socket.nio.NioDatagramChannel;
 import io.netty.util.concurrent.Future;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
@@ -156,7 +157,7 @@ class UdpMeshTest {
         AtomicInteger reads = new AtomicInteger();
         CountDownLatch datagrams = new CountDownLatch(200);
         EventLoopGroup loop = new MultiThreadIoEventLoopGroup(1, NioIoHandler.newFactory());
-        Channel channel = UdpMesh.socket(loop, 1452, new SimpleChannelInboundHandler<DatagramPacket>() {
+        Channel channel = MeshSockets.socket(loop, 1452, new SimpleChannelInboundHandler<DatagramPacket>() {
                     @Override
                     protected void channelRead0(ChannelHandlerContext context, DatagramPacket packet) {
                         datagrams.countDown();
@@ -167,6 +168,7 @@ class UdpMeshTest {
                         reads.incrementAndGet();
                     }
                 })
+                .channel(NioDatagramChannel.class)
                 .option(ChannelOption.SO_RCVBUF, 1 << 20)
                 .option(ChannelOption.AUTO_READ, false)
                 .bind(InetAddress.getLoopbackAddress(), 0)
@@ -178,7 +180,7 @@ class UdpMeshTest {
             }
             channel.config().setAutoRead(true);
             assertTrue(datagrams.await(PATIENCE_SECONDS, TimeUnit.SECONDS));
-            assertTrue(reads.get() <= 1 + 200 / UdpMesh.DATAGRAMS_PER_READ, reads + " reads");
+            assertTrue(reads.get() <= 1 + 200 / MeshSockets.DATAGRAMS_PER_READ, reads + " reads");
         } finally {
             channel.close().sync();
             Future<?> unused = loop.shutdownGracefully(0, 1, TimeUnit.SECONDS);

@@ -1,0 +1,2 @@
+/** Small networks behind home routers, in virtual time. */
+package io.omerta.node.mesh.homes;
