@@ -28,6 +28,7 @@ import io.omerta.scenarios.run.verdict.EvidenceBadge;
 import io.omerta.scenarios.run.verdict.ExpectationVerdict;
 import io.omerta.scenarios.run.verdict.FigureChecks;
 import io.omerta.scenarios.run.verdict.MissedPrecision;
+import io.omerta.scenarios.run.verdict.ReplicationVerdicts;
 import io.omerta.scenarios.run.warning.EarlyEnds;
 import io.omerta.scenarios.run.warning.EqualVariants;
 import io.omerta.scenarios.run.warning.UnheardModels;
@@ -160,6 +161,9 @@ public final class OutcomeAssembly {
         tables.addAll(VariantTables.of(scenario, metrics));
         coverage = coverage.plus(attackCoverage());
         for (Part part : parts) {
+            tables.addAll(ReplicationVerdicts.badClubs(
+                    part.variant(), part.scenario(), part.findings(), seed -> context.command()
+                            .ofReplication(part.variant(), seed)));
             if (part.scenario().swarm() != null) {
                 tables.add(SwarmTable.of(part.scenario().swarm(), part.variant(), part.findings()));
             }
@@ -269,6 +273,7 @@ public final class OutcomeAssembly {
     private List<Verdict> verdicts(Part part, Study study, List<Metric> metrics) {
         LongFunction<String> replay = seed -> context.command().ofReplication(part.variant(), seed);
         List<Verdict> verdicts = new ArrayList<>(study.verdicts(replay));
+        verdicts.replaceAll(verdict -> ReplicationVerdicts.required(verdict, part.scenario(), part.findings(), replay));
         List<Verdict> ofPlugins = PluginCheck.of(part.scenario(), part.findings());
         ofPlugins.forEach(own -> verdicts.removeIf(verdict -> verdict.id().equals(own.id())));
         verdicts.addAll(ofPlugins);
