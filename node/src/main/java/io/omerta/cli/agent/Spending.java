@@ -2,13 +2,13 @@ package io.omerta.cli.agent;
 
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
@@ -240,9 +240,7 @@ final class Spending {
                                     > Math.max(SPAN.toMillis(), each.getValue().millis()));
             T result = change.apply(entries);
             if (!entries.equals(before)) {
-                Path draft = file.resolveSibling(file.getFileName() + ".draft");
-                Files.write(draft, JSON.writeValueAsBytes(entries));
-                Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+                DurableFile.write(file, JSON.writeValueAsBytes(entries));
             }
             return result;
         }

@@ -1,5 +1,7 @@
 package io.omerta.cli.node;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
@@ -7,6 +9,7 @@ import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.service.NodeBackup;
 import io.omerta.scenarios.model.InvalidInputException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -15,8 +18,11 @@ import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.ParameterException;
 import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
 
 /** Makes a node of a copy of it. */
 @Command(
@@ -26,11 +32,15 @@ import picocli.CommandLine.Parameters;
 final class NodeRestoreCommand implements Callable<Integer> {
     private final Terminal terminal;
 
+    @Spec
+    private CommandSpec spec;
+
     @Parameters(
             index = "0",
+            arity = "0..1",
             paramLabel = "BACKUP",
             description = "What \"omerta node backup\" has written, or a folder with identity.key and network.key.")
-    private Path from = Path.of("");
+    private @Nullable Path from;
 
     @Mixin
     private NodeIdentityOptions node;
@@ -48,8 +58,14 @@ final class NodeRestoreCommand implements Callable<Integer> {
             names = "--invite",
             paramLabel = "INVITE",
             description =
-                    "An invite from a member. It supplies addresses and the network's terms, which keys alone lack.")
+                    "An invite from a member. It supplies addresses and the network's terms, and the node trusts that member.")
     private @Nullable String invite;
+
+    @Option(
+            names = "--confirm",
+            description =
+                    "Let the running, restored node pay although some peers have not answered. If one of them holds a later payment, the next one is a double spend.")
+    private boolean confirms;
 
     NodeRestoreCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -57,8 +73,17 @@ final class NodeRestoreCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
+        if (confirms) {
+            return confirm();
+        }
+        if (from == null) {
+            throw new ParameterException(spec.commandLine(), "Missing required parameter: 'BACKUP'");
+        }
         List<BootstrapPeer> members =
                 ask.stream().map(NodeRestoreCommand::member).toList();
+        if (Files.isDirectory(from)) {
+            terminal.err().println("asking members for this node's chain, for up to two minutes");
+        }
         NodeBackup.restore(
                 from.toAbsolutePath(),
                 node.folder(),
@@ -68,6 +93,17 @@ final class NodeRestoreCommand implements Callable<Integer> {
                 NodeIdentityOptions.firstLine(sealFile));
         terminal.out().println("restored: " + node.folder().root());
         terminal.out().println("start it only if the original does not run any more");
+        return CliExit.HELD.code();
+    }
+
+    private int confirm() {
+        if (from != null || invite != null || sealFile != null || !ask.isEmpty()) {
+            throw new InvalidInputException(
+                    "--confirm is a later step: restore without it, start the node, and read what \"omerta node status\" says about the risk");
+        }
+        ObjectNode request =
+                JsonNodeFactory.instance.objectNode().put("command", "restore").put("confirm", true);
+        NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), false, terminal);
         return CliExit.HELD.code();
     }
 

@@ -47,14 +47,18 @@ public final class ChainRecovery implements Machine {
         /** They know the head of a longer chain, but not its blocks. Protocol v1 only. */
         BLOCKS_MISSING("a neighbour has seen later blocks of this node, but nobody who is connected has them", false),
         /** The folder is a copy: had the original gone on, that would show by now or soon. */
-        LISTENING("this folder was copied or restored: the node listens whether the original still runs", false),
+        LISTENING(
+                "this folder was copied or restored: the node listens whether the original still runs, by default for a minute",
+                false),
         /** The same, after the usual time for it. */
         AMONG_STRANGERS(
                 "this folder was copied or restored, and no neighbour knows its chain: the node waits for one who does,"
                         + " by default for ten minutes",
                 false),
         /** What is signed with a clock that is ahead cannot be taken back. */
-        CLOCK_IN_DOUBT("the neighbours have not confirmed this node's clock, which may be ahead", false),
+        CLOCK_IN_DOUBT(
+                "the neighbours have not confirmed this node's clock, which may be wrong; check the date and time of this computer",
+                false),
         /** The chain is as long as others know it. */
         WHOLE("the chain is whole", true),
         /** Blocks are lost, and the chain continues after them. */
@@ -344,6 +348,7 @@ public final class ChainRecovery implements Machine {
             ChainRequest request = read.record();
             boolean has = chain != null
                     && !mayBeNew()
+                    && contradiction == null
                     && request.owner().equals(chain.owner())
                     && request.fromHeight() >= chain.firstHeight()
                     && request.fromHeight() <= chain.height();

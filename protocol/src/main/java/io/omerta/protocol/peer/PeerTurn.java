@@ -198,10 +198,7 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings {
         PeerId owner = head.header().owner();
         long nowMillis = nowMillis();
         if (owner.equals(peer.setup.identity().peerId())) {
-            if (!ownChain().contains(head.checkpoint(peer.setup.identity().hasher()))) {
-                peer.observer.refused(
-                        PeerRefusal.ANOTHER_SELF, "height " + head.header().height());
-            }
+            peer.recovery.meetOwn(head, this);
             return;
         }
         if (peer.views.observe(head, nowMillis) instanceof Sighting.Forked forked) {

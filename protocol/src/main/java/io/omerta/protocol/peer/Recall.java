@@ -142,7 +142,7 @@ public final class Recall {
 
     /** What a peer knows of a neighbour who asks. */
     public static Answer of(Peer peer, PeerId asker) {
-        return of(peer.money().orElse(null), peer.knowledge().view(asker), asker, List.of());
+        return peer.recalled(asker);
     }
 
     /** @param met peers that the ledger may not know */

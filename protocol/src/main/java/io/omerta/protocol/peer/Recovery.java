@@ -1,17 +1,23 @@
 package io.omerta.protocol.peer;
 
+import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.ChainGap;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.SignedHeader;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.steward.Stewardship;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,6 +49,7 @@ public final class Recovery {
     private long retryMillis = FIRST_RETRY_MILLIS;
     private long concludesMillis;
     private int asked;
+    private @Nullable Hash comparedLock;
 
     Recovery(PeerParts parts) {
         this.parts = parts;
@@ -60,6 +67,20 @@ public final class Recovery {
         return peer.money()
                 .map(money -> RestoredAccount.of(money).formerMillis())
                 .orElse(Long.MIN_VALUE);
+    }
+
+    /** The blocks with which a steward's admissions agree again with its member list, if its chain has a gap. */
+    public static List<Struct> readmissions(Peer peer) {
+        PeerId self = peer.chain().owner();
+        Membership members = peer.members();
+        if (!peer.stewardship().hasGap()
+                || members.number() == 0
+                || !members.steward().equals(Optional.of(self))) {
+            return List.of();
+        }
+        Set<PeerId> others = new TreeSet<>(members.listed());
+        others.remove(self);
+        return peer.stewardship().readmissions(others);
     }
 
     /** Whether a peer may continue without all its blocks. Protocol v1 reads money from whole chains. */
@@ -82,7 +103,11 @@ public final class Recovery {
     }
 
     private List<PeerId> met() {
-        return Stream.concat(neighbours.stream(), parts.views.peers().stream()).toList();
+        List<PeerId> listed =
+                parts.v2 == null ? List.of() : parts.v2.members().membership().listed();
+        return Stream.of(listed, neighbours, parts.views.peers())
+                .flatMap(Collection::stream)
+                .toList();
     }
 
     /** Sees each input first, and returns whether it concerns no other part. */
@@ -124,6 +149,9 @@ public final class Recovery {
             concludesMillis = account.answers() > 0 ? afterGossip(turn) : 0;
             expectAll(account);
             turn.startTimer(TIMER, 0);
+        }
+        if (input instanceof Input.TimerFired) {
+            compareLastLock(account, turn);
         }
         if (account.hasTwin()) {
             turn.refused(PeerRefusal.ANOTHER_SELF, "a lock since the restore");
@@ -199,6 +227,7 @@ public final class Recovery {
                     && head.isSignedByOwner(identity.hasher(), identity.verifier())) {
                 meetOwn(head, turn);
             }
+            compareLastLock(account, turn);
         }
         if (!account.silent().contains(from)) {
             return;
@@ -230,10 +259,32 @@ public final class Recovery {
             }
         } else if (told.height() >= own.firstHeight()) {
             // Only a peer that was offline at the restore knew these blocks.
-            account.noteGap();
-            turn.append(PeerJournal.Part.VERSION, new byte[] {PeerJournal.WITH_GAP});
-            turn.command(new SessionCommand.Record(ChainGap.after(own, told).toBody()));
+            recordGap(account, told, turn);
         }
+    }
+
+    /** Neighbours store a chain's head only now and then, so a chain can seem whole and still lack a payment. */
+    private void compareLastLock(RestoredAccount account, PeerTurn turn) {
+        MoneyLock last = account.lastLock().orElse(null);
+        if (last == null || Objects.equals(last.id(), comparedLock) || !allowsGap(parts.setup, turn.nowMillis())) {
+            return;
+        }
+        comparedLock = last.id();
+        Chain own = turn.ownChain();
+        List<Block> blocks = own.blocks(own.height());
+        long signedMillis = 1_000 * (last.startSeconds() + RestoredAccount.BACKDATED_SECONDS);
+        if (signedMillis > blocks.get(0).timeMillis()
+                && signedMillis <= account.formerMillis()
+                && !parts.reserve.stewardship().locksIn(blocks.stream()).contains(last.id())) {
+            recordGap(account, null, turn);
+        }
+    }
+
+    private static void recordGap(RestoredAccount account, @Nullable Checkpoint head, PeerTurn turn) {
+        account.noteGap();
+        turn.append(PeerJournal.Part.VERSION, new byte[] {PeerJournal.WITH_GAP});
+        turn.command(
+                new SessionCommand.Record(ChainGap.after(turn.ownChain(), head).toBody()));
     }
 
     private static boolean isBeforeGap(Chain chain, Checkpoint block) {

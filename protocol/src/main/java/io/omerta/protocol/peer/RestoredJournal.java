@@ -8,9 +8,11 @@ import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionsLeftBehind;
+import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,6 +52,24 @@ public final class RestoredJournal {
     }
 
     /**
+     * A backup's journal in which an inviter is an anchor, as for a newcomer. Balances older than the grace period come only from
+     * trusted peers, and those of the backup may be gone.
+     */
+    public static List<byte[]> trusting(Peer.Setup setup, long nowNanos, List<byte[]> journal, PeerId inviter) {
+        Peer restored = started(setup, nowNanos, journal);
+        restored.money()
+                .filter(money -> !money.belief().isExcluded(inviter)
+                        && !inviter.equals(setup.identity().peerId()))
+                .ifPresent(money -> money.trust(
+                        inviter,
+                        Math.max(
+                                MoneySetup.INTRODUCED_MICROS,
+                                money.belief()
+                                        .believedMicros(inviter, money.books().nowSeconds()))));
+        return withoutSessions(restored, PeerJournal.split(journal), List.of());
+    }
+
+    /**
      * A journal from which a peer with the whole chain is restored, which takes up none of its earlier sessions.
      *
      * @param journal as it was found
@@ -57,9 +77,16 @@ public final class RestoredJournal {
      * @throws IllegalArgumentException if the journal was written by another version of the program
      */
     public static List<byte[]> of(Peer.Setup setup, long nowNanos, List<byte[]> journal, List<Block> added) {
-        PeerJournal parts = PeerJournal.split(journal);
-        Peer restored = new Peer(setup, PeerObserver.none());
-        restored.on(nowNanos, new Input.Start(journal), new NoEffects());
+        return withoutSessions(started(setup, nowNanos, journal), PeerJournal.split(journal), added);
+    }
+
+    private static Peer started(Peer.Setup setup, long nowNanos, List<byte[]> journal) {
+        Peer peer = new Peer(setup, PeerObserver.none());
+        peer.on(nowNanos, new Input.Start(journal), new NoEffects());
+        return peer;
+    }
+
+    private static List<byte[]> withoutSessions(Peer restored, PeerJournal parts, List<Block> added) {
         return new PeerJournal(
                         SessionsLeftBehind.journal(restored.sessionSetup(), parts.sessions(), added),
                         restored.gossip().checkpoint(),

@@ -7,7 +7,6 @@ import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.gossip.ItemType;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
-import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
@@ -128,25 +127,14 @@ final class PeerNode {
                 run();
                 return;
             }
-            Peer past = new Peer(setup(), PeerObserver.none());
-            past.on(mesh.nowNanos, new Input.Start(journal.readAll()), new NoEffects());
-            recollection = new ChainRecovery(new ChainRecovery.Setup(
-                    identity,
-                    past.chain(),
-                    true,
-                    new Addresses(),
-                    asker -> Recall.of(past, asker),
-                    ChainRecovery.Patience.USUAL));
+            recollection = ChainRecovery.ofBackup(setup(), mesh.nowNanos, journal.readAll());
             take(new Input.Start(List.of()));
             connections.forEach(command -> take(command.toInput()));
         });
     }
 
     private void goOn(ChainRecovery done) {
-        if (done.isCopy()) {
-            journal.replace(RestoredJournal.of(setup(), mesh.nowNanos, journal.readAll(), done.added()));
-        }
-        Peer.journalOfSigned(done.statements(), mesh.nowNanos / 1_000_000).forEach(journal::append);
+        journal.replace(RestoredJournal.of(setup(), mesh.nowNanos, journal.readAll(), done));
         recollection = null;
         run();
     }
@@ -164,7 +152,7 @@ final class PeerNode {
         }
         if (listening != null) {
             listening.on(mesh.nowNanos, input, new Host(life));
-            if (listening.state() == ChainRecovery.State.WHOLE) {
+            if (listening.state().isFinal() && listening.state() != ChainRecovery.State.FORKED) {
                 goOn(listening);
             }
             return;
@@ -179,10 +167,7 @@ final class PeerNode {
     }
 
     void receive(int from, byte[] payload) {
-        if (recollection == null && !isAway && Recall.isQuestion(payload)) {
-            new Host(life).send(from, Recall.of(peer, mesh.peer(from)).toFrame());
-            return;
-        }
+
         take(new Input.MessageReceived(from, payload));
     }
 

@@ -47,6 +47,7 @@ final class Inquiry implements AutoCloseable {
     Inquiry(
             NodeIdentity identity,
             Chain chain,
+            long formerMillis,
             Function<List<byte[]>, CompletableFuture<Boolean>> areOfAnother,
             ChainRecovery.Patience patience,
             HostClock clock,
@@ -55,7 +56,14 @@ final class Inquiry implements AutoCloseable {
         this.areOfAnother = areOfAnother;
         this.numbers = new PeerNumbers(identity.peerId(), NEIGHBOURS_MAX);
         this.recollection = new ChainRecovery(new ChainRecovery.Setup(
-                identity, chain, false, numbers, asker -> new Recall.Answer(null, List.of()), patience));
+                identity,
+                chain,
+                false,
+                numbers,
+                asker -> new Recall.Answer(null, List.of()),
+                patience,
+                false,
+                formerMillis));
         this.host = LiveHost.start(
                 new LiveHost.Setup(
                         "inquiry",

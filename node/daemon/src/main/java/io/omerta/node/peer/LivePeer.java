@@ -133,9 +133,14 @@ public final class LivePeer implements AutoCloseable {
 
         /** The time that a peer with this journal has written last. */
         public long lastWrittenMillis(List<byte[]> journal) {
+            return writtenMillis(past(journal));
+        }
+
+        /** The peer as a journal has left it, to be looked at. */
+        public Peer past(List<byte[]> journal) {
             Peer past = new Peer(apart(), PeerObserver.none());
             past.on(0, new Input.Start(journal), new NoEffects());
-            return writtenMillis(past);
+            return past;
         }
 
         /**
@@ -144,6 +149,11 @@ public final class LivePeer implements AutoCloseable {
          */
         public List<byte[]> restored(List<byte[]> journal) {
             return RestoredJournal.of(apart(), lastWrittenMillis(journal) * 1_000_000, journal, List.of());
+        }
+
+        /** See {@link RestoredJournal#trusting}. */
+        public List<byte[]> trusting(List<byte[]> journal, PeerId inviter, long nowMillis) {
+            return RestoredJournal.trusting(apart(), nowMillis * 1_000_000, journal, inviter);
         }
 
         /** For work on a journal: without a recording, neighbours or machines. */
@@ -293,11 +303,11 @@ public final class LivePeer implements AutoCloseable {
         Peer past = new Peer(unrecorded(), PeerObserver.none());
         past.on(ports.clock().wallNanos(), new Input.Start(ports.journal().readAll()), new NoEffects());
         ChainRecovery recollection = new ChainRecovery(
-                new ChainRecovery.Setup(
-                        self.identity(),
-                        past.chain(),
+                ChainRecovery.Setup.of(
+                        unrecorded(),
+                        past,
+                        nowMillis(),
                         caution.isCopy(),
-                        numbers,
                         asker -> {
                             synchronized (past) {
                                 return Recall.of(past, asker);
@@ -365,10 +375,10 @@ public final class LivePeer implements AutoCloseable {
         if (recollection.isCopy()) {
             List<byte[]> journal = ports.journal().readAll();
             ports.journal()
-                    .replace(
-                            RestoredJournal.of(unrecorded(), ports.clock().wallNanos(), journal, recollection.added()));
+                    .replace(RestoredJournal.of(unrecorded(), ports.clock().wallNanos(), journal, recollection));
+        } else {
+            append(Peer.journalOfSigned(recollection.statements(), nowMillis()));
         }
-        append(Peer.journalOfSigned(recollection.statements(), nowMillis()));
         Life next = acting();
         synchronized (this) {
             life = next;
@@ -394,6 +404,12 @@ public final class LivePeer implements AutoCloseable {
     /** Why the peer takes part in nothing yet, in words; empty if it does. */
     public Optional<ChainRecovery.State> listening() {
         return Optional.ofNullable(life.recollection()).map(ChainRecovery::state);
+    }
+
+    /** Whether it listens because it may have forgotten something that it has signed. */
+    public boolean listensAsCopy() {
+        ChainRecovery recollection = life.recollection();
+        return recollection != null && recollection.isCopy();
     }
 
     /**

@@ -28,21 +28,34 @@ public final class LostChain {
     private static final int INPUTS_MAX = 1_024;
     private static final long INPUT_BYTES_MAX = 64 << 20;
     private static final long POLL_MILLIS = 200;
+    private static final long ANSWERS_NANOS = 10_000_000_000L;
 
     private volatile @Nullable Link link;
 
-    private LostChain() {}
+    private final boolean allowsGap;
+
+    /** When the first member answered. */
+    private volatile @Nullable Long answeredNanos;
+
+    private LostChain(boolean allowsGap) {
+        this.allowsGap = allowsGap;
+    }
 
     /**
      * Asks the peers of a link for the chain.
      *
+     * @param allowsGap whether a part of the chain will do, or a new first block if the members have none
      * @param open begins to carry messages; closed at the end
      * @return the longest chain that is known to them, or nothing if nobody knows it in time
      */
     public static Optional<Chain> fetch(
-            NodeIdentity identity, HostClock clock, Duration patience, Function<LinkListener, Link> open)
+            NodeIdentity identity,
+            boolean allowsGap,
+            HostClock clock,
+            Duration patience,
+            Function<LinkListener, Link> open)
             throws InterruptedException {
-        return new LostChain().ask(identity, clock, patience, open);
+        return new LostChain(allowsGap).ask(identity, clock, patience, open);
     }
 
     private Optional<Chain> ask(
@@ -82,13 +95,20 @@ public final class LostChain {
                         carrier,
                         new HostListener() {}),
                 recollection);
-        try (Link carrying = open.apply(new Received(host, numbers))) {
+        try (Link carrying = open.apply(new Received(host, numbers, this::answered))) {
             link = carrying;
             long until = System.nanoTime() + patience.toNanos();
             while (System.nanoTime() < until) {
                 Optional<Chain> found = host.look(() -> found(recollection)).get();
                 if (found.isPresent()) {
                     return found;
+                }
+                Long answered = answeredNanos;
+                if (allowsGap && answered != null && System.nanoTime() - answered > ANSWERS_NANOS) {
+                    // The node's first start asks for the rest.
+                    return host.look(() -> Optional.ofNullable(recollection.chain()))
+                            .get()
+                            .or(() -> Optional.of(Chain.begin(0, identity.signer(), identity.hasher())));
                 }
                 Thread.sleep(POLL_MILLIS);
             }
@@ -97,6 +117,12 @@ public final class LostChain {
             throw new IllegalStateException(e.getCause());
         } finally {
             host.halt();
+        }
+    }
+
+    private void answered() {
+        if (answeredNanos == null) {
+            answeredNanos = System.nanoTime();
         }
     }
 
@@ -110,9 +136,10 @@ public final class LostChain {
                 : Optional.empty();
     }
 
-    private record Received(LiveHost host, PeerNumbers numbers) implements LinkListener {
+    private record Received(LiveHost host, PeerNumbers numbers, Runnable answered) implements LinkListener {
         @Override
         public void received(PeerId from, byte[] message) {
+            answered.run();
             host.receive(numbers.number(from), message);
         }
 

@@ -6,9 +6,9 @@ import io.omerta.node.link.Link;
 import io.omerta.node.link.LinkListener;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.peer.ChainRecovery;
-import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.Recall;
+import io.omerta.protocol.peer.Recovery;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.PeerId;
 import java.util.LinkedHashSet;
@@ -44,6 +44,9 @@ public final class ReturnGate<L extends Link> implements Link {
             LivePeer peer,
             Runnable overtaken,
             HostListener listener) {}
+
+    /** @param formerMillis up to when unknown blocks and locks are from before a restore */
+    private record Signed(Chain chain, long formerMillis) {}
 
     /** So long a standstill is an absence: neighbours take a peer for gone by then, and a copy begins soon after. */
     private static final long SLEEP_NANOS = 45_000_000_000L;
@@ -137,8 +140,8 @@ public final class ReturnGate<L extends Link> implements Link {
             isAsking = true;
             long absence = absences;
             var unused = setup.peer()
-                    .look(Peer::chain)
-                    .thenAcceptAsync(chain -> begin(chain, absence), thread)
+                    .look(peer -> new Signed(peer.chain(), Recovery.formerMillis(peer)))
+                    .thenAcceptAsync(signed -> begin(signed, absence), thread)
                     .exceptionally(busy -> askLater());
         }
     }
@@ -149,14 +152,15 @@ public final class ReturnGate<L extends Link> implements Link {
         return null;
     }
 
-    private synchronized void begin(Chain chain, long absence) {
+    private synchronized void begin(Signed signed, long absence) {
         if (thread.isShutdown()) {
             return;
         }
-        long sinceMillis = Math.floorDiv(leftNanos - UNNOTICED_NANOS, NANOS_PER_MILLI);
+        long sinceMillis = Math.max(signed.formerMillis(), Math.floorDiv(leftNanos - UNNOTICED_NANOS, NANOS_PER_MILLI));
         Inquiry begun = new Inquiry(
                 setup.identity(),
-                chain,
+                signed.chain(),
+                signed.formerMillis(),
                 held -> areOfAnother(held, sinceMillis),
                 setup.patience(),
                 setup.clock(),

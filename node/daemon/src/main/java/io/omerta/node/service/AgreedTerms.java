@@ -1,15 +1,10 @@
 package io.omerta.node.service;
 
-import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.wire.PeerId;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.Instant;
 import java.util.SortedMap;
 
@@ -114,13 +109,10 @@ public final class AgreedTerms {
     }
 
     static void replace(NodeFolder folder, NetworkTerms terms, NetworkTerms.Metered metered) {
-        Path next = folder.root().resolve("terms.next");
         try {
-            Files.deleteIfExists(next);
-            TermsFile.write(next, NetworkTerms.of(terms.parameters(), terms.grantsMicros(), terms.start(), metered));
-            Files.move(next, folder.terms(), StandardCopyOption.ATOMIC_MOVE);
-        } catch (IOException e) {
-            throw new NodeRefusedException(folder.terms() + ": cannot be written: " + FileTrouble.reason(e), e);
+            TermsFile.write(
+                    folder.terms(), NetworkTerms.of(terms.parameters(), terms.grantsMicros(), terms.start(), metered));
+
         } catch (IllegalArgumentException e) {
             throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
         }

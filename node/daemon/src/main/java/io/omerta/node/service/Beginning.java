@@ -69,7 +69,10 @@ final class Beginning {
                         isClockConfirmed,
                         done -> {
                             origin.settle();
-                            if (done.isCopy()) {
+                            if (done.state() == ChainRecovery.State.WITH_GAP) {
+                                log.warn(
+                                        "no neighbour has the last blocks of this node: its chain continues after a gap, which costs no money");
+                            } else if (done.isCopy()) {
                                 log.info(
                                         "the chain is whole",
                                         "blocks that neighbours gave back",

@@ -61,6 +61,11 @@ final class ClockVotes {
         return 2 * weight(now, theirs -> theirs < now.computerNanos() - SKEW_NANOS) <= weight(now, theirs -> true);
     }
 
+    /** Whether at most half of the neighbours, by weight, have a later time than the computer. */
+    synchronized boolean isNotBehind(Reading now) {
+        return 2 * weight(now, theirs -> theirs > now.computerNanos() + SKEW_NANOS) <= weight(now, theirs -> true);
+    }
+
     /** Who agrees with neither abstains. Among neighbours that cannot tell, the computer is right. */
     synchronized Verdict between(Reading now) {
         if (!isCurrent(now) || votes.isEmpty()) {

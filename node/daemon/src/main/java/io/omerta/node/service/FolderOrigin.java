@@ -1,10 +1,6 @@
 package io.omerta.node.service;
 
-import static java.nio.file.StandardOpenOption.CREATE;
-import static java.nio.file.StandardOpenOption.SYNC;
-import static java.nio.file.StandardOpenOption.TRUNCATE_EXISTING;
-import static java.nio.file.StandardOpenOption.WRITE;
-
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -34,22 +30,22 @@ final class FolderOrigin {
 
     /** Folders of earlier versions have no mark, and are taken for originals. */
     boolean isCopy() throws IOException {
-        return Files.exists(mark) && !read().equals(entry());
+        return Files.exists(mark) && !FileEntry.of(marked).matches(read());
     }
 
     /** This is the original from now on. */
     void settle() {
-        write(() -> entry());
+        write(mark, () -> FileEntry.of(marked).text());
     }
 
     /** The folder counts as a copy at the next start. */
     void doubt() {
-        write(() -> DOUBTFUL);
+        write(mark, () -> DOUBTFUL);
     }
 
     /** The folder is no node, whatever is in it, until it is {@linkplain #doubt doubted}. */
     void beginRestoring() {
-        write(() -> RESTORING);
+        write(mark, () -> RESTORING);
     }
 
     /** Whether a restore into the folder has begun and not ended. */
@@ -59,7 +55,7 @@ final class FolderOrigin {
 
     /** The folder is no node, whatever is in it, until it is {@linkplain #settle settled}. */
     void beginMaking() {
-        write(() -> MAKING);
+        write(mark, () -> MAKING);
     }
 
     /** Whether the making of a node in the folder has begun and not ended. */
@@ -83,18 +79,11 @@ final class FolderOrigin {
         String get() throws IOException;
     }
 
-    private void write(Content content) {
+    private static synchronized void write(Path mark, Content content) {
         try {
-            Files.writeString(mark, content.get() + "\n", CREATE, TRUNCATE_EXISTING, WRITE, SYNC);
+            DurableFile.write(mark, content.get() + "\n");
         } catch (IOException e) {
             throw new NodeRefusedException(mark + ": cannot be written: " + FileTrouble.reason(e), e);
         }
-    }
-
-    /** The time is that of the last change of the entry, which no tool can set. */
-    private String entry() throws IOException {
-        return marked.getFileSystem().supportedFileAttributeViews().contains("unix")
-                ? Files.getAttribute(marked, "unix:ino") + " " + Files.getAttribute(marked, "unix:ctime")
-                : "unknown";
     }
 }

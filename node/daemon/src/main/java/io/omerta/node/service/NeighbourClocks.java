@@ -81,12 +81,19 @@ final class NeighbourClocks implements AutoCloseable {
         return votes.isNotAhead(now) && clock.guard(now);
     }
 
+    /** The same after a restore. Its time separates forgotten statements from new ones, so the clock must not be behind either. */
+    boolean confirmExactly() {
+        askTheNew();
+        Reading now = clock.read();
+        return votes.isNotAhead(now) && votes.isNotBehind(now) && clock.guard(now);
+    }
+
     private void look() {
         Reading now = clock.read();
         votes.keep(neighbours::areConnected);
         settlingLooks = now.jumps() == jumps ? Math.max(0, settlingLooks - 1) : LOOKS_TO_SETTLE;
         jumps = now.jumps();
-        boolean isInDoubt = now.isHeld() || !votes.isNotAhead(now);
+        boolean isInDoubt = now.isHeld() || !votes.isNotAhead(now) || !votes.isNotBehind(now);
         boolean all = looks % (isInDoubt ? LOOKS_WHILE_IN_DOUBT : LOOKS_BETWEEN_QUESTIONS) == 0 || settlingLooks > 0;
         if (looks++ % LOOKS_WHILE_IN_DOUBT == 0) {
             asked.removeAll(neighbours.withOtherClocks());

@@ -1,12 +1,12 @@
 package io.omerta.node.service;
 
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.KeyFile;
 import io.omerta.node.identity.NetworkKey;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.util.List;
 
@@ -59,7 +59,7 @@ final class NetworkKeys {
             if (!areChanging()) {
                 KeyFile.create(former, KeyFile.Kind.NETWORK, present.secret(), null, new SecureRandom());
             }
-            Files.move(written, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
+            DurableFile.rename(written, file);
         } catch (IOException e) {
             throw new NodeRefusedException(file + ": cannot be written: " + FileTrouble.reason(e), e);
         }

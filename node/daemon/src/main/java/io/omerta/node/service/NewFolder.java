@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -89,7 +90,7 @@ final class NewFolder {
     private List<String> names() throws IOException {
         try (Stream<Path> content = Files.list(root)) {
             return content.map(file -> file.getFileName().toString())
-                    .filter(name -> !name.equals(LOCK))
+                    .filter(name -> !name.equals(LOCK) && !name.equals(FolderOrigin.FILE + DurableFile.DRAFT))
                     .toList();
         }
     }

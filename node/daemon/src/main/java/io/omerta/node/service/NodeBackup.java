@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
@@ -21,8 +22,6 @@ import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.LinkedHashMap;
@@ -104,7 +103,7 @@ public final class NodeBackup {
     }
 
     /**
-     * Makes a node of a copy, or of a folder with the keys, whose chain its neighbours then have to give.
+     * Makes a node of a copy, or of a folder with the keys.
      *
      * @param from what {@link #write} has written, or a folder
      * @param ask further members to ask
@@ -168,6 +167,9 @@ public final class NodeBackup {
             if (!content.containsKey("chain")) {
                 fetch(to, passphrase);
             }
+            if (invite != null) {
+                trustInviter(invite, to, passphrase);
+            }
             PeerId restored =
                     to.identity(passphrase, new SecureRandom()).signer().peerId(); // what cannot be opened is no node
             to.origin().doubt();
@@ -199,13 +201,14 @@ public final class NodeBackup {
                 continue; // of a later version, or no backup at all: nothing is written outside the folder
             }
             Path path = to.root().resolve(file.getKey());
-            Files.write(path, file.getValue(), StandardOpenOption.CREATE_NEW, StandardOpenOption.SYNC);
             if (file.getKey().contains(".key")) {
-                Files.setPosixFilePermissions(path, PosixFilePermissions.fromString("rw-------"));
+                DurableFile.writePrivate(path, file.getValue());
+            } else {
+                DurableFile.write(path, file.getValue());
             }
         }
         if (!content.containsKey("omerta.yaml")) {
-            Files.writeString(to.config(), NodeConfig.template());
+            DurableFile.write(to.config(), NodeConfig.template());
         }
     }
 
@@ -218,9 +221,24 @@ public final class NodeBackup {
                             + "; if its key was changed since, put the network.key of a member beside identity.key, or restore a"
                             + " backup without the invite and give that to \"omerta node rekey\"");
         }
-        Files.deleteIfExists(to.terms());
+
         TermsFile.write(to.terms(), AgreedTerms.of(invite));
+        StewardFile.namedBy(invite).ifPresent(new StewardFile(to)::write);
         introduce(invite.bootstrap(), to);
+    }
+
+    private static void trustInviter(Invite invite, NodeFolder to, char @Nullable [] passphrase) throws IOException {
+        Invite.Terms signed = invite.terms();
+        if (signed == null) {
+            return;
+        }
+        LivePeer.Self self =
+                PeerSetup.self(to, to.identity(passphrase, new SecureRandom()), NodeConfig.read(to.config()));
+        // A time in the future could not be taken back, and no neighbour has checked this computer's clock yet.
+        long millis = Math.min(invite.createdAt().toEpochMilli(), System.currentTimeMillis());
+        try (FileJournal journal = FileJournal.open(to.journal())) {
+            journal.replace(self.trusting(journal.readAll(), signed.inviter(), millis));
+        }
     }
 
     private static void introduce(List<BootstrapPeer> further, NodeFolder to) {
@@ -244,8 +262,9 @@ public final class NodeBackup {
                 members,
                 to.peers(),
                 NodeSettings.ofMesh(config, to).mesh());
+        boolean allowsGap = to.networkTerms().metered() != null;
         Chain chain = LostChain.fetch(
-                        NodeFolder.inProtocol(identity.signer()), HostClock.system(), PATIENCE, listener -> {
+                        NodeFolder.inProtocol(identity.signer()), allowsGap, HostClock.system(), PATIENCE, listener -> {
                             try {
                                 Link link = UdpMesh.open(identity, to.network(), settings, listener);
                                 return link;
@@ -254,9 +273,9 @@ public final class NodeBackup {
                             }
                         })
                 .orElseThrow(() -> NodeRefusedException.passing(
-                        "nobody who could be asked in " + PATIENCE.toMinutes()
-                                + " minutes knows the chain of this identity; try again when members of its network, "
-                                + to.network().networkId() + ", run that have met it",
+                        (allowsGap ? "no member has answered" : "no member has sent the chain of this identity")
+                                + " in " + PATIENCE.toMinutes() + " minutes; try again when members of its network, "
+                                + to.network().networkId() + ", are online, or give a new --invite",
                         null));
         ChainFile.write(to.chain(), chain);
     }

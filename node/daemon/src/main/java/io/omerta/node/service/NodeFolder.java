@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
@@ -274,8 +275,8 @@ public record NodeFolder(Path root) {
      */
     public void found(Chain chain, NetworkTerms terms) {
         try {
-            Files.writeString(config(), NodeConfig.template());
-            Files.writeString(confinement(), "");
+            DurableFile.write(config(), NodeConfig.template());
+            DurableFile.write(confinement(), "");
         } catch (IOException e) {
             throw new NodeRefusedException(config() + ": cannot be written: " + FileTrouble.reason(e), e);
         }
@@ -299,7 +300,7 @@ public record NodeFolder(Path root) {
     /** Writes the members that a new node asks first. */
     public void introduce(List<BootstrapPeer> members) {
         try {
-            Files.write(
+            DurableFile.write(
                     bootstrap(), members.stream().map(BootstrapPeer::toString).toList());
         } catch (IOException e) {
             throw new NodeRefusedException(bootstrap() + ": cannot be written: " + FileTrouble.reason(e), e);

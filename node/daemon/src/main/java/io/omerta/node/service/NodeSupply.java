@@ -119,6 +119,8 @@ final class NodeSupply {
     private String today(SupplyState state) {
         if (!state.isSteward()) {
             return NO_RESERVE;
+        } else if (!steward.maySign()) {
+            return "portions wait until this restored node knows its last payment, and the reserve may still drop; \"omerta node status\" says more";
         } else if (steward.isUnconfirmed()) {
             return UNCONFIRMED;
         } else if (state.members().isEmpty()) {

@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
@@ -11,7 +12,6 @@ import io.omerta.protocol.money.node.MoneyChoices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /** What the protocol engine of a node is started with. */
 final class PeerSetup {
@@ -37,7 +37,7 @@ final class PeerSetup {
     static Recorder recorder(NodeFolder folder, NodeConfig config) throws IOException {
         Path file = folder.recording();
         if (Files.exists(file)) {
-            Files.move(file, file.resolveSibling(file.getFileName() + ".earlier"), StandardCopyOption.REPLACE_EXISTING);
+            DurableFile.rename(file, file.resolveSibling(file.getFileName() + ".earlier"));
         }
         return Recorder.begin(file, config.get(ConfigKey.RECORDING_BYTES));
     }

@@ -1,5 +1,6 @@
 package io.omerta.node.store;
 
+import io.omerta.node.file.DurableFile;
 import io.omerta.protocol.chain.Journal;
 import java.io.Closeable;
 import java.io.IOException;
@@ -176,7 +177,7 @@ public final class FileJournal implements Journal, Closeable {
             write(JournalFormat.mark());
         }
         channel.force(true);
-        forceDirectory();
+        DurableFile.syncFolderOf(file);
         markSynced();
         return scan.isEarlierVersion();
     }
@@ -305,8 +306,7 @@ public final class FileJournal implements Journal, Closeable {
             if (mark != null) { // or after a crash the shorter journal would seem to lack its end
                 mark.write(Math.min(mark.read(), successor.bytes()));
             }
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-            forceDirectory();
+            DurableFile.rename(next, file);
             release();
             channel = successor.channel;
             lock = successor.lock;
@@ -349,17 +349,6 @@ public final class FileJournal implements Journal, Closeable {
     private void write(ByteBuffer bytes) throws IOException {
         while (bytes.hasRemaining()) {
             channel.write(bytes);
-        }
-    }
-
-    /** A new name, too, must survive a crash. */
-    private void forceDirectory() throws IOException {
-        Path directory = file.toAbsolutePath().getParent();
-        if (directory != null
-                && directory.getFileSystem().supportedFileAttributeViews().contains("posix")) {
-            try (FileChannel names = FileChannel.open(directory, StandardOpenOption.READ)) {
-                names.force(true);
-            }
         }
     }
 

@@ -1,11 +1,10 @@
 package io.omerta.node.store;
 
+import io.omerta.node.file.DurableFile;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 
 /**
  * A journal of one entry that members copy between their computers. It keeps an older mark, so that the entry alone decides which
@@ -16,18 +15,13 @@ public final class SharedFile {
 
     private SharedFile() {}
 
-    /** Writes the file and forces it to disk. */
+    /** Creates or replaces the file. */
     public static void write(Path file, byte[] entry) throws IOException {
         ByteBuffer record = JournalFormat.record(JournalFormat.seed(ByteBuffer.wrap(MARK)), entry);
         byte[] content = ByteBuffer.allocate(MARK.length + record.remaining())
                 .put(MARK)
                 .put(record)
                 .array();
-        Files.write(
-                file,
-                content,
-                StandardOpenOption.CREATE,
-                StandardOpenOption.TRUNCATE_EXISTING,
-                StandardOpenOption.SYNC);
+        DurableFile.write(file, content);
     }
 }

@@ -69,8 +69,13 @@ public final class ChainPages implements RequestHandler, AutoCloseable {
         }
     }
 
-    /** The encoded blocks from a height on; no bytes after the end of the chain. */
+    /** The encoded blocks from a height on; no bytes directly after the end of the chain or of a part before a gap. */
     static byte[] page(Chain chain, long fromHeight) {
+        Chain earlier = chain.beforeGap();
+        if (earlier != null && fromHeight < chain.firstHeight()) {
+            // An older auditor stops at the empty page, and finds the chain incomplete instead of invalid.
+            return fromHeight <= earlier.height() + 1 ? page(earlier, fromHeight) : page(chain, chain.firstHeight());
+        }
         if (fromHeight < chain.firstHeight() || fromHeight > chain.height()) {
             return new byte[0];
         }

@@ -3,7 +3,9 @@ package io.omerta.node.supply;
 import io.omerta.node.peer.Gift;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.Recovery;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.steward.SupplyBlocks;
 import io.omerta.protocol.supply.Admitted;
@@ -66,10 +68,11 @@ public final class Steward {
         if (peer.listening().isPresent() || !hasReserve()) {
             return;
         }
+        followMemberList();
         noteWhoIsThere();
         SupplyState state = state();
         long now = state.nowSeconds();
-        boolean mayPay = state.isOnline() && !notes.isUnconfirmed();
+        boolean mayPay = state.isOnline() && !isUnconfirmed() && maySign();
         if (mayPay && notes.decision(now).isEmpty()) {
             notes.decide(now, state.policy().isShort(state.members(), now));
         }
@@ -79,6 +82,21 @@ public final class Steward {
             if (notes.decision(now).orElse(false)) {
                 payNext(state);
             }
+        }
+    }
+
+    /** False while a restored node does not know its last lock. */
+    public boolean maySign() {
+        return look(own -> own.money()
+                .map(RestoredAccount::of)
+                .filter(RestoredAccount::maySign)
+                .isPresent());
+    }
+
+    /** Until the owner confirms, the list that neighbours have returned replaces the admissions that were lost in a gap. */
+    private void followMemberList() {
+        if (isUnconfirmed()) {
+            look(Recovery::readmissions).forEach(this::append);
         }
     }
 
@@ -139,6 +157,7 @@ public final class Steward {
     }
 
     public synchronized void confirm() throws IOException {
+        followMemberList();
         notes.setUnconfirmed(false);
         notes.save();
     }
@@ -167,6 +186,7 @@ public final class Steward {
     }
 
     public synchronized boolean isUnconfirmed() {
+        notes.noteRestore(look(Recovery::formerMillis));
         return notes.isUnconfirmed();
     }
 

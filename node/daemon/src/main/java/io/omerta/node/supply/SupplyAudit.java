@@ -3,6 +3,7 @@ package io.omerta.node.supply;
 import io.omerta.protocol.chain.Anchor;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainGap;
 import io.omerta.protocol.chain.ChainSegment;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.Parsed;
@@ -90,14 +91,39 @@ public final class SupplyAudit {
      */
     public static SupplyAudit of(Known known, Pages pages) throws IOException {
         SupplyAudit audit = new SupplyAudit(known);
-        Anchor anchor = new Anchor.Genesis(known.steward());
-        for (byte[] page = pages.from(0); page.length > 0; page = pages.from(audit.blocks)) {
-            VerifiedSegment segment = audit.verified(page, anchor);
-            segment.blocks().forEach(audit::add);
-            audit.hasHead |= known.head().filter(segment::contains).isPresent();
-            anchor = new Anchor.After(segment.checkpoint(), segment.head().timeMillis());
+        long next = audit.read(pages, pages.from(0), new Anchor.Genesis(known.steward()));
+        while (next > 0) {
+            byte[] page = pages.from(next + 1);
+            Optional<Checkpoint> gap = audit.gapAtStartOf(page, next);
+            next = gap.isEmpty() ? 0 : audit.read(pages, page, new Anchor.From(gap.get()));
         }
         return audit;
+    }
+
+    /** Reads up to the end of the chain or to a gap; returns the height after the last block, or 0 without one. */
+    private long read(Pages pages, byte[] first, Anchor start) throws IOException {
+        long next = 0;
+        Anchor anchor = start;
+        for (byte[] page = first; page.length > 0; page = pages.from(next)) {
+            VerifiedSegment segment = verified(page, anchor);
+            segment.blocks().forEach(this::add);
+            hasHead |= known.head().filter(segment::contains).isPresent();
+            anchor = new Anchor.After(segment.checkpoint(), segment.head().timeMillis());
+            next = segment.head().height() + 1;
+        }
+        return next;
+    }
+
+    private Optional<Checkpoint> gapAtStartOf(byte[] page, long afterHeight) {
+        if (!(ChainSegment.CODEC.parse(page) instanceof Parsed.Read<ChainSegment> read)) {
+            return Optional.empty();
+        }
+        Sha256Hasher hasher = new Sha256Hasher();
+        return Optional.of(read.record().blocks().get(0))
+                .filter(block -> block.type().equals(ChainGap.TYPE)
+                        && block.owner().equals(known.steward())
+                        && block.height() > afterHeight)
+                .map(block -> block.signedHeader(hasher).checkpoint(hasher));
     }
 
     private VerifiedSegment verified(byte[] page, Anchor anchor) throws IOException {
@@ -153,10 +179,12 @@ public final class SupplyAudit {
     /** Why the chain may not tell the whole story. */
     public List<String> doubts() {
         List<String> doubts = new ArrayList<>();
-        if (!hasHead) {
+        if (stewardship.hasGap()) {
+            doubts.add("the chain has a gap from a restore: the payments and admissions in it cannot be checked");
+        } else if (!hasHead) {
             doubts.add("the chain lacks a block that the steward has gossiped: it shows different histories");
         }
-        if (gaps > 0 || !hasLastLock) {
+        if (!stewardship.hasGap() && (gaps > 0 || !hasLastLock)) {
             doubts.add(
                     "the chain omits locks of the steward's account: it hides payments, or lost them in a restore, or this copy is not current");
         }

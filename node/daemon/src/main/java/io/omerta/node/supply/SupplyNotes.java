@@ -3,6 +3,7 @@ package io.omerta.node.supply;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.file.DurableFile;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.supply.Admitted;
 import io.omerta.protocol.supply.SupplyPolicy;
@@ -10,8 +11,6 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.Optional;
 
 /**
@@ -52,6 +51,13 @@ final class SupplyNotes {
 
     boolean isUnconfirmed() {
         return notes.path("unconfirmed").asBoolean();
+    }
+
+    /** Each restore needs its own confirmation, also one that only the neighbours have revealed. */
+    void noteRestore(long millis) {
+        if (millis > notes.path("restored_millis").asLong()) {
+            notes.put("restored_millis", millis).put("unconfirmed", true);
+        }
     }
 
     void setUnconfirmed(boolean isUnconfirmed) {
@@ -97,14 +103,7 @@ final class SupplyNotes {
     /** Replaces the file atomically if anything has changed. */
     void save() throws IOException {
         if (!notes.equals(stored)) {
-            Path next = file.resolveSibling(file.getFileName() + ".next");
-            Files.write(
-                    next,
-                    JSON.writeValueAsBytes(notes),
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            Files.move(next, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.write(file, JSON.writeValueAsBytes(notes));
             stored = notes.deepCopy();
         }
     }

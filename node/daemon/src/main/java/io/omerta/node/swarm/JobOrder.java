@@ -3,10 +3,9 @@ package io.omerta.node.swarm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.file.DurableFile;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 
 /**
  * What somebody wants to be done many times.
@@ -95,9 +94,7 @@ public record JobOrder(
                 .put("since_millis", sinceMillis);
         json.set("machine", machine);
         json.set("plan", plan.toJson());
-        Path draft = Files.createTempFile(file.getParent(), "job", ".draft");
-        JSON.writerWithDefaultPrettyPrinter().writeValue(draft.toFile(), json);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.writePrivate(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json));
     }
 
     static JobOrder read(Path file) throws IOException {

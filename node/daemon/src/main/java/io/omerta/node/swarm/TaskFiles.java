@@ -1,12 +1,12 @@
 package io.omerta.node.swarm;
 
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.swarm.FolderScript.Part;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
@@ -155,7 +155,7 @@ final class TaskFiles {
                 // Packed anew, so that one provider cannot put other files on the VM of the next.
                 Path draft = folder.results().resolve(attempt.task() + ".draft");
                 InputArchive.write(draft, files, List.of(plan.checkpoint()), List.of(), List.of());
-                Files.move(draft, folder.checkpoint(attempt.task()), StandardCopyOption.ATOMIC_MOVE);
+                DurableFile.commit(draft, folder.checkpoint(attempt.task()));
             }
             return problem;
         } finally {

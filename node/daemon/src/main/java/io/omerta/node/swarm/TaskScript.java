@@ -2,6 +2,7 @@ package io.omerta.node.swarm;
 
 import static io.omerta.node.shell.ShellWord.quoted;
 
+import io.omerta.node.file.DurableFile;
 import java.io.BufferedInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -10,7 +11,6 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
@@ -294,7 +294,7 @@ final class TaskScript {
             throw e;
         }
         try {
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.commit(draft, file);
         } catch (IOException e) {
             throw new KeepingException(e);
         }

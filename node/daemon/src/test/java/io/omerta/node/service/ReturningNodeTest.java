@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.host.SetClock;
 import io.omerta.node.identity.BootstrapPeer;
+import io.omerta.protocol.chain.ChainGap;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.peer.ChainRecovery;
@@ -164,8 +165,11 @@ class ReturningNodeTest {
     void whatItSignedAloneReachesNobodyIfItWasOvertaken() throws Exception {
         returnWithAnotherHistory(LISTENING);
         assertTrue(end(original).getMessage().startsWith("others have seen blocks"));
-        String why = end(kept(TestNodes.start(original.folder()))).getMessage();
-        assertTrue(why.startsWith("others know another history"), why);
+        TestNodes.configure(original.folder(), "50 ms");
+        RunningNode again = kept(TestNodes.start(original.folder()));
+        await(() -> again.troubles().isEmpty());
+        publish(again);
+        assertTrue(again.look(Peer::chain).firstHeight() >= ChainGap.SKIPPED);
         assertEquals(0, neighbour.peer().book().proofs());
     }
 

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainGap;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.Hasher;
@@ -102,6 +103,20 @@ class SupplyAuditTest {
         assertEquals(RESERVE - 250 * PORTION, audit.stewardship().reserveMicros());
         assertEquals(List.of(), audit.violations());
         assertEquals(List.of(), audit.doubts());
+    }
+
+    @Test
+    void aGapIsADoubtAndHidesNoViolationAfterIt() throws IOException {
+        pay(MEMBER, PORTION);
+        append(ChainGap.after(chain, null).toBody());
+        append(ChainGap.after(chain, null).toBody());
+        assertEquals(List.of(), audit().violations());
+        pay(STRANGER, PORTION);
+
+        assertEquals(RESERVE - 2 * PORTION, audit().stewardship().reserveMicros());
+        assertEquals(1, audit().violations().size());
+        assertEquals(1, audit().doubts().size());
+        assertTrue(audit().doubts().get(0).contains("gap from a restore"));
     }
 
     @Test

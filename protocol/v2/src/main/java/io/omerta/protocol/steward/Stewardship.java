@@ -21,6 +21,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,18 +125,36 @@ public final class Stewardship {
      * @param ownLocks of the steward's account, as far as ledgers still have them
      */
     public Struct recovery(Chain chain, List<MoneyLock> ownLocks) {
-        Set<Hash> recorded = new TreeSet<>();
-        chain.history().forEach(block -> {
-            if (block.type().equals(LOCK_BLOCK) && block.body().get("lock") instanceof Struct lock) {
-                recorded.add(lockIds.apply(lock));
-            }
-        });
+        Set<Hash> recorded = locksIn(chain.history());
         long spent = ownLocks.stream()
                 .filter(lock -> lock.rateMicros() == GIFT_RATE && !recorded.contains(lock.id()))
                 .filter(lock -> lock.startSeconds() + RestoredAccount.BACKDATED_SECONDS >= exactMillis / 1_000)
                 .mapToLong(MoneyLock::amountMicros)
                 .reduce(0, Stewardship::sum);
         return SupplyBlocks.recovered(Math.min(spent, reserveMicros));
+    }
+
+    /** The ids of the locks that blocks record. */
+    public Set<Hash> locksIn(Stream<Block> blocks) {
+        Set<Hash> recorded = new TreeSet<>();
+        blocks.forEach(block -> {
+            if (block.type().equals(LOCK_BLOCK) && block.body().get("lock") instanceof Struct lock) {
+                recorded.add(lockIds.apply(lock));
+            }
+        });
+        return recorded;
+    }
+
+    /** The blocks that repeat the admissions and removals of a gap, by the newest member list. */
+    public List<Struct> readmissions(Set<PeerId> listed) {
+        return Stream.concat(
+                        listed.stream()
+                                .filter(member -> !admitted.contains(member))
+                                .map(SupplyBlocks::admitted),
+                        admitted.stream()
+                                .filter(member -> !listed.contains(member))
+                                .map(SupplyBlocks::removed))
+                .toList();
     }
 
     private void setReserve(Struct body, long timeMillis) {

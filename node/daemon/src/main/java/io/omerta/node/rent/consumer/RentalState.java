@@ -4,13 +4,11 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.file.DurableFile;
 import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
-import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -143,28 +141,8 @@ public final class RentalState {
         ObjectNode open = json.putObject("closing");
         closing.forEach((session, micros) -> open.put(session.toHex(), micros));
         if (!json.equals(written)) {
-            replace(JSON.writeValueAsBytes(json));
+            DurableFile.write(file, JSON.writeValueAsBytes(json));
             written = json;
-        }
-    }
-
-    private void replace(byte[] content) throws IOException {
-        Path draft = file.resolveSibling(file.getFileName() + ".draft");
-        try {
-            Files.write(
-                    draft,
-                    content,
-                    StandardOpenOption.CREATE,
-                    StandardOpenOption.TRUNCATE_EXISTING,
-                    StandardOpenOption.SYNC);
-            Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
-        } finally {
-            Files.deleteIfExists(draft);
-        }
-        try (FileChannel names = FileChannel.open(file.toAbsolutePath().getParent())) {
-            names.force(true);
-        } catch (IOException unsupported) {
-            // Some file systems cannot sync a folder.
         }
     }
 

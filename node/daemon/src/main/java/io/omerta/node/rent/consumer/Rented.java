@@ -3,6 +3,7 @@ package io.omerta.node.rent.consumer;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.protocol.wire.Hash;
@@ -11,8 +12,6 @@ import java.io.IOException;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
@@ -69,12 +68,9 @@ public record Rented(
                 .put("user_data", userData)
                 .put("since_millis", sinceMillis);
         allow.forEach(json.putArray("allow")::add);
-        Path draft = Files.createTempFile(folder, "rented", ".draft");
         try {
-            Files.write(draft, JSON.writeValueAsBytes(json), StandardOpenOption.WRITE, StandardOpenOption.SYNC);
-            Files.move(draft, file(folder, session), StandardCopyOption.ATOMIC_MOVE);
+            DurableFile.writePrivate(file(folder, session), JSON.writeValueAsBytes(json));
         } catch (IOException e) {
-            Files.deleteIfExists(draft);
             throw new IOException(
                     "nothing is rented, since " + folder + " cannot be written: " + FileTrouble.reason(e), e);
         }

@@ -1,16 +1,19 @@
 package io.omerta.node.rent.consumer;
 
+import io.omerta.node.file.DurableFile;
 import java.io.IOException;
+import java.io.StringReader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.Base64;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.crypto.util.OpenSSHPrivateKeyUtil;
 import org.bouncycastle.crypto.util.OpenSSHPublicKeyUtil;
+import org.bouncycastle.util.io.pem.PemObject;
+import org.bouncycastle.util.io.pem.PemReader;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The key with which a consumer logs in to its machines, as {@code ssh} reads it.
@@ -22,35 +25,51 @@ public record SshKey(Path file, String publicKey) {
     private static final String PUBLIC = ".pub";
     private static final int LINE = 70;
 
-    /** Opens the key of a folder; makes one if there is none. */
+    /** Opens the key of a folder. A missing or damaged private key is replaced, and the public one is derived from it. */
     public static SshKey in(Path folder) throws IOException {
-        Path file = folder.resolve("id_ed25519");
+        Path file = Files.createDirectories(folder).resolve("id_ed25519");
         Path publicFile = folder.resolve("id_ed25519" + PUBLIC);
-        if (!Files.exists(publicFile)) {
-            Files.createDirectories(folder);
-            Ed25519PrivateKeyParameters key = new Ed25519PrivateKeyParameters(new SecureRandom());
-            String encoded = Base64.getMimeEncoder(LINE, new byte[] {'\n'})
-                    .encodeToString(OpenSSHPrivateKeyUtil.encodePrivateKey(key));
-            write(file, "-----BEGIN OPENSSH PRIVATE KEY-----\n" + encoded + "\n-----END OPENSSH PRIVATE KEY-----\n");
-            write(
-                    publicFile,
-                    "ssh-ed25519 "
-                            + Base64.getEncoder()
-                                    .encodeToString(OpenSSHPublicKeyUtil.encodePublicKey(key.generatePublicKey()))
-                            + "\n");
+        Ed25519PrivateKeyParameters key = parse(read(file));
+        if (key == null) {
+            key = create(file);
         }
-        String[] words =
-                Files.readString(publicFile, StandardCharsets.US_ASCII).strip().split(" ", -1);
-        return new SshKey(file, words[words.length - 1]);
+        String publicKey =
+                Base64.getEncoder().encodeToString(OpenSSHPublicKeyUtil.encodePublicKey(key.generatePublicKey()));
+        if (!read(publicFile).contains(publicKey)) {
+            write(publicFile, "ssh-ed25519 " + publicKey + "\n");
+        }
+        return new SshKey(file, publicKey);
+    }
+
+    private static Ed25519PrivateKeyParameters create(Path file) throws IOException {
+        if (!read(file).isEmpty()) {
+            DurableFile.rename(file, file.resolveSibling(file.getFileName() + ".damaged"));
+        }
+        Ed25519PrivateKeyParameters key = new Ed25519PrivateKeyParameters(new SecureRandom());
+        String encoded = Base64.getMimeEncoder(LINE, new byte[] {'\n'})
+                .encodeToString(OpenSSHPrivateKeyUtil.encodePrivateKey(key));
+        write(file, "-----BEGIN OPENSSH PRIVATE KEY-----\n" + encoded + "\n-----END OPENSSH PRIVATE KEY-----\n");
+        return key;
+    }
+
+    private static @Nullable Ed25519PrivateKeyParameters parse(String text) {
+        try (PemReader reader = new PemReader(new StringReader(text))) {
+            PemObject pem = reader.readPemObject();
+            return pem != null
+                            && OpenSSHPrivateKeyUtil.parsePrivateKeyBlob(pem.getContent())
+                                    instanceof Ed25519PrivateKeyParameters key
+                    ? key
+                    : null;
+        } catch (IOException | RuntimeException damaged) { // the library has no common exception for bad input
+            return null;
+        }
+    }
+
+    private static String read(Path file) throws IOException {
+        return Files.exists(file) ? Files.readString(file, StandardCharsets.ISO_8859_1) : "";
     }
 
     private static void write(Path file, String content) throws IOException {
-        Path draft = Files.createTempFile(
-                file.getParent(),
-                "key",
-                ".draft",
-                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rw-------")));
-        Files.writeString(draft, content);
-        Files.move(draft, file, StandardCopyOption.ATOMIC_MOVE);
+        DurableFile.writePrivate(file, content.getBytes(StandardCharsets.US_ASCII));
     }
 }

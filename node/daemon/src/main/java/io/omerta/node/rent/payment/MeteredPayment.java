@@ -1,10 +1,12 @@
 package io.omerta.node.rent.payment;
 
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.swarm.Fleet;
+import io.omerta.node.wallet.RestoreText;
 import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
@@ -135,6 +137,9 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     public String obstacle() {
         return peer.listening()
                 .map(state -> "this node cannot pay yet: " + state.meaning())
+                .or(() -> ofMoney(money -> RestoreText.obstacle(
+                                money, other -> ShortPeerId.of(other).hex()))
+                        .flatMap(Function.identity()))
                 .or(() -> ofMoney(AbsentPeers::witnesses))
                 .orElse("");
     }

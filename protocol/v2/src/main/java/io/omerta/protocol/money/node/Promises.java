@@ -416,8 +416,9 @@ final class Promises {
         } else if (statement.shape().equals(MoneyForms.CLOSING.shape())) {
             Hash lock = StatementReader.lockOf(statement);
             Held on = node.held(lock);
-            if (on != null
-                    && on.lock.provider().equals(self)
+            if (on == null) {
+                restored.noteClosing(lock);
+            } else if (on.lock.provider().equals(self)
                     && !closings.containsKey(lock)
                     && node.reader().signedClaim(statement, on.lock).isPresent()) {
                 put(closings, lock, statement);

@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
@@ -36,10 +37,16 @@ public final class RestoredAccount {
     /** With more peers than this, the owner decides. */
     private static final int PEERS_MAX = 8_192;
 
+    private static final int CLOSINGS_MAX = 4_096;
+
     private final MoneyNode node;
     private final MissingLocks missing;
     private final Set<PeerId> silent = new TreeSet<>();
     private final Set<PeerId> answered = new TreeSet<>();
+
+    /** Locks that peers say this node has closed, and that gossip has yet to bring. */
+    private final Set<Hash> closed = new TreeSet<>();
+
     private long restoredSeconds = NEVER;
     private long formerMillis = NEVER;
     private long gapSeconds = NEVER;
@@ -116,6 +123,16 @@ public final class RestoredAccount {
         return isConfirmedByOwner;
     }
 
+    /** Whether the node has paid after its restore in the place of a lock that it had forgotten. */
+    public boolean hasConflict() {
+        Books books = node.books();
+        return wasRestored()
+                && (books.isEnded(self())
+                        || books.lastLock(self())
+                                .filter(last -> books.hasRival(last.id()) || books.followsRivals(last))
+                                .isPresent());
+    }
+
     /** Whether another node has signed a lock of this account since the restore. */
     public boolean hasTwin() {
         return hasTwin;
@@ -139,7 +156,8 @@ public final class RestoredAccount {
     }
 
     boolean mayClose(MoneyLock lock) {
-        return lock.startSeconds() + BACKDATED_SECONDS >= forgottenUntilSeconds();
+        return lock.startSeconds() + BACKDATED_SECONDS
+                >= (closed.contains(lock.id()) ? restoredSeconds : forgottenUntilSeconds());
     }
 
     boolean mayWitness() {
@@ -204,7 +222,9 @@ public final class RestoredAccount {
 
     /** Some of what the node signed before the restore cannot be recovered. */
     public void noteGap() {
-        record(Kind.GAP, restoredSeconds, 0, List.of());
+        if (gapSeconds < restoredSeconds) {
+            record(Kind.GAP, restoredSeconds, 0, List.of());
+        }
     }
 
     /** Sees a statement from gossip before the ledger does, which may refuse a lock or keep it waiting. */
@@ -229,6 +249,15 @@ public final class RestoredAccount {
         hasTwin |= wasRestored()
                 && !node.isRestoring()
                 && node.promises().isUnknownOwnLock(signed.struct(), formerMillis / 1000);
+    }
+
+    /** A peer has sent a closing that cannot be verified without its lock. */
+    void noteClosing(Hash lock) {
+        if (isAsking && closed.size() < CLOSINGS_MAX) {
+            closed.add(lock);
+        } else if (isAsking) {
+            noteGap();
+        }
     }
 
     /** Once an hour. A jury knows what expired locks have paid, so it has a day before the ledger takes them without that. */
