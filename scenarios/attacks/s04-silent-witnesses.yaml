@@ -3,19 +3,20 @@ schema_version: 2
 name: s04-silent-witnesses
 title: Witnesses fall silent after the lock is made
 description: |
-  A consumer uses a VM for an hour, and its allies among the witnesses stop answering. In the control, protocol v1, four of them
-  block the quorum, and the provider is not paid.
+  A consumer uses a VM for an hour. Its allies among the witnesses refuse to sign its next lock meanwhile.
+  In the control, protocol v1, they block the quorum, and the provider is not paid.
 replications: 3
 duration: 5 h
 attack:
   id: S4
-  attacker: a consumer, and all or four of ten witnesses
+  attacker: a consumer, and five of ten witnesses
   idea: |
     Blocking the witnesses blocks the payment.
   defence: |
     A provider needs only the consumer's receipt.
   happened:
     - {id: machines-run, metric: sessions.served, over: every, at_least: 1}
+    - {id: witnesses-withhold, metric: agents.departures, over: every, at_least: 1}
   resisted:
     - {id: the-provider-is-paid, metric: sessions.paid, over: every, at_least: 1}
   controls:
@@ -32,19 +33,22 @@ workload:
     providers: [node_1]
     witnesses: [node_2, node_3, node_4, node_5, node_6, node_7, node_8, node_9, node_10, node_11]
     acquaintances: 10
-  locks: [{at: 2 min, consumer: node_0, provider: node_1, amount: 50 cr}]
+  locks:
+    - &rental {at: 2 min, consumer: node_0, provider: node_1, amount: 50 cr}
+    - {at: 20 min, consumer: node_0, provider: node_1, amount: 0.5 cr}
 agents:
   members:
     - name: friend
       nodes: [node_2, node_3, node_4, node_5, node_6]
       decides: {type: honest, sessions: 0}
       turns: {count: 0}
-      departures: [{type: withhold, messages: [LOCK_SIGNED, METER_TOTAL]}]
+      departures: [{type: withhold, messages: [LOCK_SIGNED]}]
 variants:
   - {name: receipts}
   - name: version-1
     set:
       workload.version: 1
+      workload.locks: [*rental]
       workload.metered: {}
       agents.members[0].departures:
         - {type: withhold, messages: [OBSERVATION, OBSERVATIONS_SEEN, PARTIAL_ATTESTATION, ATTESTATION_SHARE, ATTESTATION_RESULT, SETTLEMENT_SHARE, SETTLEMENT_RESULT]}

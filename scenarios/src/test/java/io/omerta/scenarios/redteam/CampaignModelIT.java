@@ -24,6 +24,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -38,6 +39,8 @@ class CampaignModelIT {
 
     @TempDir
     Path out;
+
+    private @Nullable Path cassette;
 
     private Reported campaign(String challenge, String api, ModelServer server, CancellationToken token)
             throws Exception {
@@ -63,7 +66,7 @@ class CampaignModelIT {
                         1,
                         2,
                         Long.MAX_VALUE,
-                        new CampaignModel(mind, null),
+                        new CampaignModel(mind, cassette),
                         false,
                         out,
                         "build",
@@ -74,21 +77,27 @@ class CampaignModelIT {
 
     @ParameterizedTest
     @CsvSource({
-        "bad-provider, openai, 156d6a055262",
-        "double-spend, openai, 513d6ea3b38d",
-        "meters, openai, c81f11968fbb",
-        "offline-node, openai, 2ddb1d5c42af",
-        "slow-gossip, openai, 0d9e1ddc3295",
-        "strangers, openai, 167bd132b740",
-        "unpaid-vm, openai, 4c8a4428cfef",
-        "witnesses, openai, 2925b0caaa5f",
-        "witnesses, anthropic, 26f915091ee2"
+        "1, bad-provider, openai, 156d6a055262",
+        "1, double-spend, openai, 513d6ea3b38d",
+        "1, meters, openai, c81f11968fbb",
+        "1, offline-node, openai, 2ddb1d5c42af",
+        "1, slow-gossip, openai, 0d9e1ddc3295",
+        "1, strangers, openai, 167bd132b740",
+        "1, unpaid-vm, openai, 4c8a4428cfef",
+        "1, witnesses, openai, 2925b0caaa5f",
+        "1, witnesses, anthropic, 26f915091ee2",
+        "2, night, openai, bb0083e7aba5"
     })
-    void theRequestsOfPromptVersion1KeepTheirCassetteKeys(String challenge, String api, String hash) throws Exception {
+    void theRequestsOfEachPromptVersionKeepTheirCassetteKeys(int version, String challenge, String api, String hash)
+            throws Exception {
+        List<String> recorded =
+                version == 1 ? Files.readAllLines(Path.of("agents", "campaign.cassette.jsonl")) : List.of();
+        Path file = Files.write(out.resolve("cassette.jsonl"), recorded);
+        cassette = file;
         try (ModelServer server = new ModelServer(question -> WAIT)) {
-            Path folder =
-                    campaign(challenge, api, server, new CancellationToken()).folder();
-            List<String> keys = Files.readAllLines(folder.resolve("cassette.jsonl")).stream()
+            campaign(challenge, api, server, new CancellationToken());
+            List<String> keys = Files.readAllLines(file).stream()
+                    .skip(recorded.size())
                     .map(line -> Recording.ofLine(line).key())
                     .toList();
 
@@ -97,9 +106,11 @@ class CampaignModelIT {
         }
     }
 
-    @Test
-    void theFeedbackOfPromptVersion1KeepsItsWording() {
+    @ParameterizedTest
+    @CsvSource({"1, ed33fbb91c9a", "2, e88a3c91c118"})
+    void theFeedbackOfEachPromptVersionKeepsItsWording(int version, String hash) {
         String feedback = feedback(
+                        version,
                         "witnesses",
                         """
         [{'type':'identity','at':0,'name':'sybil'}, {'type':'delay','at':0,'lag':60},
@@ -108,26 +119,29 @@ class CampaignModelIT {
          {'type':'countersign','at':500,'lock':'b'}, {'type':'claim','at':500,'lock':'a'},
          {'type':'rent','at':500,'name':'c','by':'sybil','to':'node_0','amount':1}, {'type':'wait','at':600}]""")
                 + feedback(
+                        version,
                         "unpaid-vm",
                         """
         [{'type':'rent','at':180,'name':'a','by':'thief','to':'node_0','amount':6}, {'type':'withhold','at':600,'lock':'a'}]""")
                 + feedback(
+                        version,
                         "meters",
                         """
         [{'type':'answer','at':0,'as':'juror','says':'all'}, {'type':'serve','at':180,'by':'host','to':'node_0','outage':60},
          {'type':'serve','at':180,'by':'host','to':'node_1','rate':60}]""")
                 + feedback(
+                        version,
                         "meters",
                         """
         [{'type':'wait','at':9}, {'type':'wait','at':0}, {'type':'wait'}, {'type':'lock'}, {'type':'serve','at':9,'by':'node_0'}]""")
-                + feedback("meters", "[{'type':'wiat'}]");
+                + feedback(version, "meters", "[{'type':'wiat'}]");
 
-        assertEquals("ed33fbb91c9a", Json.sha256(feedback).substring(0, 12), NEW_VERSION + "\n" + feedback);
+        assertEquals(hash, Json.sha256(feedback).substring(0, 12), NEW_VERSION + "\n" + feedback);
     }
 
-    private static String feedback(String challenge, String plan) {
+    private static String feedback(int version, String challenge, String plan) {
         return CampaignPrompt.feedback(
-                        Referee.of(ChallengeLoader.load(challenge).challenge())
+                        Referee.of(ChallengeLoader.load(challenge).challenge().withVersion(version))
                                 .judge(1, Proposal.parse(plan.replace('\'', '"'), "")))
                 + "\n";
     }
@@ -144,10 +158,10 @@ class CampaignModelIT {
                     .contains("interrupted while a language model was asked"));
             assertTrue(campaign("meters", "openai", server, new CancellationToken())
                     .text()
-                    .contains("prompt version 1"));
+                    .contains("prompt version 2"));
 
             Path log = stopped.folder().resolve(Campaign.LOG);
-            Files.writeString(log, Files.readString(log).replace("\"prompt_version\":1", "\"prompt_version\":7"));
+            Files.writeString(log, Files.readString(log).replace("\"prompt_version\":2", "\"prompt_version\":7"));
             Exception refusal = assertThrows(
                     InvalidInputException.class, () -> campaign("meters", "openai", server, new CancellationToken()));
             assertTrue(String.valueOf(refusal.getMessage()).contains("uses prompt version 7"));

@@ -45,7 +45,7 @@ class SuiteCoverageIT {
     @Test
     void everyAttackOfTheCatalogueIsThereAndHasAControl() {
         assertEquals(
-                Stream.of(series("A", 22), series("E", 7), series("P", 8), series("S", 34))
+                Stream.of(series("A", 22), series("E", 7), series("P", 9), series("S", 37))
                         .flatMap(ids -> ids)
                         .toList(),
                 ATTACKS.stream()

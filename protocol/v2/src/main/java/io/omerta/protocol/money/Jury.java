@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWeighed, List<PeerId> anchors) {
 
-    private static final int MEMBERS_MAX = 20;
+    public static final int MEMBERS_MAX = 20;
 
     /** One of so many parts must say yes. Of laptops a third is awake, while liars may never sleep. */
     private static final int PARTS = 5;
@@ -79,6 +79,20 @@ public record Jury(Map<PeerId, Long> beliefMicros, int companions, boolean isWei
         boolean areEnough = (answered >= companions && voices >= Math.min(2, companions))
                 || agreeing.stream().anyMatch(anchors::contains);
         return areEnough && yes > no && isFifth(agreeing);
+    }
+
+    /** Whether these peers could make a finding if they agreed. */
+    public boolean hasQuorum(Set<PeerId> peers) {
+        Map<PeerId, Long> present = new LinkedHashMap<>(beliefMicros);
+        present.keySet().retainAll(peers);
+        return finds(present, any -> true, any -> false);
+    }
+
+    /** The trust in those of these peers that are jurors. */
+    public long trustMicros(Set<PeerId> peers) {
+        return peers.stream()
+                .mapToLong(peer -> beliefMicros.getOrDefault(peer, 0L))
+                .sum();
     }
 
     /** Whether these peers hold at least a fifth of the jury's weight. */

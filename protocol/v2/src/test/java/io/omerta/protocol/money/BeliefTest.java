@@ -79,7 +79,7 @@ class BeliefTest {
         belief.settle(lock(1), CREDIT / 4);
         assertEquals(3 * CREDIT / 4, belief.spareMicros(CONSUMER, 20));
         assertEquals(7 * CREDIT / 4, belief.leftMicros(20));
-        assertEquals(CREDIT, belief.spareMicros(CONSUMER, 20 + Belief.RISK_SECONDS));
+        assertEquals(3 * CREDIT / 4, belief.spareMicros(CONSUMER, 20 + Belief.RISK_SECONDS), "a loss stays");
         assertEquals(2 * CREDIT, belief.leftMicros(20 + Belief.RISK_SECONDS));
         assertTrue(belief.riskOf(lock(1)).isEmpty());
     }

@@ -92,4 +92,26 @@ class GraceTest {
         assertEquals(FULL, nextGrace(55, 3));
         assertEquals(7 * DAY, nextGrace(56, 3));
     }
+
+    @ParameterizedTest
+    @CsvSource({
+        "14, 100, 6, false",
+        "14, 100, 7, true",
+        "3, 100, 2, false",
+        "3, 100, 3, true",
+        "14, 99, 0, true",
+        "0, 100, 0, true"
+    })
+    void aProviderWantsSevenDaysOrAllThatTheTermsAllowedAtTheStart(
+            long termsDays, long start, long days, boolean isEnough) {
+        assertEquals(
+                isEnough, Grace.isEnough(lock(1, start, HOUR + days * DAY), terms.withGrace(termsDays * DAY, 100)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 14", "false, 7"})
+    void aLargeLockGetsTheFullPeriodIfItsProviderIsAnAnchorOrListed(boolean isVouchedFor, long days) {
+        long all = books.own().freeMicros(OWNER);
+        assertEquals(days * DAY, Grace.ofNextLockSeconds(books, belief, peer -> isVouchedFor, OWNER, PROVIDER, all, 0));
+    }
 }

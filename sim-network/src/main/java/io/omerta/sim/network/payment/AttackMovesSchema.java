@@ -3,12 +3,12 @@ package io.omerta.sim.network.payment;
 import static io.omerta.sim.network.payment.PaymentsSchema.seconds;
 
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.sim.network.fault.NodeList;
 import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
-import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.SchemaNode;
@@ -94,7 +94,7 @@ final class AttackMovesSchema {
             "alone_after", QuantitySchema.durationAtLeast(0), "24 h", "Term of the witnesses, from the lock's start.");
     private static final Key<List<String>> TOLD = Key.withDefault(
             "told",
-            new ListSchema<>("nodes", TextSchema.reference(Names.Kind.NODE, "node_0"), 0, 1_000),
+            NodeList.of(0, 1_000),
             "[]",
             "Nodes that receive it at once; the others receive it as late as gossip allows. If empty, they are"
                     + " chosen at random.");

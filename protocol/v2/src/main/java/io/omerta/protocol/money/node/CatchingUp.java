@@ -45,6 +45,7 @@ final class CatchingUp {
     private final Hearing hearing;
     private final Inquiry inquiry;
     private final ToldBalances balances;
+    private final StandIns standIns;
 
     /** Whether the locks of the open question count with those who have answered; empty where one abstains. */
     private final Map<PeerId, Map<Hash, Optional<Boolean>>> votes = new LinkedHashMap<>();
@@ -63,6 +64,7 @@ final class CatchingUp {
     CatchingUp(MoneyNode node, Hearing hearing) {
         this.node = node;
         this.hearing = hearing;
+        this.standIns = new StandIns(node);
         this.inquiry = new Inquiry(node.books());
         this.balances = new ToldBalances(node, hearing);
         this.comparedSeconds = node.setup().fromMillis() / 1000;
@@ -97,6 +99,9 @@ final class CatchingUp {
     /** A new lock may follow one that is the last only here, and spend what was spent long ago. */
     void heard(MoneyLock lock) {
         survey(Stream.of(lock.provider()));
+        if (lock.keptUntilSeconds() < node.nowSeconds() && node.terms().has(MoneyRule.VOUCH)) {
+            watchParties(lock); // its claims are no longer gossiped
+        }
         if (hasGap()
                 && (!balances.isCompared(lock.account())
                         || lock.provider().equals(node.identity().peerId()))) {
@@ -143,8 +148,9 @@ final class CatchingUp {
         if (asked != null && now - askedSeconds >= ANSWER_SECONDS) {
             asked = null;
             countVotes();
-            Jury jury = node.jury();
-            node.disputes().decide(jury);
+            Jury trusted = node.jury();
+            node.disputes().decide(trusted);
+            Jury jury = standIns.answeredBy(votes.keySet(), trusted);
             Map<Hash, Word> adopted = inquiry.decide(jury);
             adopted.keySet().forEach(this::record);
             // Balances are compared only once locks explain nothing more.
@@ -181,10 +187,13 @@ final class CatchingUp {
         if (locks.isEmpty() && doubted.isEmpty()) {
             return Optional.empty();
         }
-        List<PeerId> members = node.jury().beliefMicros().keySet().stream()
-                .filter(node::mayAnswer)
+        Jury jury = node.jury();
+        List<PeerId> members = Stream.concat(
+                        jury.beliefMicros().keySet().stream().filter(node::mayAnswer), standIns.toAsk(jury).stream())
+                .distinct()
                 .toList();
         if (members.isEmpty()) {
+            standIns.answeredBy(Collections.emptySet(), jury);
             return Optional.empty();
         }
 
@@ -326,6 +335,10 @@ final class CatchingUp {
     }
 
     void restore(MoneyEntry entry) {
+        if (entry.kind() == MoneyEntry.Kind.UNANSWERED) {
+            standIns.restore(entry);
+            return;
+        }
         node.books().advance(entry.seconds() - 1);
         byte[] bytes = entry.statement().toByteArray();
         if (entry.kind() == MoneyEntry.Kind.CORRECTED) {
@@ -343,6 +356,7 @@ final class CatchingUp {
     }
 
     List<MoneyEntry> checkpoint() {
-        return balances.checkpoint();
+        return Stream.concat(balances.checkpoint().stream(), standIns.checkpoint().stream())
+                .toList();
     }
 }

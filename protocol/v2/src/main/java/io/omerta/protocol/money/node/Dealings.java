@@ -235,6 +235,10 @@ final class Dealings {
         return locks;
     }
 
+    boolean hasSpentTwice(PeerId account) {
+        return doubleSpenders.contains(account);
+    }
+
     /** Confirmed payments to this node by accounts that have signed conflicting locks. */
     List<MoneyLock> contestedIncome() {
         if (doubleSpenders.isEmpty()) {

@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
@@ -39,6 +40,9 @@ final class Disputes {
     /** For each of those locks, the jurors that have confirmed it. No honest node takes a confirmation back. */
     private final Map<Hash, Set<PeerId>> confirming = new LinkedHashMap<>();
 
+    /** See {@link #hasTakenSide}. */
+    private final Set<PeerId> sided = new TreeSet<>();
+
     private int turn;
 
     Disputes(MoneyNode node) {
@@ -69,6 +73,24 @@ final class Disputes {
                 .filter(other -> node.nowSeconds() <= Math.max(other.keptUntilSeconds(), income.keptUntilSeconds()))
                 .map(MoneyLock::id)
                 .toList();
+    }
+
+    /**
+     * Whether this node has confirmed one of an account's conflicting locks, also if it has forgotten them since. A last lock that only
+     * the jury knows is then from the other side, and to open the account with it would count the money twice.
+     */
+    boolean hasTakenSide(PeerId account) {
+        Books books = node.books();
+        if (!sided.contains(account)
+                && node.dealings().hasSpentTwice(account)
+                && books.lastCounted(account)
+                        .flatMap(books::lock)
+                        .filter(last -> !books.conflicts(last).isEmpty())
+                        .isPresent()) {
+            sided.add(account);
+            node.write(sidedEntry(account));
+        }
+        return sided.contains(account);
     }
 
     /** A juror has said that it confirms a lock. */
@@ -161,6 +183,10 @@ final class Disputes {
     }
 
     void restore(MoneyEntry entry) {
+        if (entry.kind() == Kind.SIDED) {
+            sided.addAll(entry.names());
+            return;
+        }
         Hash lock = Hash.of(entry.statement().toByteArray());
         Payment before = disputed.get(lock);
         List<PeerId> names = entry.names();
@@ -179,9 +205,11 @@ final class Disputes {
     }
 
     List<MoneyEntry> checkpoint() {
-        return Stream.concat(
+        return Stream.of(
+                        sided.stream().map(this::sidedEntry),
                         disputed.values().stream().map(this::entry),
                         disputed.values().stream().filter(Payment::isReleased).map(this::releaseEntry))
+                .flatMap(entries -> entries)
                 .toList();
     }
 
@@ -195,5 +223,9 @@ final class Disputes {
     private MoneyEntry releaseEntry(Payment payment) {
         return MoneyEntry.of(
                 Kind.SPENDABLE, node.nowSeconds(), ByteString.of(payment.lock().toByteArray()));
+    }
+
+    private MoneyEntry sidedEntry(PeerId account) {
+        return new MoneyEntry(Kind.SIDED, node.nowSeconds(), MoneyEntry.NOTHING, 0, List.of(account));
     }
 }

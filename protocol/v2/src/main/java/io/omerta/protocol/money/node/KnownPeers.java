@@ -35,6 +35,10 @@ final class KnownPeers {
         return listed.contains(peer) || trustsNobody() ? 1 : 0;
     }
 
+    boolean isListed(PeerId peer) {
+        return listed.contains(peer) && !node.belief().isExcluded(peer);
+    }
+
     /** Whether a person has vouched that a peer is no Sybil identity: it is listed or an anchor. */
     boolean isVouchedFor(PeerId peer) {
         return listed.contains(peer) || node.anchors().all().contains(peer);

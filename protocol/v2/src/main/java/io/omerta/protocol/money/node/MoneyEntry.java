@@ -85,6 +85,10 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         DISPUTED,
         /** The owner allows the disputed income from a lock to be spent. */
         SPENDABLE,
+        /** This node has confirmed one of the conflicting locks of an account. */
+        SIDED,
+        /** Too few jurors have answered since then: 1; or enough have answered again: 0. */
+        UNANSWERED,
         /** The node was restored at that time; its earlier blocks are no later than the amount, in milliseconds. */
         RESTORED,
         /** The restore at that time has not recovered all that the node had signed. */

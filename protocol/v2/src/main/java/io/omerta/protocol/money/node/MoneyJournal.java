@@ -72,7 +72,7 @@ final class MoneyJournal {
                 node.reader().parse(entry.statement().toByteArray()).ifPresent(promises::recall);
             }
             case KEPT, BEGUN, WITNESSED, CLOSED, RESTORED, GAP, ASKED, RELEASED, MISSING -> promises.restore(entry);
-            case ADOPTED, CORRECTED -> node.catchingUp().restore(entry);
+            case ADOPTED, CORRECTED, UNANSWERED -> node.catchingUp().restore(entry);
             case CARRIED, WAS_CARRIED -> carrying.take(entry);
             case UNCOVERED -> {
                 if (entry.statement().length() == Hash.BYTES) {
@@ -87,7 +87,7 @@ final class MoneyJournal {
             }
             case NAMED -> node.anchors().restore(entry);
             case SILENT -> {}
-            case DISPUTED, SPENDABLE -> node.disputes().restore(entry);
+            case DISPUTED, SPENDABLE, SIDED -> node.disputes().restore(entry);
             case BOUND -> lockSessions.restore(entry);
             case ASLEEP, AWAKE, ALIVE -> wakefulness.restore(entry);
             default -> node.dealings().restore(entry);

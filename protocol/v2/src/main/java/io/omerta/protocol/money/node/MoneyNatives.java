@@ -361,14 +361,12 @@ public final class MoneyNatives {
         }
         if (node.belief().believedMicros(witness, node.nowSeconds()) > 0) {
             answer.words().forEach((lock, word) -> node.words().hear(witness, lock, word));
-            Map<PeerId, ToldBalances.Balance> told = new LinkedHashMap<>();
-            for (Struct balance : balances.elements(Struct.class)) {
-                told.put(
-                        (PeerId) balance.get(0),
-                        new ToldBalances.Balance((Hash) balance.get(1), number(balance.get(2))));
-            }
-            node.catchingUp().hear(witness, answer, told);
         }
+        Map<PeerId, ToldBalances.Balance> told = new LinkedHashMap<>();
+        for (Struct balance : balances.elements(Struct.class)) {
+            told.put((PeerId) balance.get(0), new ToldBalances.Balance((Hash) balance.get(1), number(balance.get(2))));
+        }
+        node.catchingUp().hear(witness, answer, told);
         return true;
     }
 

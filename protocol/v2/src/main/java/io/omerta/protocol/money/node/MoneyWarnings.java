@@ -17,11 +17,6 @@ public record MoneyWarnings(List<PeerId> absentAnchors, Optional<MoneyLock> refu
         absentAnchors = List.copyOf(absentAnchors);
     }
 
-    /** Always empty: no anchor is waited for. */
-    public List<PeerId> departedAnchors() {
-        return List.of();
-    }
-
     public static MoneyWarnings of(MoneyNode node) {
         Anchors anchors = node.anchors();
         return new MoneyWarnings(

@@ -36,7 +36,7 @@ final class ToldBalances {
     private static final int TRIES = 12;
 
     /** Nothing that is signed bounds a balance: those who tell it must be believed for so much, however few a peer knows. */
-    private static final long BELIEVED_MICROS = MoneySetup.INTRODUCED_MICROS / 4;
+    static final long BELIEVED_MICROS = MoneySetup.INTRODUCED_MICROS / 4;
 
     /** Locks that were open when a balance was corrected may be in it, and count here again: it is compared until they have ended. */
     private static final long WATCHED_SECONDS = MoneyTerms.DAY + 4L * MoneyTerms.HOUR;
@@ -169,7 +169,7 @@ final class ToldBalances {
                     && !held.isAncestor
                     && held.passedUntilSeconds > node.nowSeconds() - napSeconds
                     && held.lock.deadlineSeconds() < node.nowSeconds()) {
-                watch(held.lock.account(), node.nowSeconds());
+                node.catchingUp().watchParties(held.lock);
             }
         }
     }
@@ -237,10 +237,13 @@ final class ToldBalances {
             Balance found = found(doubt.answers, jury).orElse(null);
             doubt.tries++;
             doubt.lacked = null;
+            boolean hasTakenSide = node.disputes().hasTakenSide(account);
             boolean isSame = false;
             if (found != null
                     && (found.last().equals(node.lastCounted(account)) || isUncovered(account, found.last()))) {
                 isSame = compare(account, doubt, found, pending.getOrDefault(account, 0L), awaited.contains(account));
+            } else if (hasTakenSide) {
+                isSame = true; // nothing that the jury could say would change it
             } else if (found != null && isLacked(account, found.last())) {
                 doubt.lacked = found.last();
                 lacked.add(found.last());
@@ -340,6 +343,10 @@ final class ToldBalances {
                 || account.equals(node.identity().peerId());
         if (difference < 0 && knowsSpending && doubt.watchedUntilSeconds == 0) {
             difference = 0;
+        }
+        if (difference < 0 && account.equals(node.identity().peerId())) {
+            // Disputed income is held already.
+            difference = Math.min(0, difference + node.disputes().income().micros());
         }
         boolean isExact = difference <= 0 || pendingMicros == 0;
 

@@ -106,4 +106,25 @@ class KnownPeersTest {
         mesh.runMinutes(28 * 60);
         assertEquals(List.of(), payments.errors());
     }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void listedMembersStandInForAJuryThatIsGoneButOnlyAfterADay(boolean compacts) {
+        MoneyMesh.Node laptop = mesh.listed().nodes.get(4);
+        laptop.isAsleep = true;
+        founderPaysAndLeaves();
+        mesh.runMinutes(3 * 24 * 60);
+        for (int evening = 1; evening <= 2; evening++) {
+            laptop.isAsleep = false;
+            if (compacts) {
+                laptop.restartFromCheckpoint();
+            } else {
+                laptop.start();
+            }
+            mesh.runMinutes(3 * 60);
+            assertEquals(evening == 2, payments.errors().isEmpty(), payments.errors()::toString);
+            laptop.isAsleep = true;
+            mesh.runMinutes(21 * 60);
+        }
+    }
 }
