@@ -68,6 +68,7 @@ final class Effect {
                         + String.join(", ", kind.fields));
             }
         }
+        fields.values().removeIf(Body.NULL::equals);
     }
 
     /** Reads one answer. */
@@ -125,9 +126,8 @@ final class Effect {
     private static Effect read(JsonParser parser, byte[] line) throws IOException {
         Map<String, Object> fields = new HashMap<>();
         for (String field = parser.nextFieldName(); field != null; field = parser.nextFieldName()) {
-            if (parser.nextToken() != JsonToken.VALUE_NULL) {
-                fields.put(field, field.equals("body") ? body(parser, line) : value(parser));
-            }
+            parser.nextToken();
+            fields.put(field, field.equals("body") ? body(parser, line) : value(parser));
         }
         return new Effect(fields);
     }

@@ -18,7 +18,7 @@ final class FoundReplicationBytes {
     private static final ObjectInputFilter OURS = ObjectInputFilter.Config.createFilter("maxdepth=40;"
             + "io.omerta.sim.**;io.omerta.scenarios.run.FoundReplication;"
             + "java.lang.*;java.util.CollSer;java.util.ImmutableCollections$*;java.util.ArrayList;java.util.LinkedHashMap;java.util.HashMap;"
-            + "java.util.Map$Entry;java.util.Collections$*;!*");
+            + "java.util.TreeMap;java.util.Map$Entry;java.util.Collections$*;!*");
 
     private FoundReplicationBytes() {}
 
