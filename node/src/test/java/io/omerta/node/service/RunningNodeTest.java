@@ -20,6 +20,7 @@ import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.chain.ChainGap;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.crypto.Sha256Hasher;
@@ -333,7 +334,7 @@ class RunningNodeTest {
     }
 
     @Test
-    void aNodeWithAnotherHistoryThanItsNeighboursKnowSignsNothingAndSaysWhichCopyToKeep() throws Exception {
+    void aNodeWithAnotherHistoryThanItsNeighboursKnowContinuesAboveBothWithoutProvingAFork() throws Exception {
         NodeFolder one = made("one");
         NodeFolder other = made("other");
         NodeFolder copy = new NodeFolder(temporary.resolve("copy"));
@@ -353,14 +354,9 @@ class RunningNodeTest {
             }
             copy.introduce(List.of(new BootstrapPeer(witness.peerId().toHex(), "127.0.0.1", witness.port())));
             try (RunningNode second = start(copy, config().with(ConfigKey.LISTENING_MILLIS, 100L), 0)) {
-                NodeRefusedException refusal = assertTimeoutPreemptively(
-                        Duration.ofNanos(PATIENCE_NANOS),
-                        () -> assertThrows(NodeRefusedException.class, second::awaitEnd));
-                assertTrue(
-                        refusal.getMessage()
-                                .startsWith("others know another history of this node, which goes to block "),
-                        refusal.getMessage());
-                assertFalse(refusal.isPassing());
+                awaitNoTrouble(second);
+                appendBlock(second);
+                awaitHeight(witness, second, ChainGap.SKIPPED + 2);
             }
             assertEquals(0, witness.peer().book().proofs());
         }

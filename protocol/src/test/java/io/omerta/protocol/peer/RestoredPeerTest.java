@@ -3,6 +3,7 @@ package io.omerta.protocol.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.envelope.Header;
 import io.omerta.protocol.wire.ByteString;
@@ -15,6 +16,8 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Random histories in virtual time: a backup of a peer's disk at some moment of a session's life, and a restore at a later one.
@@ -104,6 +107,25 @@ class RestoredPeerTest {
             }
             return faults;
         }
+    }
+
+    /** Protocol v1 reads money from chains, so it allows no gap. */
+    @ParameterizedTest
+    @CsvSource({"false, BLOCKS_MISSING", "true, FORKED"})
+    void aPeerWhoseBlocksAreLostOrDifferSignsNothing(boolean differs, ChainRecovery.State expected) {
+        PeerMesh mesh = new PeerMesh(1, PeerMesh.QUIET, 0);
+        PeerNode node = mesh.nodes.get(PeerMesh.CONSUMER);
+        Chain lost = node.chain.append(PeerMesh.note(1), 0, node.identity.signer(), mesh.hasher);
+        if (differs) {
+            node.append(PeerMesh.note(2), 0);
+        }
+        node.restore(List.of(), 0, true);
+        mesh.runSeconds(1);
+
+        node.receive(1, new Recall.Answer(lost.head().signedHeader(mesh.hasher), List.of()).toFrame());
+        mesh.runSeconds(702);
+
+        assertEquals(expected, node.recollection.state());
     }
 
     /** The control: a node that just goes on contradicts itself before long. */

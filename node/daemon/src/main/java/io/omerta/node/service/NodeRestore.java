@@ -91,7 +91,8 @@ final class NodeRestore {
         node.peer()
                 .listening()
                 .filter(state -> node.peer().listensAsCopy() || state == ChainRecovery.State.CLOCK_IN_DOUBT)
-                .map(state -> "this node signs nothing yet: " + state.meaning())
+                .map(state ->
+                        "this node signs nothing yet: " + node.wrongClock().orElse(state.meaning()))
                 .or(this::obstacle)
                 .ifPresent(why -> answer.put("waiting", why));
         return answer;

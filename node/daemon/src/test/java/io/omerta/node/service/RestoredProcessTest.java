@@ -3,11 +3,9 @@ package io.omerta.node.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.protocol.chain.ChainGap;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerView;
-import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -66,39 +64,13 @@ class RestoredProcessTest {
             return seen(witness, node);
         }
 
-        /**
-         * Waits until its neighbours have told it what it had forgotten; false if they have only heard of its last block, which went
-         * down with the disk. Nobody can bring that back, and nothing may take its place.
-         */
-        boolean awaitWhole(List<RunningNode> neighbours, PeerId node) throws Exception {
+        /** Waits until it acts; false if it does so after a gap, because its last block went down with the disk. */
+        boolean awaitWhole() throws Exception {
             long until = System.nanoTime() + PATIENCE_NANOS;
-            while (!Files.readString(log).contains("the chain is whole")) {
+            while (!Files.readString(log).matches("(?s).*(the chain is whole|continues after a gap).*")) {
                 keepUp(until);
-                if (isLost(neighbours, node) && says(ChainRecovery.State.BLOCKS_MISSING.meaning())) {
-                    return false;
-                }
             }
-            return true;
-        }
-
-        private static boolean isLost(List<RunningNode> neighbours, PeerId node) {
-            long heard = neighbours.stream()
-                    .mapToLong(each -> seen(each, node).height())
-                    .max()
-                    .orElseThrow();
-            return neighbours.stream().allMatch(each -> each.look(peer -> peer.knows(node)) < heard);
-        }
-
-        private boolean says(String trouble) {
-            try {
-                return AdminSocket.ask(
-                                folder.socket(),
-                                JsonNodeFactory.instance.objectNode().put("command", "status"))
-                        .toString()
-                        .contains(trouble);
-            } catch (IOException notYet) {
-                return false;
-            }
+            return Files.readString(log).contains("the chain is whole");
         }
 
         private void keepUp(long until) throws Exception {
@@ -157,7 +129,7 @@ class RestoredProcessTest {
         }
         if (HISTORIES > 1) {
             System.out.println(
-                    back.size() + " of " + HISTORIES + " went on; the others had lost their last block with the disk");
+                    back.size() + " of " + HISTORIES + " got all their blocks back; the others went on after a gap");
         }
     }
 
@@ -176,7 +148,8 @@ class RestoredProcessTest {
             original.kill();
 
             Service restored = new Service(copy, room.resolve("log-of-the-copy"));
-            if (!restored.awaitWhole(List.of(one, other), node)) {
+            if (!restored.awaitWhole()) {
+                restored.awaitBlock(one, node, ChainGap.SKIPPED);
                 restored.kill();
                 assertEquals(0, one.peer().book().proofs() + other.peer().book().proofs(), way + " at " + copiedAt);
                 return false;

@@ -248,7 +248,7 @@ public final class RestoredAccount {
         expect(Stream.concat(Stream.of(lock.provider()), lock.witnesses().stream()));
         hasTwin |= wasRestored()
                 && !node.isRestoring()
-                && node.promises().isUnknownOwnLock(signed.struct(), formerMillis / 1000);
+                && node.promises().isUnknownOwnLock(signed.struct(), formerMillis / 1000 + 1 - BACKDATED_SECONDS);
     }
 
     /** A peer has sent a closing that cannot be verified without its lock. */
