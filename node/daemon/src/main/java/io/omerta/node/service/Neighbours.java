@@ -113,12 +113,7 @@ final class Neighbours {
 
             @Override
             public void hostUnknown(String host) {
-                log.warn(
-                        "a peer cannot be asked",
-                        "because there is no host",
-                        host,
-                        "which is looked up again",
-                        "every minute");
+                log.warn("cannot resolve a member's host name; retrying", "host", host);
                 next.hostUnknown(host);
             }
 

@@ -22,7 +22,6 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
@@ -49,6 +48,10 @@ final class NodeAdmin implements AdminSocket.Handler {
         return switch (command) {
             case "status" -> status();
             case "peers" -> peers();
+            case "connect" -> node.connectivity()
+                    .connect(request.path("address").asText());
+            case "connection" -> node.connectivity().report();
+            case "restore" -> new NodeRestore(node).answer(request);
             case "nat" -> nat();
             case "relay" -> relay();
             case "ping" -> ping(request.path("peer").asText());
@@ -77,8 +80,7 @@ final class NodeAdmin implements AdminSocket.Handler {
             case "payment" -> new NodeMoney(node)
                     .payment(request.path("session").asText());
             case "invite" -> invite(
-                    request.path("address").asText(),
-                    Duration.ofHours(request.path("hours").asLong(168)));
+                    request, Duration.ofHours(request.path("hours").asLong(168)));
             case "name" -> JSON.createObjectNode()
                     .put(
                             "peer",
@@ -118,6 +120,7 @@ final class NodeAdmin implements AdminSocket.Handler {
         answer.put(
                 "peers_connected",
                 mesh.peers().stream().filter(MeshStatus.Peer::connected).count());
+        node.connectivity().lines().forEach(answer.putArray("connection")::add);
         answer.put("chain_height", chain.height());
         answer.put("sessions_open", node.peer().book().open());
         answer.put("accusations_proved", node.peer().book().proofs());
@@ -136,6 +139,7 @@ final class NodeAdmin implements AdminSocket.Handler {
                     .put("peer", peer.peer().toHex())
                     .put("connected", peer.connected())
                     .put("address", text(peer.path()))
+                    .put("transport", peer.tcp() ? "TCP" : peer.path() == null ? "" : "UDP")
                     .put("relay", relayOf(peer))
                     .put("round_trip_ms", Math.round(peer.roundTripNanos() / 1e4) / 100.0)
                     .put("silent_s", peer.silentNanos() / 1_000_000_000)
@@ -219,8 +223,9 @@ final class NodeAdmin implements AdminSocket.Handler {
 
     private synchronized ObjectNode admit(JsonNode request) {
         Set<PeerId> peers = new LinkedHashSet<>();
-        peers.add(peer(request.path("peer").asText()));
-        request.path("more_peers").forEach(text -> peers.add(peer(text.asText())));
+        PeerLookup lookup = new PeerLookup(node);
+        peers.add(lookup.findNewcomer(request.path("peer").asText()));
+        request.path("more_peers").forEach(text -> peers.add(lookup.findNewcomer(text.asText())));
         return new NodeMembers(node)
                 .admit(List.copyOf(peers), request.path("undo").asBoolean());
     }
@@ -271,27 +276,9 @@ final class NodeAdmin implements AdminSocket.Handler {
         return answer;
     }
 
-    private ObjectNode invite(String address, Duration validity) {
-        List<String> hosts = new ArrayList<>();
-        if (!address.isEmpty()) {
-            hosts.add(address);
-        } else {
-            node.meshStatus().announced().forEach(at -> hosts.add(AddressText.of(at)));
-        }
-        if (hosts.isEmpty()) {
-            throw new NodeRefusedException(
-                    "this node does not know its public address yet; give it: \"omerta node invite HOST:PORT\"");
-        }
-        List<BootstrapPeer> bootstrap = new ArrayList<>();
-        for (String host : hosts) {
-            try {
-                BootstrapPeer at = BootstrapPeer.parse(host);
-                bootstrap.add(new BootstrapPeer(node.peerId().toHex(), at.host(), at.port()));
-            } catch (IllegalArgumentException e) {
-                throw new NodeRefusedException(
-                        "others cannot reach this node at \"" + host + "\": an address is written HOST:PORT", e);
-            }
-        }
+    private ObjectNode invite(JsonNode request, Duration validity) {
+        ObjectNode notes = JSON.createObjectNode();
+        List<BootstrapPeer> bootstrap = node.connectivity().inviteAddresses(request, notes);
         NetworkTerms terms = node.folder().networkTerms();
         Instant now = Instant.now().truncatedTo(ChronoUnit.SECONDS);
         Invite invite = Invite.create(
@@ -308,6 +295,7 @@ final class NodeAdmin implements AdminSocket.Handler {
                         InviteLink.of(new StewardFile(node.folder())
                                 .addTo(invite, node.identity().signer())))
                 .put("expires", now.plus(validity).toString());
+        answer.setAll(notes);
         return terms.grace().days() == 0
                 ? answer
                 : answer.put(

@@ -259,6 +259,7 @@ final class NodeMoney {
         node.look(own -> NodeWarnings.wrongClock(own, node)).ifPresent(why -> {
             throw new NodeRefusedException("nothing was paid: " + why);
         });
+        new NodeRestore(node).requireMaySign();
         if (node.peer().book().knowsVersion1Alone(peer)) {
             throw new NodeRefusedException(
                     node.names().text(peer)

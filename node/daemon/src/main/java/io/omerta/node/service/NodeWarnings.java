@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import io.omerta.node.store.JournalException;
 import io.omerta.node.wallet.WalletText;
+import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.money.node.DisputedIncome;
 import io.omerta.protocol.money.node.MissingWitnesses;
 import io.omerta.protocol.money.node.MoneyWarnings;
@@ -18,7 +19,7 @@ final class NodeWarnings {
     private NodeWarnings() {}
 
     static List<String> of(RunningNode node) {
-        List<String> warnings = new ArrayList<>();
+        List<String> warnings = new ArrayList<>(new NodeRestore(node).warnings());
         changedTerms(node)
                 .or(() -> missedSwitch(node))
                 .ifPresentOrElse(warnings::add, () -> warnings.addAll(differences(node)));

@@ -1,14 +1,19 @@
 package io.omerta.node.service;
 
+import io.omerta.node.config.PeerName;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Locale;
+import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Stream;
 
 /** Finds the peer that the owner means by an id, long or short, or by a name. */
 final class PeerLookup {
+    private static final long NAME_PATIENCE_NANOS = 4_000_000_000L;
+    private static final long POLL_NANOS = 100_000_000;
+
     private final RunningNode node;
 
     PeerLookup(RunningNode node) {
@@ -35,6 +40,19 @@ final class PeerLookup {
                 .findFirst()
                 .orElseThrow(() -> new NodeRefusedException(
                         "no peer \"" + text + "\" is known; \"omerta node peers\" lists the neighbours of this node"));
+    }
+
+    /** Like {@link #find}, but waits briefly for a peer that has just connected and not told its name yet. */
+    PeerId findNewcomer(String text) {
+        long began = System.nanoTime();
+        while (PeerName.canBeSuggested(text)
+                && node.names().idOf(text).isEmpty()
+                && node.connected().stream()
+                        .anyMatch(peer -> node.names().of(peer).isEmpty())
+                && System.nanoTime() - began < NAME_PATIENCE_NANOS) {
+            LockSupport.parkNanos(POLL_NANOS);
+        }
+        return find(text);
     }
 
     private static boolean has(PeerId peer, String id) {

@@ -22,6 +22,7 @@ import io.omerta.node.store.JournalException;
 import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.node.supply.Steward;
 import io.omerta.node.udp.UdpMesh;
+import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.gossip.GossipRefusal;
 import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.peer.Peer;
@@ -81,6 +82,7 @@ public final class RunningNode implements AutoCloseable {
     private final UdpMesh mesh;
     private final NeighbourClocks clocks;
     private final Community community;
+    private final Connectivity connectivity;
     private volatile NodeConfig config;
     private volatile boolean closed;
 
@@ -123,7 +125,8 @@ public final class RunningNode implements AutoCloseable {
                     office,
                     clock,
                     ended);
-            if (folder.origin().isCopy()) {
+            boolean isCopy = folder.origin().isCopy();
+            if (isCopy) {
                 Steward.requireConfirmation(folder.supply());
             }
             this.beginning = new Beginning(folder.origin(), config.get(ConfigKey.LISTENING_MILLIS), log);
@@ -134,7 +137,10 @@ public final class RunningNode implements AutoCloseable {
                     ports,
                     book,
                     clock,
-                    () -> asking.isDone() && asking.join().confirm(),
+                    () -> asking.isDone()
+                            && (isCopy
+                                    ? asking.join().confirmExactly()
+                                    : asking.join().confirm()),
                     () -> acting.complete(null),
                     ended::end));
             NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
@@ -146,6 +152,7 @@ public final class RunningNode implements AutoCloseable {
                 var unused = acting.thenRun(gate::watch);
             }
             mesh.use(folder.networkKeys().all());
+            this.connectivity = opened(new Connectivity(mesh, identity.peerId(), folder, config, names, log));
             this.clocks = opened(new NeighbourClocks(mesh, neighbours, clock, this::weightMicros, log));
             asking.complete(clocks);
             opened(Company.keep(peer, mesh, neighbours));
@@ -157,7 +164,7 @@ public final class RunningNode implements AutoCloseable {
             config.get(ConfigKey.HTTP).ifPresent(where -> opened(NodeHttp.open(where, registry, this)));
             opened(AdminSocket.open(folder.socket(), new NodeAdmin(this)));
             var unused = acting.thenRun(() -> serveMachines(true));
-            if (!folder.origin().isCopy()) {
+            if (!isCopy) {
                 CompletableFuture.delayedExecutor(ALONE_SECONDS, TimeUnit.SECONDS)
                         .execute(() -> serveMachines(false));
             }
@@ -325,6 +332,10 @@ public final class RunningNode implements AutoCloseable {
         return System.nanoTime() - began;
     }
 
+    Connectivity connectivity() {
+        return connectivity;
+    }
+
     Community community() {
         return community;
     }
@@ -390,6 +401,7 @@ public final class RunningNode implements AutoCloseable {
         log.set(other.get(ConfigKey.LOG_LEVEL), other.get(ConfigKey.LOG_FORMAT));
         mesh.ask(NodeSettings.bootstrap(other, start.folder()));
         mesh.relay(NodeSettings.ofRelay(other));
+        connectivity.apply(other);
         List<String> left = config.needingRestart(other);
         config = config.reloaded(other);
         log.info("reloaded", "needing a restart", left.isEmpty() ? "no key" : String.join(" ", left));

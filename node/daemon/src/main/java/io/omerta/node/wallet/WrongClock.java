@@ -1,14 +1,14 @@
-package io.omerta.node.service;
+package io.omerta.node.wallet;
 
 import java.time.Duration;
 import java.util.OptionalLong;
 
 /** The one message about a clock that differs from the neighbours', for {@code status}, {@code wallet} and refused commands. */
-final class WrongClock {
+public final class WrongClock {
     private WrongClock() {}
 
     /** @param offsetNanos by how much the neighbours' clocks are ahead, if they have told */
-    static String text(OptionalLong offsetNanos) {
+    public static String text(OptionalLong offsetNanos) {
         long seconds = Math.round(offsetNanos.orElse(0) / 1e9);
         return "this node's clock differs from that of most neighbours"
                 + (Math.abs(seconds) < 60
