@@ -142,7 +142,9 @@ final class ClubAudit {
             Deal payment = payments.get(payer);
             long micros = unspentMicros.getOrDefault(payer, 0L);
             if (payment == null) {
-                payee(payer).ifPresent(payee -> payments.put(payer, trade.pay(payer, payee, micros)));
+                payee(payer).stream()
+                        .filter(payee -> trade.decidesToPay(payer))
+                        .forEach(payee -> payments.put(payer, trade.pay(payer, payee, micros)));
             } else if (isConfirmed(payment)) {
                 unspentMicros.remove(payer);
                 spent++;

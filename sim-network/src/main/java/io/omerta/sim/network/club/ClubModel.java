@@ -1,5 +1,7 @@
 package io.omerta.sim.network.club;
 
+import static io.omerta.sim.network.club.ClubPlan.STEWARD;
+
 import io.omerta.protocol.host.HostLimits;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
@@ -33,8 +35,6 @@ import java.util.stream.Stream;
 final class ClubModel implements ReplicationModel {
     /** IP, UDP, and the transport's sequence number and tag. */
     private static final int HEADER_BYTES = 60;
-
-    private static final int STEWARD = 0;
 
     /** How often the steward looks for newcomers. A restored one first has so long to get its last list back. */
     private static final int ADMISSION_MINUTES = 5;
@@ -75,7 +75,7 @@ final class ClubModel implements ReplicationModel {
                 if (node < plan.size()) {
                     plan.members().forEach(other -> connect(node, other, false));
                     if (durableStateLost) {
-                        club.member(node).restoreKeys(club.nowNanos());
+                        club.member(node).restoreKeys();
                     }
                 }
             }
@@ -91,7 +91,7 @@ final class ClubModel implements ReplicationModel {
         if (club.spec.hasMemberList()) {
             command(node, new MemberCommand.Follow(new Appointment(club.peer(STEWARD), "club")).toInput(), 0);
         }
-        return new MemberNode(club, member, new MemberWatch(club, member, trade, truth), trade.vms(member));
+        return new ClubNode(club, member, new MemberWatch(club, member, trade, truth), trade.vms(member));
     }
 
     private void command(int node, Input.Command command, long delayNanos) {
@@ -171,7 +171,7 @@ final class ClubModel implements ReplicationModel {
             }
             case RESTORES_KEYS -> {
                 switchOff(member.node);
-                member.restoreKeys(club.nowNanos());
+                member.restoreKeys();
                 member.inviter = event.other();
             }
         }

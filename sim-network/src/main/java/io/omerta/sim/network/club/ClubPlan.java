@@ -20,6 +20,9 @@ import java.util.stream.IntStream;
  * <p>Days of trade and mishaps are followed by three working days of ordinary hours, the audit, and some days to spend all money.
  */
 final class ClubPlan {
+    /** The first founder, who admits the others. */
+    static final int STEWARD = 0;
+
     private static final int ORDINARY_DAYS = 3;
     private static final int SPENDING_DAYS = 6;
     private static final int FOUNDERS_MAX = 3;
@@ -156,12 +159,25 @@ final class ClubPlan {
         if (random.nextBernoulli(spec.mishaps().departure())) {
             staying.clear(member);
             if (staying.cardinality() >= 2 && areLinked(staying)) {
+                int minute = between(completeMinute() + DAY / 2, calmMinute);
                 absent(new Event(
-                        between(completeMinute() + DAY / 2, calmMinute), endMinute() + DAY, member, Kind.LEAVES, -1));
+                        member == STEWARD ? Math.max(minute, admittedMinute()) : minute,
+                        endMinute() + DAY,
+                        member,
+                        Kind.LEAVES,
+                        -1));
             } else {
                 staying.set(member);
             }
         }
+    }
+
+    /** The steward does not leave before it has been online with somebody, to admit the last newcomer. */
+    private int admittedMinute() {
+        return IntStream.range(completeMinute(), calmMinute)
+                .filter(minute -> staying.stream().anyMatch(other -> areOnline(STEWARD, other, minute - 15, minute)))
+                .findFirst()
+                .orElse(calmMinute);
     }
 
     private void mayLoseDisk(int member) {

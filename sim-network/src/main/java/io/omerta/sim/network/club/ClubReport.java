@@ -31,6 +31,10 @@ record ClubReport(Club club, ClubTrade trade) {
                         "rentals.funded",
                         "rentals between online members, with money that is a day old",
                         rentals.size()),
+                Observation.count(
+                        "rentals.postponed",
+                        "rentals not tried, because the owner waited for answers after a restore",
+                        trade.postponed()),
                 Observation.count("rentals.served", "funded rentals that were served", served),
                 Observation.share(
                         "rentals.served_share", "share of funded rentals that were served", served / rentals.size()),

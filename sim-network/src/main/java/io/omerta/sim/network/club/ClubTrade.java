@@ -4,6 +4,8 @@ import io.omerta.protocol.host.Input;
 import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.node.RestoredAccount;
+import io.omerta.protocol.peer.Recovery;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
@@ -34,6 +36,8 @@ final class ClubTrade {
     /** A provider may wait two hours before it serves. */
     private static final int WAIT_MINUTES = 150;
 
+    private static final int PATIENCE_MINUTES = 2 * Habit.DAY;
+
     /** Gives a node a command after a delay. */
     interface Commands {
         void give(int node, Input.Command command, long delayNanos);
@@ -42,6 +46,8 @@ final class ClubTrade {
     private final Club club;
     private final Commands commands;
     private final Map<Hash, Deal> deals = new LinkedHashMap<>();
+
+    private int postponed;
 
     ClubTrade(Club club, Commands commands) {
         this.club = club;
@@ -56,6 +62,10 @@ final class ClubTrade {
     void rent(ClubPlan.Wish wish) {
         int length = (int) Math.min(wish.length(), fundedMicros(wish.consumer()) / MINUTE_MICROS - SPARE_MINUTES);
         if (length >= SPARE_MINUTES && club.member(wish.consumer()).neighbours.get(wish.provider())) {
+            if (!decidesToPay(wish.consumer())) {
+                postponed++;
+                return;
+            }
             long untilMillis =
                     SessionWorkload.clockMillis(club.nowNanos() + (length + WAIT_MINUTES) * VirtualTime.MINUTE);
             begin(
@@ -65,6 +75,27 @@ final class ClubTrade {
                     length,
                     List.of(new Value.Int(Club.RATE_MICROS), new Value.Timestamp(untilMillis), ValueList.of()));
         }
+    }
+
+    /** Rentals that owners gave up rather than confirm a risky restore. */
+    int postponed() {
+        return postponed;
+    }
+
+    /** A restored node that lacks answers asks its owner, who waits or confirms the risk. */
+    boolean decidesToPay(int node) {
+        Member member = club.member(node);
+        if (club.money(node)
+                .map(RestoredAccount::of)
+                .filter(RestoredAccount::isAsking)
+                .isPresent()) {
+            if (member.isPatient && club.minute() < member.restoredMinute + PATIENCE_MINUTES) {
+                return false;
+            }
+            member.hasConfirmedRisk = true;
+            commands.give(node, Recovery.confirmation(), 0);
+        }
+        return true;
     }
 
     Deal pay(int payer, int payee, long micros) {

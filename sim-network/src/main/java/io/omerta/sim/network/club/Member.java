@@ -51,11 +51,7 @@ final class Member {
         this.identity = identity;
         this.vm = vm;
         this.isPatient = isPatient;
-        this.chain = newChain(0);
-    }
-
-    private Chain newChain(long nowNanos) {
-        return Chain.begin(SessionWorkload.clockMillis(nowNanos), identity.signer(), identity.hasher());
+        this.chain = Chain.begin(SessionWorkload.clockMillis(0), identity.signer(), identity.hasher());
     }
 
     void backUp() {
@@ -69,9 +65,9 @@ final class Member {
         peer = null;
     }
 
-    void restoreKeys(long nowNanos) {
+    void restoreKeys() {
         backup = List.of();
-        chain = newChain(nowNanos);
+        chain = Chain.begin(0, identity.signer(), identity.hasher());
         restoreBackup();
     }
 }

@@ -20,7 +20,6 @@ import io.omerta.sim.kernel.VirtualTime;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -28,7 +27,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A member's node from one start to the next. Like a live node, it runs a {@link ChainRecovery} first and then the {@link Peer}. */
-final class MemberNode implements Machine {
+final class ClubNode implements Machine {
     private static final int COMPACTED_FROM_ENTRIES = 1_000;
 
     /** A recovery polls twice a second. One that waits for hours is polled ever less often, down to this. */
@@ -45,7 +44,7 @@ final class MemberNode implements Machine {
     private @Nullable Peer peer;
     private long changedNanos;
 
-    MemberNode(Club club, Member member, PeerObserver observer, ComputePort vms) {
+    ClubNode(Club club, Member member, PeerObserver observer, ComputePort vms) {
         this.club = club;
         this.member = member;
         this.observer = observer;
@@ -63,26 +62,18 @@ final class MemberNode implements Machine {
         } else if (recovery != null) {
             recover(recovery, nowNanos, input, effects);
         } else if (peer != null) {
-            if (input instanceof Input.MessageReceived message
-                    && message.parcel().length() == 1
-                    && Recall.isQuestion(message.payload())) {
-                effects.send(
-                        message.from(),
-                        Recall.of(peer, club.peer(message.from())).toFrame());
-            } else {
-                peer.on(nowNanos, input, effects);
-            }
+            peer.on(nowNanos, input, effects);
         }
     }
 
     private void listen(long nowNanos, Effects effects) {
-        Peer past = member.chain == null ? null : past(nowNanos);
-        ChainRecovery asking = new ChainRecovery(new ChainRecovery.Setup(
-                member.identity,
-                past == null ? null : past.chain(),
+        Peer past = past(nowNanos);
+        ChainRecovery asking = new ChainRecovery(ChainRecovery.Setup.of(
+                setup(),
+                past,
+                nowNanos / VirtualTime.MILLISECOND,
                 member.isCopy,
-                club.addresses(),
-                asker -> past == null ? new Recall.Answer(null, List.of()) : Recall.of(past, asker),
+                asker -> Recall.of(past, asker),
                 ChainRecovery.Patience.USUAL));
         recovery = asking;
         changedNanos = club.nowNanos();
@@ -124,22 +115,18 @@ final class MemberNode implements Machine {
         if (asking.state().isFinal() && asking.state() != ChainRecovery.State.FORKED) {
             recoveryTimers.forEach(effects::cancelTimer);
             recovery = null;
-            if (member.chain == null) {
-                member.chain = asking.chain();
-                listen(nowNanos, effects);
-            } else {
-                act(asking, nowNanos, effects);
-            }
+            act(asking, nowNanos, effects);
         }
     }
 
     private void act(ChainRecovery asked, long nowNanos, Effects effects) {
         long nowMillis = nowNanos / VirtualTime.MILLISECOND;
         if (asked.isCopy()) {
-            member.journal = new ArrayList<>(RestoredJournal.of(setup(), nowNanos, member.journal, asked.added()));
+            member.journal = new ArrayList<>(RestoredJournal.of(setup(), nowNanos, member.journal, asked));
             member.restoredMinute = club.minute();
+        } else {
+            member.journal.addAll(Peer.journalOfSigned(asked.statements(), nowMillis));
         }
-        member.journal.addAll(Peer.journalOfSigned(asked.statements(), nowMillis));
         member.journal.addAll(
                 Peer.journalOfMoney(member.journal, club.setup(member.node).introducedMicros(), nowMillis));
         member.isCopy = false;
@@ -162,7 +149,7 @@ final class MemberNode implements Machine {
         long gossip = club.spec.chainGossipMillis();
         return new Peer.Setup(
                         member.identity,
-                        Objects.requireNonNull(member.chain),
+                        member.chain,
                         club.spec.protocol().known(),
                         club.addresses(),
                         new TreeMap<>(),
