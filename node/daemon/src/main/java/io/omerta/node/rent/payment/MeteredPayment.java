@@ -154,7 +154,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     @Override
     public String unconfirmed() {
-        return ofMoney(AbsentPeers::anchors).orElse("");
+        return ofMoney(LockAdvice::missingFunds).orElse("");
     }
 
     private <T> Optional<T> ofMoney(Function<MoneyNode, T> question) {

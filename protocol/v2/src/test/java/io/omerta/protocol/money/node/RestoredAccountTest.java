@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -21,20 +22,19 @@ class RestoredAccountTest {
     private Struct appointing(@Nullable Hash before) {
         long now = mesh.nowMillis / 1000;
         List<PeerId> five = IntStream.rangeClosed(1, 5).mapToObj(mesh::peer).toList();
-        return mesh.nodes
-                .get(0)
-                .writer()
-                .lock(
-                        before,
-                        mesh.peer(7),
-                        1,
-                        1,
-                        now,
-                        now + 3_600,
-                        five,
-                        now + 2L * MoneyTerms.DAY,
-                        List.of(),
-                        MoneyMesh.OFFER);
+        StatementWriter owner = mesh.nodes.get(0).writer();
+        Struct lock = owner.lock(
+                before,
+                mesh.peer(7),
+                1,
+                1,
+                now,
+                now + 3_600,
+                five,
+                now + 2L * MoneyTerms.DAY,
+                List.of(),
+                MoneyMesh.OFFER);
+        return owner.signed(lock, List.of());
     }
 
     @ParameterizedTest
