@@ -1,5 +1,6 @@
 package io.omerta.protocol.members;
 
+import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.RecordCodec;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -87,7 +88,10 @@ public final class Membership {
         return list != null && !list.header().next().equals(appointment);
     }
 
-    /** Whether a valid list of this number would replace the present one. */
+    /** Whether the list in force is missing from its steward's chain, as after a restore. */
+public boolean isNewerThan(Chain chain) { return appointment != null && number() > ListBlocks.lastNumber(chain, appointment); }
+
+/** Whether a valid list of this number would replace the present one. */
     boolean wants(long number) {
         return number > number()
                 && !needsUpgrade()
