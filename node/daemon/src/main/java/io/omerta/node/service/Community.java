@@ -31,7 +31,7 @@ final class Community implements Steward.Members, AutoCloseable {
         this.steward = new Steward(peer, this, folder.supply());
         this.pages = new ChainPages(peer);
         mesh.onRequest(ChainPages.TOPIC, pages);
-        peer.book().findConflictsWith(terms::conflict);
+
         this.steps = new Recurring("supply", Duration.ofSeconds(1), Steward.PERIOD, this::step);
     }
 

@@ -7,6 +7,7 @@ import io.omerta.node.peer.Gift;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.WalletText;
+import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.machine.Configuration;
@@ -256,9 +257,11 @@ final class NodeMoney {
             throw new NodeRefusedException("nothing can be paid with 0 credits");
         }
         requireActing();
-        node.look(own -> NodeWarnings.wrongClock(own, node)).ifPresent(why -> {
-            throw new NodeRefusedException("nothing was paid: " + why);
-        });
+        node.look(own -> NodeWarnings.wrongClock(own, node))
+                .filter(why -> WrongClock.isMeasured(node.clockOffsetNanos()))
+                .ifPresent(why -> {
+                    throw new NodeRefusedException("nothing was paid: " + why);
+                });
         new NodeRestore(node).requireMaySign();
         if (node.peer().book().knowsVersion1Alone(peer)) {
             throw new NodeRefusedException(

@@ -158,6 +158,7 @@ public final class RunningNode implements AutoCloseable {
             opened(Company.keep(peer, mesh, neighbours));
             this.community = opened(
                     new Community(peer, mesh, new NeighbourTerms(peer, mesh, neighbours, names, log), folder, log));
+            book.findConflictsWith(this::conflict);
             new NodeMetrics(registry, this).watch(journal::bytes, office);
             opened(new NameExchange(mesh, names, providing::unknownNames, log)
                     .start(identity.peerId(), config.get(ConfigKey.NAME), neighbours));
@@ -297,6 +298,13 @@ public final class RunningNode implements AutoCloseable {
         clocks.trouble().ifPresent(troubles::add);
         troubles.addAll(office.troubles());
         return troubles;
+    }
+
+    /** Why a peer would not take this node's lock, whose money would then be tied up for the grace period. */
+    private Optional<String> conflict(PeerId other) {
+        return community.terms().conflict(other).or(() -> wrongClock()
+                .filter(why ->
+                        neighbours.withOtherClocks().contains(other) && WrongClock.isMeasured(clocks.offsetNanos())));
     }
 
     /** What to tell the owner if the neighbours ignore this node because of its clock. */

@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The file that names the steward whose member list a node follows: one line with its key and the network's id at the time. */
 public final class StewardFile {
-    private static final Pattern LINE = Pattern.compile("\\x{FEFF}?\\s*(\\p{XDigit}{64})\\s+(\\p{XDigit}{1,64})\\s*");
+    private static final Pattern LINE = Pattern.compile("\\x{FEFF}?\\s*(\\p{XDigit}{64})\\s+([0-9a-f]{16})\\s*");
 
     private final Path file;
 

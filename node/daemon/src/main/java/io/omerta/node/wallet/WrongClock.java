@@ -5,13 +5,20 @@ import java.util.OptionalLong;
 
 /** The one message about a clock that differs from the neighbours', for {@code status}, {@code wallet} and refused commands. */
 public final class WrongClock {
+    private static final long TOLERATED_SECONDS = 60;
+
     private WrongClock() {}
+
+    /** Whether the neighbours' answers show an offset. A message that was delayed, as by a suspend, only looks like a wrong clock. */
+    public static boolean isMeasured(OptionalLong offsetNanos) {
+        return Math.abs(offsetNanos.orElse(0) / 1e9) >= TOLERATED_SECONDS;
+    }
 
     /** @param offsetNanos by how much the neighbours' clocks are ahead, if they have told */
     public static String text(OptionalLong offsetNanos) {
         long seconds = Math.round(offsetNanos.orElse(0) / 1e9);
         return "this node's clock differs from that of most neighbours"
-                + (Math.abs(seconds) < 60
+                + (!isMeasured(offsetNanos)
                         ? " by over a minute"
                         : ": it is " + span(Math.abs(seconds)) + (seconds > 0 ? " behind" : " ahead"))
                 + ". Set the computer's time and time zone (on Linux, \"timedatectl set-ntp true\"); payments then resume by themselves. If it is right, the neighbours must set theirs";

@@ -26,7 +26,9 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
@@ -179,6 +181,29 @@ class WrongClockTest {
         clock.move(TIME_ZONE.negated());
         await(() -> node.troubles().isEmpty());
         assertEquals(Duration.ZERO, write(node));
+    }
+
+    @Test
+    void aNodeWhoseClockIsBehindLocksNoMoney() throws Exception {
+        NodeFolder ahead = TestNodes.made(temporary.resolve("neighbour"), "0");
+        NodeFolder behind = TestNodes.made(temporary.resolve("node"), "0");
+        for (NodeFolder folder : List.of(ahead, behind)) {
+            AgreedTerms.give(folder, new TreeMap<>(Map.of(behind.peerId(null), 9_000_000L)));
+        }
+        RunningNode neighbour = start(ahead, others.move(TIME_ZONE));
+        behind.introduce(List.of(TestNodes.address(neighbour)));
+        RunningNode node = start(behind, clock);
+        await(() -> node.peer().book().conflict(neighbour.peerId()).isPresent());
+
+        NodeMoney money = new NodeMoney(node);
+        String message = node.troubles().get(0);
+        assertTrue(message.contains("3 h 0 min behind"), message);
+        assertEquals(
+                "nothing was paid: " + message,
+                assertThrows(NodeRefusedException.class, () -> money.pay(neighbour.peerId(), "1", false))
+                        .getMessage());
+        assertEquals(message, money.wallet().path("note").asText());
+        assertEquals("9", money.wallet().path("free_credits").asText());
     }
 
     @Test

@@ -89,9 +89,11 @@ public final class Membership {
     }
 
     /** Whether the list in force is missing from its steward's chain, as after a restore. */
-public boolean isNewerThan(Chain chain) { return appointment != null && number() > ListBlocks.lastNumber(chain, appointment); }
+    public boolean isNewerThan(Chain chain) {
+        return appointment != null && number() > ListBlocks.lastNumber(chain, appointment);
+    }
 
-/** Whether a valid list of this number would replace the present one. */
+    /** Whether a valid list of this number would replace the present one. */
     boolean wants(long number) {
         return number > number()
                 && !needsUpgrade()
