@@ -11,6 +11,6 @@ network:
   nodes: 1000
 workload: {type: kademlia, lookups: 500, interval: 10 s}
 faults:
-  - {type: churn, at: 0 s, nodes: all, session: 1 h, absence: 20 min, shape: 0.5}
+  - {type: churn, at: 0 s, nodes: all, session: 1 h, absence: 20 min, shape: 0.5, start: stationary}
 expect:
   - {metric: kademlia.found, at_least: 0.5}

@@ -30,6 +30,6 @@ workload:
     job: {consumer: node_0, tasks: 1000, work: 20 min, machines: 50}
 variants:
   - {name: always-on}
-  - {name: come-and-go, set: &churn {faults: [{type: churn, at: 0 s, nodes: *homes, session: 6 h, absence: 6 h, shape: 0.5}]}}
+  - {name: come-and-go, set: &churn {faults: [{type: churn, at: 0 s, nodes: *homes, session: 6 h, absence: 6 h, shape: 0.5, start: online}]}}
   - {name: with-checkpoints, set: {<<: *churn, workload.metered.job.checkpoint: 5 min}}
 report: {lead: [job.time, job.cost, job.work_lost]}

@@ -5,7 +5,6 @@ import io.omerta.scenarios.model.NetworkModel.Counted;
 import io.omerta.scenarios.model.NetworkModel.Listed;
 import io.omerta.scenarios.model.NetworkModel.Nodes;
 import io.omerta.sim.network.Contention;
-import io.omerta.sim.network.PathOverride;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
 import io.omerta.sim.network.measured.MeasuredNetwork;
@@ -24,7 +23,6 @@ import io.omerta.sim.network.region.PairLawSchema;
 import io.omerta.sim.network.region.Region;
 import io.omerta.sim.network.topology.TopologySchema;
 import io.omerta.sim.network.transport.TransportSchema;
-import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.EitherSchema.Form;
@@ -36,21 +34,16 @@ import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.MapSchema;
 import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.ObjectSchema;
-import io.omerta.sim.schema.ProbabilitySchema;
 import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.Reading;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.Shares;
 import io.omerta.sim.schema.TextSchema;
-import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
-import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Declares the network of a scenario. */
@@ -69,46 +62,6 @@ final class NetworkSchema {
                 String id = fields.find(ID);
                 if (id != null) {
                     fields.reading().names().define(Names.Kind.NODE, id, fields.span(ID));
-                }
-            });
-
-    private static final Key<String> FROM =
-            Key.required("from", TextSchema.reference(Names.Kind.NODE, "node_0"), "Sender.");
-    private static final Key<String> TO =
-            Key.required("to", TextSchema.reference(Names.Kind.NODE, "node_1"), "Receiver.");
-    private static final Key<Long> DELAY = Key.optional(
-            "delay",
-            QuantitySchema.durationAtLeast(0),
-            "the distribution's",
-            "A fixed propagation delay, instead of the distribution.");
-    private static final Key<Double> PATH_LOSS = Key.optional(
-            "loss",
-            ProbabilitySchema.probability(),
-            "the connections'",
-            "Loss probability, instead of the connections'.");
-    private static final Key<Boolean> SYMMETRIC = Key.withDefault(
-            "symmetric", new BooleanSchema(), "true", "Whether it also applies in the reverse direction.");
-
-    private record Path(
-            String from, String to, @Nullable Long delay, @Nullable Double loss, boolean symmetric, Span span) {}
-
-    private static final SchemaNode<Path> PATH = ObjectSchema.of(
-                    "a path",
-                    List.of(FROM, TO, DELAY, PATH_LOSS, SYMMETRIC),
-                    fields -> new Path(
-                            fields.get(FROM),
-                            fields.get(TO),
-                            fields.find(DELAY),
-                            fields.find(PATH_LOSS),
-                            fields.get(SYMMETRIC),
-                            fields.span()))
-            .checking(fields -> {
-                String from = fields.find(FROM);
-                if (from != null && from.equals(fields.find(TO))) {
-                    fields.problem(TO, "a path needs two different nodes", "");
-                }
-                if (!fields.isGiven(DELAY) && !fields.isGiven(PATH_LOSS)) {
-                    fields.problem(FROM, fields.reading().label() + " changes nothing", "add delay or loss");
                 }
             });
 
@@ -172,6 +125,11 @@ final class NetworkSchema {
             ChoiceSchema.of(Contention.class),
             "none",
             "Whether concurrent messages each get a link's full bandwidth (none) or queue for it (queues).");
+    private static final Key<Long> BUFFER = Key.optional(
+            "buffer",
+            QuantitySchema.durationAtLeast(0),
+            "1 h",
+            "Size of the queue at each uplink, edge and downlink, as a time at the link's full rate. What would wait longer is dropped. Needs contention: queues.");
     private static final Key<Boolean> LOSS = Key.withDefault(
             "loss", ChoiceSchema.of("on", true, "off", false), "on", "Whether connections lose messages.");
     private static final Key<DelayLaw> DELAY_LAW = Key.optional(
@@ -187,11 +145,6 @@ final class NetworkSchema {
                     + " same members wherever it is used.");
     private static final Key<OverlayRule> OVERLAY =
             Key.withDefault("overlay", OverlayKinds.UNION, "{type: complete}", "The graph of neighbours.");
-    private static final Key<List<Path>> LINKS = Key.withDefault(
-            "links",
-            new ListSchema<>("paths", PATH, 0, NodePopulation.MOST_NODES),
-            "[]",
-            "Overrides for paths between individual nodes.");
 
     static final ObjectSchema<NetworkModel> ROOT = ObjectSchema.of(
                     "a network",
@@ -202,18 +155,19 @@ final class NetworkSchema {
                             REGIONS,
                             CONNECTIONS,
                             CONTENTION,
+                            BUFFER,
                             LOSS,
                             TransportSchema.KEY,
                             DELAY_LAW,
                             PAIRS,
                             OVERLAY,
-                            LINKS,
+                            PathsSchema.LINKS,
                             GROUPS),
                     NetworkSchema::bind)
             .checking(NetworkSchema::checkLaw)
             .checking(NetworkSchema::checkShares)
             .checking(NetworkSchema::checkOverlay)
-            .checking(NetworkSchema::checkPaths);
+            .checking(PathsSchema::checkPaths);
 
     private NetworkSchema() {}
 
@@ -313,39 +267,24 @@ final class NetworkSchema {
         return preset == null || nodes == null || rule == null ? null : rule.complete(preset, nodes.count());
     }
 
-    private static void checkPaths(Fields fields) {
-        List<Path> paths = fields.find(LINKS);
-        Set<List<String>> seen = new HashSet<>();
-        if (paths == null) {
-            return;
-        }
-        for (Path path : paths) {
-            boolean again = !seen.add(List.of(path.from(), path.to()));
-            boolean backAgain = path.symmetric() && !seen.add(List.of(path.to(), path.from()));
-            if (again || backAgain) {
-                fields.reading()
-                        .problem(
-                                path.span(),
-                                "the path between " + path.from() + " and " + path.to() + " is given twice",
-                                "");
-            }
-        }
-    }
-
     private static NetworkModel bind(Fields fields) {
         Map<String, NodeSelector> groups = fields.find(GROUPS);
         NetworkPreset preset = preset(fields);
         Nodes nodes = Objects.requireNonNull(nodes(fields));
         NetworkNodes.checkLocalDelays(fields.get(PRESET).guessedLocalDelays(), preset, nodes, fields.reading());
+        if (fields.isGiven(BUFFER) && fields.get(CONTENTION) == Contention.NONE) {
+            fields.reading().notes().unused("network.buffer", "nothing waits without network.contention: queues");
+        }
         return new NetworkModel(
                 preset,
                 nodes,
                 fields.get(CONTENTION),
                 fields.get(LOSS),
                 Objects.requireNonNull(overlay(fields)),
-                paths(fields),
+                PathsSchema.paths(fields),
                 groups == null ? new LinkedHashMap<>() : groups,
-                TransportSchema.of(fields));
+                TransportSchema.of(fields),
+                fields.find(BUFFER));
     }
 
     private static NetworkPreset preset(Fields fields) {
@@ -394,21 +333,5 @@ final class NetworkSchema {
                 access.downloadBitsPerSecond(),
                 access.addedDelayNanos(),
                 access.lossProbability());
-    }
-
-    private static List<PathOverride> paths(Fields fields) {
-        Names names = fields.reading().names();
-        List<PathOverride> overrides = new ArrayList<>();
-        for (Path path : fields.get(LINKS)) {
-            int from = names.indexOf(Names.Kind.NODE, path.from());
-            int to = names.indexOf(Names.Kind.NODE, path.to());
-            long delayNanos = path.delay() == null ? -1 : path.delay();
-            double loss = path.loss() == null ? Double.NaN : path.loss();
-            overrides.add(new PathOverride(from, to, delayNanos, loss));
-            if (path.symmetric()) {
-                overrides.add(new PathOverride(to, from, delayNanos, loss));
-            }
-        }
-        return overrides;
     }
 }

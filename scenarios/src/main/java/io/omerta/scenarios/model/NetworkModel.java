@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param paths exceptions for single paths, each for one direction
  * @param groups of nodes that faults and workloads name
  * @param transport the reliable transport; null for datagrams
+ * @param bufferNanos what each queue holds, as a time at its link's rate; null for the default
  */
 @API(status = API.Status.STABLE)
 public record NetworkModel(
@@ -35,10 +36,24 @@ public record NetworkModel(
         OverlaySpec overlay,
         List<PathOverride> paths,
         Map<String, NodeSelector> groups,
-        @Nullable TransportOptions transport) {
+        @Nullable TransportOptions transport,
+        @Nullable Long bufferNanos) {
     public NetworkModel {
         groups = Collections.unmodifiableMap(new LinkedHashMap<>(groups));
         paths = List.copyOf(paths);
+    }
+
+    /** With the default buffers. */
+    public NetworkModel(
+            NetworkPreset preset,
+            Nodes nodes,
+            Contention contention,
+            boolean loss,
+            OverlaySpec overlay,
+            List<PathOverride> paths,
+            Map<String, NodeSelector> groups,
+            @Nullable TransportOptions transport) {
+        this(preset, nodes, contention, loss, overlay, paths, groups, transport, null);
     }
 
     /** With datagrams. */

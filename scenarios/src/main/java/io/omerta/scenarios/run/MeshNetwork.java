@@ -13,6 +13,7 @@ import io.omerta.sim.network.region.NetworkPreset;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.random.RandomStreams;
 import java.util.List;
+import java.util.Objects;
 import org.apiguardian.api.API;
 
 /** Builds the network that a scenario describes, on whatever kernel: that of a run, or one that follows the clock. */
@@ -35,7 +36,7 @@ public final class MeshNetwork {
         NetworkOptions options = new NetworkOptions(
                 model.contention(),
                 model.loss(),
-                NetworkOptions.DEFAULT.queueLimitNanos(),
+                Objects.requireNonNullElse(model.bufferNanos(), NetworkOptions.DEFAULT.queueLimitNanos()),
                 NetworkOptions.DEFAULT.heldLimit(),
                 model.paths());
         Network network =

@@ -24,7 +24,7 @@ class ScenarioErrorsTest {
                 """
                 test.yaml:6:3: error: unknown key "lass" in network
                   6 |   lass: off
-                    |   ^^^^ did you mean "loss"? allowed: preset, nodes, assignment, regions, connections, contention, loss,\
+                    |   ^^^^ did you mean "loss"? allowed: preset, nodes, assignment, regions, connections, contention, buffer, loss,\
                  transport, delay_law, pairs, overlay, links, groups""",
                 Examples.messageOf(text));
     }

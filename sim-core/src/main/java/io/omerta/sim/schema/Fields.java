@@ -77,6 +77,11 @@ public final class Fields {
         return spans.containsKey(key);
     }
 
+    /** Whether the text has a key of this name, declared or not: for hints about keys that belong elsewhere. */
+    public boolean hasEntry(String name) {
+        return node instanceof YamlNode.Mapping mapping && mapping.find(name) != null;
+    }
+
     /** Where the value of a key stands; the object itself if it was left out. */
     public Span span(Key<?> key) {
         return spans.getOrDefault(key, node.span());

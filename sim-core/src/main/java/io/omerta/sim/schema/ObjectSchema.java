@@ -278,6 +278,9 @@ public final class ObjectSchema<T> implements SchemaNode<T> {
         }
         if (entry != null) {
             fields.putSpan(key, entry.value().span());
+        } else if (value instanceof YamlNode.Scalar usual) {
+            // A default that does not fit the other keys is a problem of the user's text.
+            value = new YamlNode.Scalar(mapping.span(), usual.text(), usual.plain());
         }
         Bound<V> bound = key.type().read(value, fields.reading().at(key.name()));
         if (bound == null) {

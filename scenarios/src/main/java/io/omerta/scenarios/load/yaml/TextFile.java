@@ -133,9 +133,13 @@ public record TextFile(String text, String sha256) {
                 .onMalformedInput(CodingErrorAction.REPORT)
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
         ByteBuffer in = ByteBuffer.wrap(bytes);
-        CharBuffer out = CharBuffer.allocate(bytes.length + 1);
-        CoderResult result = decoder.decode(in, out, true);
-        String text = out.flip().toString();
+        // Checked through a small buffer: one for the whole file would double the memory needed.
+        CharBuffer out = CharBuffer.allocate(8192);
+        CoderResult result;
+        do {
+            result = decoder.decode(in, out.clear(), true);
+        } while (result.isOverflow());
+        String text = new String(bytes, 0, in.position(), StandardCharsets.UTF_8);
         if (result.isError()) {
             int lineStart = text.lastIndexOf('\n') + 1;
             long line = text.chars().filter(c -> c == '\n').count() + 1;

@@ -4,6 +4,8 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.model.RunSetup;
+import io.omerta.sim.network.Contention;
+import io.omerta.sim.network.fault.NodeFault;
 import io.omerta.sim.network.gossipsub.GossipSubSpec;
 import io.omerta.sim.network.mining.MiningSpec;
 import io.omerta.sim.network.payment.PaymentsSpec;
@@ -24,21 +26,32 @@ public final class ModelChanges {
     /** The entry among the versions of a manifest. */
     public static final String MANIFEST_KEY = "omerta-models";
 
-    private record Change(Predicate<WorkloadSpec> affects, String reason) {}
+    private record Change(Predicate<Scenario> affects, String reason) {
+        static Change ofWorkload(Predicate<WorkloadSpec> affects, String reason) {
+            return new Change(scenario -> affects.test(scenario.mesh().workload()), reason);
+        }
+    }
 
     /** The first is revision 1. Append one whenever the trace of an unchanged scenario changes. */
     private static final List<Change> REVISIONS = List.of(
-            new Change(
+            Change.ofWorkload(
                     workload -> workload instanceof SessionsSpec sessions && !sessions.startsWithHeads(),
                     "protocol v2 nodes now announce most statements with the next greeting, and simulated ones gossip no"
                             + " chains; run the scenario again, or set workload.metered.gossip to legacy"),
-            new Change(
+            Change.ofWorkload(
                     workload -> workload instanceof PaymentsSpec payments
                             && payments.purchases().perDay() > 0,
                     "honest payments now draw each delay from the statement and the peer, and expire during the run"),
-            new Change(
+            Change.ofWorkload(
                     workload -> workload instanceof SessionsSpec sessions && sessions.isMetered(),
-                    "a consumer now pays only the advance for a VM that it never reached"));
+                    "a consumer now pays only the advance for a VM that it never reached"),
+            new Change(
+                    ModelChanges::hasQueuesOrThrottles,
+                    "the link model has changed: queues are served at departure, edges keep to their rate, and crashes, partitions and throttles act on what is queued"),
+            Change.ofWorkload(
+                    workload -> workload instanceof PaymentsSpec
+                            || (workload instanceof SessionsSpec sessions && sessions.isMetered()),
+                    "protocol v2 has new money rules for when a payment is confirmed and how a dispute ends"));
 
     private ModelChanges() {}
 
@@ -68,16 +81,25 @@ public final class ModelChanges {
         }
         return REVISIONS.stream()
                 .skip(Integer.parseInt(recorded))
-                .filter(change -> workloads(scenario).stream().anyMatch(change.affects()))
+                .filter(change -> withNetworks(scenario).anyMatch(change.affects()))
                 .map(Change::reason)
                 .toList();
     }
 
-    private static List<WorkloadSpec> workloads(Scenario scenario) {
+    private static boolean hasQueuesOrThrottles(Scenario scenario) {
+        return scenario.mesh().network().contention() == Contention.QUEUES
+                || (scenario.swarm() != null && scenario.swarm().varies("network.contention"))
+                || scenario.mesh().faults().stream()
+                        .anyMatch(fault -> fault instanceof NodeFault atNodes && atNodes.rateFactor() != 1);
+    }
+
+    private static Stream<Scenario> withNetworks(Scenario scenario) {
         return Stream.concat(Stream.of(scenario), scenario.variants().stream().map(Variant::scenario))
-                .filter(each -> each.subject() instanceof Subject.Mesh)
-                .map(each -> each.mesh().workload())
-                .toList();
+                .filter(each -> each.subject() instanceof Subject.Mesh);
+    }
+
+    private static List<WorkloadSpec> workloads(Scenario scenario) {
+        return withNetworks(scenario).map(each -> each.mesh().workload()).toList();
     }
 
     /** One sentence for each correction before revision 1 that the recorded run of this scenario predates. */

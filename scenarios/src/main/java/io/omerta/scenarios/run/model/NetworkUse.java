@@ -5,6 +5,8 @@ import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NetworkObserver;
 import io.omerta.sim.network.SkippedQueueing;
+import io.omerta.sim.network.fault.Churn;
+import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.gossipsub.GossipSubSpec;
 import io.omerta.sim.network.overlay.OverlaySpec;
 import io.omerta.sim.network.overlay.WatchedOverlay;
@@ -32,6 +34,9 @@ final class NetworkUse {
 
     /** Queueing decides a result if it would add this share to the mean delay. */
     private static final double DECISIVE_WAIT = 0.5;
+
+    /** The start of churn decides a result if it raises the mean number of nodes online by this share. */
+    private static final double DECISIVE_EXCESS = 0.1;
 
     private final Subject.Mesh mesh;
     private final Network network;
@@ -98,7 +103,39 @@ final class NetworkUse {
         observed.stream()
                 .filter(each -> each.name().equals("network.delay_mean"))
                 .forEach(delay -> addQueueing(delay.value(), notices));
+        addBuffer(notices);
+        addChurn(notices);
         return notices;
+    }
+
+    private void addBuffer(List<Notice> notices) {
+        long waitNanos = network.longestLinkWaitNanos();
+        if (network.transport() != null && mesh.network().bufferNanos() == null && waitNanos > VirtualTime.SECOND) {
+            notices.add(
+                    Notice.warning(
+                            "network.buffer",
+                            "a packet waited " + RunSetup.rounded(waitNanos / 1e9)
+                                    + " s for a link: queues hold an hour of traffic by default, so senders do not slow down; set network.buffer, such as 100 ms"));
+        }
+    }
+
+    /** Churn for a while in the middle of a run is a disturbance, which rightly begins with all online. */
+    private void addChurn(List<Notice> notices) {
+        for (Fault fault : mesh.faults()) {
+            long nanos = Math.min(fault.duration(), network.kernel().now() - fault.at());
+            if (fault instanceof Churn churn
+                    && churn.start() == null
+                    && (churn.at() == 0 || churn.neverRests())
+                    && nanos > 0
+                    && churn.excessOnline(nanos) > DECISIVE_EXCESS) {
+                notices.add(
+                        Notice.warning(
+                                "churn start",
+                                "churn begins with all its nodes online, but only "
+                                        + Math.round(100 * churn.onlineShare())
+                                        + " % are online in the long run; give the fault start: stationary, or confirm start: online"));
+            }
+        }
     }
 
     private static void addUnused(String key, Set<Long> unused, IntFunction<String> name, List<Notice> notices) {

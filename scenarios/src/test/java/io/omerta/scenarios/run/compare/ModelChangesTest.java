@@ -37,6 +37,19 @@ class ModelChangesTest {
     }
 
     @Test
+    void theLinkModelIsNamedOnlyForQueuesAndThrottles() {
+        String pings = "workload={type: ping}";
+        for (String setting :
+                List.of("network.contention=queues", "faults=[{type: throttle, at: 1 s, nodes: all, factor: 0.5}]")) {
+            assertTrue(ModelChanges.sinceRevision(Runs.scenario(YAML, pings, setting), "3")
+                    .get(0)
+                    .contains("link model"));
+        }
+        assertEquals(List.of(), ModelChanges.sinceRevision(Runs.scenario(YAML, pings), "3"));
+        assertTrue(ModelChanges.sinceRevision(scenario, "3").get(0).contains("money rules"));
+    }
+
+    @Test
     void aRunOfAnUnknownRevisionAsksForAnUpgrade() {
         for (String revision : List.of("" + (ModelChanges.revision() + 1), "2b")) {
             assertTrue(ModelChanges.sinceRevision(scenario, revision).get(0).endsWith("upgrade omerta"));

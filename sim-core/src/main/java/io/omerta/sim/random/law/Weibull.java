@@ -1,5 +1,6 @@
 package io.omerta.sim.random.law;
 
+import io.omerta.sim.random.RandomStream;
 import org.apache.commons.math3.special.Gamma;
 
 /** Weibull law, given by its mean and shape: 1 is the exponential law, less has a heavier tail. */
@@ -20,6 +21,26 @@ public final class Weibull implements Law {
 
     private static double gamma(double x) {
         return StrictMath.exp(Gamma.logGamma(x));
+    }
+
+    /**
+     * Draws what is left of the period that covers a random instant of a renewal process: a uniform part of a length-biased period,
+     * which is a power of a gamma variate.
+     */
+    public double sampleResidual(RandomStream stream) {
+        return stream.nextDouble() * scale * StrictMath.pow(sampleGamma(1 + 1 / shape, stream), 1 / shape);
+    }
+
+    /** Marsaglia and Tsang's method for a shape of at least 1, with arithmetic that is the same on every platform. */
+    private static double sampleGamma(double shape, RandomStream stream) {
+        double d = shape - 1.0 / 3;
+        while (true) {
+            double x = stream.nextGaussian();
+            double v = StrictMath.pow(1 + x / Math.sqrt(9 * d), 3);
+            if (v > 0 && StrictMath.log(stream.nextOpenDouble()) < x * x / 2 + d * (1 - v + StrictMath.log(v))) {
+                return d * v;
+            }
+        }
     }
 
     @Override

@@ -11,8 +11,12 @@ import java.util.stream.Collectors;
 public final class Problems {
     private static final int MOST_SHOWN = 20;
 
+    /** Further problems are only counted, so that a large wrong file does not fill the heap. */
+    private static final int MOST_KEPT = 1_000;
+
     private final Set<Problem> problems = new LinkedHashSet<>();
     private final List<Source> order = new ArrayList<>();
+    private int omitted;
 
     /** Adds a problem; the same one again changes nothing. */
     public void add(Span span, String message, String hint) {
@@ -21,6 +25,10 @@ public final class Problems {
 
     /** Adds a problem; the same one again changes nothing. */
     public void add(Problem problem) {
+        if (problems.size() == MOST_KEPT) {
+            omitted += problems.contains(problem) ? 0 : 1;
+            return;
+        }
         Source source = problem.span().source();
         if (!order.contains(source)) {
             order.add(source);
@@ -30,10 +38,10 @@ public final class Problems {
 
     /** How many there are. */
     public int count() {
-        return problems.size();
+        return problems.size() + omitted;
     }
 
-    /** All of them, source by source in the order of their first problem, each in order of position. */
+    /** The first thousand, source by source in the order of their first problem, each in order of position. */
     public List<Problem> inOrder() {
         List<Problem> sorted = new ArrayList<>(problems);
         sorted.sort(Comparator.comparingInt(
@@ -47,7 +55,7 @@ public final class Problems {
     public String render() {
         List<Problem> sorted = inOrder();
         String text = sorted.stream().limit(MOST_SHOWN).map(Problem::render).collect(Collectors.joining("\n"));
-        int more = sorted.size() - MOST_SHOWN;
+        int more = count() - MOST_SHOWN;
         return more > 0 ? text + "\n... and " + more + " more" : text;
     }
 }

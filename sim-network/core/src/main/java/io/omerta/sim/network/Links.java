@@ -43,7 +43,7 @@ final class Links {
         this.routes = all != null && all.hasCapacities() ? all : null;
         this.arcFree = new long[routes == null ? 0 : routes.arcs()];
         for (int node = 0; node < nodes; node++) {
-            setRates(node, 1);
+            setRates(node, 1, 0);
         }
     }
 
@@ -52,10 +52,19 @@ final class Links {
      *
      * @param factor in (0, 1]
      */
-    void setRates(int node, double factor) {
+    void setRates(int node, double factor, long now) {
+        double upload = uploadNanosPerByte[node];
+        double download = downloadNanosPerByte[node];
         uploadNanosPerByte[node] = NANOS_PER_SECOND_BY_BITS_PER_BYTE / (population.uploadBitsPerSecond(node) * factor);
         downloadNanosPerByte[node] =
                 NANOS_PER_SECOND_BY_BITS_PER_BYTE / (population.downloadBitsPerSecond(node) * factor);
+        uplinkFree[node] = rescaled(uplinkFree[node], now, upload, uploadNanosPerByte[node]);
+        downlinkFree[node] = rescaled(downlinkFree[node], now, download, downloadNanosPerByte[node]);
+    }
+
+    /** When a transmission ends whose bytes take another time from some moment on. */
+    static long rescaled(long end, long since, double oldNanosPerByte, double newNanosPerByte) {
+        return end <= since ? end : since + nanos((double) (end - since) / oldNanosPerByte, newNanosPerByte);
     }
 
     int nodes() {

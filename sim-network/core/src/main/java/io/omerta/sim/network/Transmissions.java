@@ -35,8 +35,7 @@ final class Transmissions {
         void retime() {
             double changed = links.slowestNanosPerByte(from, to);
             if (changed != nanosPerByte) {
-                long since = Math.max(startNanos, kernel.now());
-                endNanos = since + Links.nanos((double) (endNanos - since) / nanosPerByte, changed);
+                endNanos = Links.rescaled(endNanos, Math.max(startNanos, kernel.now()), nanosPerByte, changed);
                 nanosPerByte = changed;
                 onMoved.accept(endNanos);
             }

@@ -205,7 +205,7 @@ final class UnsharedCarrier implements Carrier {
 
     @Override
     public void setRates(int node, double factor) {
-        links.setRates(node, factor);
+        links.setRates(node, factor, kernel.now());
         transmissions.onRatesChanged(node);
     }
 

@@ -5,7 +5,6 @@ import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.SessionTable;
 import io.omerta.sim.network.measured.TableOptions;
 import io.omerta.sim.network.measured.Unit;
-import io.omerta.sim.random.law.Law;
 import io.omerta.sim.random.law.Weibull;
 import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.ChoiceSchema;
@@ -33,6 +32,11 @@ public final class ChurnSchema implements FaultKinds {
             "1",
             "Shape of both Weibull distributions: 1 is exponential; measured sessions have about 0.4 to 0.6"
                     + " (Stutzbach and Rejaie, 2006).");
+    private static final Key<Churn.Start> START = Key.optional(
+            "start",
+            ChoiceSchema.of(Churn.Start.class),
+            "online",
+            "Whether all nodes begin online, or in the stationary state, with the long-run share online from the first moment.");
     private static final Key<Boolean> LOSE_DURABLE_STATE = Key.withDefault(
             "lose_durable_state",
             new BooleanSchema(),
@@ -42,13 +46,14 @@ public final class ChurnSchema implements FaultKinds {
     private static final Key<String> FILE = Key.required(
             "file",
             TextSchema.free("a path", "sessions.csv"),
-            "Table relative to the scenario: a row for each session of a host, with its name, start, and end or duration. Times are relative, Unix times or ISO 8601 dates.");
+            "Table relative to the scenario: a row for each session of a host, with its name, start, and end or duration; or a row for each join and leave. Times are relative, Unix times or ISO 8601 dates.");
     private static final Key<Unit> UNIT = Key.optional(
             "unit",
             Unit.choice("s", "ms", "min", "h", "d", "us", "ns"),
             "as the file says, else s",
             "Unit of times that the file gives without one.");
-    private static final Key<Map<String, String>> COLUMNS = TableOptions.columnsKey("host", "start", "end", "duration");
+    private static final Key<Map<String, String>> COLUMNS =
+            TableOptions.columnsKey("host", "start", "end", "duration", "time", "event");
     private static final Key<String> ORIGIN = Key.optional(
             "origin",
             TextSchema.free("a time", "first"),
@@ -93,18 +98,19 @@ public final class ChurnSchema implements FaultKinds {
                 FaultSchema.kind(
                         "churn",
                         "Nodes alternate between online and offline periods of random length.",
-                        List.of(SESSION, ABSENCE, SHAPE, LOSE_DURABLE_STATE),
+                        List.of(SESSION, ABSENCE, SHAPE, START, LOSE_DURABLE_STATE),
                         fields -> {
                             double shape = fields.get(SHAPE);
-                            Law sessions = new Weibull(fields.get(SESSION), shape);
-                            Law absences = new Weibull(fields.get(ABSENCE), shape);
+                            Weibull sessions = new Weibull(fields.get(SESSION), shape);
+                            Weibull absences = new Weibull(fields.get(ABSENCE), shape);
                             return new Churn(
                                     fields.get(FaultSchema.AT),
                                     fields.get(FaultSchema.DURATION),
                                     fields.get(FaultSchema.NODES),
                                     sessions,
                                     absences,
-                                    fields.get(LOSE_DURABLE_STATE));
+                                    fields.get(LOSE_DURABLE_STATE),
+                                    fields.find(START));
                         }),
                 FaultSchema.kind(
                         "recorded-churn",

@@ -22,7 +22,7 @@ public final class NodeList {
             TextSchema.free("a node id or a range", "node_0..node_1").refine(NodeList::entry);
 
     /** One id or a range, which is expanded only once the length of the whole list is known. */
-    private record Entry(int size, IntFunction<String> id, Span span) {}
+    private record Entry(int size, IntFunction<String> id, Span span, boolean isRange) {}
 
     private NodeList() {}
 
@@ -41,7 +41,7 @@ public final class NodeList {
         boolean isId = !text.contains("..") || reading.names().indexOf(Names.Kind.NODE, text) >= 0;
         Matcher range = RANGE.matcher(text);
         if (isId || (!range.matches() && reading.names().nodes() < 0)) {
-            return ID.read(node, reading) == null ? null : new Entry(1, i -> text, node.span());
+            return ID.read(node, reading) == null ? null : new Entry(1, i -> text, node.span(), false);
         }
         if (!range.matches() || Integer.parseInt(range.group(2)) > Integer.parseInt(range.group(3))) {
             reading.problem(
@@ -54,7 +54,10 @@ public final class NodeList {
         int digits = range.group(2).length();
         int first = Integer.parseInt(range.group(2));
         return new Entry(
-                Integer.parseInt(range.group(3)) - first + 1, i -> prefix + padded(first + i, digits), node.span());
+                Integer.parseInt(range.group(3)) - first + 1,
+                i -> prefix + padded(first + i, digits),
+                node.span(),
+                true);
     }
 
     private static String padded(int number, int digits) {
@@ -74,7 +77,9 @@ public final class NodeList {
             for (int i = 0; i < entry.size(); i++) {
                 String id = entry.id().apply(i);
                 ids.add(id);
-                names.refer(Names.Kind.NODE, id, entry.span());
+                if (entry.isRange()) {
+                    names.refer(Names.Kind.NODE, id, entry.span());
+                }
                 if (names.nodes() >= 0 && names.indexOf(Names.Kind.NODE, id) < 0 && isFinal(reading)) {
                     break; // one problem for a range, not one for each id
                 }

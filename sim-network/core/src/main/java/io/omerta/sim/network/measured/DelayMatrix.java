@@ -1,6 +1,7 @@
 package io.omerta.sim.network.measured;
 
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
@@ -101,8 +102,9 @@ final class DelayMatrix {
                 throw new DataError(row.line(), "a second row for " + FileNotes.quote(row.field(names)), "remove one");
             }
         }
-        int[] columns =
-                header == null ? IntStream.range(0, size).toArray() : columns(sheet, header, names, hosts, notes);
+        int[] columns = header == null
+                ? IntStream.range(0, size).toArray()
+                : columns(sheet, header, names, hosts, options.gaps() != null, notes);
         for (Table.Row row : rows) {
             if (row.fields().size() != columns.length) {
                 throw new DataError(
@@ -119,11 +121,13 @@ final class DelayMatrix {
                 "delay",
                 corner.unit() != null ? corner : Heading.of(below == null ? "" : below.symbol()),
                 Unit.MILLISECOND);
-        double[] delays = new double[size * size];
+        DelayTable.limit(hosts.size());
+        double[] delays = new double[hosts.size() * hosts.size()];
+        Arrays.fill(delays, Double.NaN);
         for (int from = 0; from < size; from++) {
             for (int i = 0; i < columns.length; i++) {
                 if (columns[i] >= 0) {
-                    delays[from * size + columns[i]] =
+                    delays[from * hosts.size() + columns[i]] =
                             DelayTable.delay(values, rows.get(from), i, from == columns[i], options);
                 }
             }
@@ -149,15 +153,20 @@ final class DelayMatrix {
     /**
      * The host of each field of a row, or -1 for its name and for remarks. The columns may come in another order than the rows, a
      * header may be in capitals, and where the column of names has no name the header is a field shorter.
+     *
+     * @param mayHaveGaps whether a host may lack its row or its column; it is added to the hosts if it has only a column
      */
-    private static int[] columns(Sheet sheet, Table.Row header, int names, HostNames hosts, FileNotes notes) {
+    private static int[] columns(
+            Sheet sheet, Table.Row header, int names, HostNames hosts, boolean mayHaveGaps, FileNotes notes) {
         Map<String, Integer> anyCase = new TreeMap<>(String.CASE_INSENSITIVE_ORDER);
         hosts.names().forEach(host -> anyCase.put(host, anyCase.size()));
         List<String> named = new ArrayList<>(header.fields());
-        if (named.size() == hosts.size() && named.stream().allMatch(anyCase::containsKey)) {
+        if (named.size() == sheet.rows().get(0).fields().size() - 1
+                && named.stream().allMatch(anyCase::containsKey)) {
             named.add(Math.min(names, named.size()), "");
         }
         int[] columns = new int[named.size()];
+        int rows = hosts.size();
         BitSet found = new BitSet();
         List<String> remarks = new ArrayList<>();
         for (int i = 0; i < columns.length; i++) {
@@ -167,19 +176,28 @@ final class DelayMatrix {
                 found.set(columns[i]);
             } else if (i != names && !sheet.hasNumbers(i)) {
                 remarks.add(host);
-            } else if (i != names && hosts.find(host, header.line()) < 0 && named.size() == hosts.size() + 1) {
+            } else if (i != names && hosts.find(host, header.line()) < 0 && named.size() == rows + 1) {
                 throw new DataError(
                         header.line(),
                         "there is a column for " + FileNotes.quote(host) + " and no row",
                         "name rows and columns alike");
+            } else if (i != names && mayHaveGaps) {
+                columns[i] = hosts.add(host, header.line());
+                found.set(columns[i]);
             }
         }
-        if (found.cardinality() != hosts.size() || named.size() - 1 - remarks.size() != hosts.size()) {
+        if (found.cardinality() != named.size() - 1 - remarks.size() || (!mayHaveGaps && found.cardinality() != rows)) {
             throw new DataError(
                     header.line(),
-                    "the matrix is not square: there are " + hosts.size() + " rows and " + (named.size() - 1)
-                            + " columns",
-                    "give each host one row and one column");
+                    "the matrix is not square: there are " + rows + " rows and " + (named.size() - 1) + " columns",
+                    "give each host one row and one column" + (mayHaveGaps ? "" : ", or " + Gaps.REMEDY));
+        }
+        List<String> oneSided = IntStream.range(0, hosts.size())
+                .filter(host -> host >= rows || !found.get(host))
+                .mapToObj(hosts.names()::get)
+                .toList();
+        if (!oneSided.isEmpty()) {
+            notes.warn("only a row or only a column names " + FileNotes.list(oneSided) + "; each counts as a host");
         }
         notes.unused("columns", remarks, any -> false, "");
         return columns;

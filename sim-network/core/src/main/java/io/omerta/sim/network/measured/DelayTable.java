@@ -55,6 +55,7 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
      * @throws DataError if it is ambiguous or incomplete
      */
     static DelayTable of(String text, Options options, FileNotes notes) {
+        OtherFormats.refuseJson(text, "from,to,delay_ms", "paris,tokyo,210");
         Sheet sheet = new Sheet(text, 3, DelayTable::isHeader, options.table(), notes);
         if (sheet.rows().isEmpty()) {
             throw new DataError(0, "the table has no rows", "write rows such as: paris, tokyo, 210");

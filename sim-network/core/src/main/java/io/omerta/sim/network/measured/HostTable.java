@@ -24,6 +24,7 @@ final class HostTable {
      * @param dropped hosts that were left out of the network, whose rows are skipped
      */
     static List<Host> read(String text, List<Host> known, List<String> dropped, TableOptions options, FileNotes notes) {
+        OtherFormats.refuseJson(text, "host,upload", "lima,20 Mbit/s");
         Sheet sheet = new Sheet(
                 text,
                 2,

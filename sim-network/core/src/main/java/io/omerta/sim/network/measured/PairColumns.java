@@ -68,14 +68,15 @@ public record PairColumns(boolean headed, int from, int to, int value) {
         return name.replaceFirst("([0-9]+|.)$", "");
     }
 
-    /** The two ends: by name, or else the first two columns. */
+    /** The two ends: by name, or else the first two columns after any index. */
     public static PairColumns ends(Sheet sheet, FileNotes notes) {
         sheet.requireAligned();
         int from = end(sheet, "from", "from|source|src", PairColumns::isFrom);
         int to = end(sheet, "to", "to|target|destination|dst", PairColumns::isTo);
         if (from < 0 && to < 0) {
-            from = sheet.use(0);
-            to = sheet.use(1);
+            int[] ends = UnnamedEnds.of(sheet);
+            from = sheet.use(ends[0]);
+            to = sheet.use(ends[1]);
         }
         if (from < 0
                 || to < 0

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.measured;
 
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.schema.NamedFiles.Wanted;
 import io.omerta.sim.schema.Reading;
@@ -14,7 +15,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Reads when hosts were online: a row for each session, or a row for each host with a count and that many pairs of times. */
+/** Reads when hosts were online: a row for each session, for each join and leave, or a row for each host with a count and that many pairs of times. */
 public final class SessionTable {
     public static final Wanted FILE = new Wanted("churn", "table of sessions", 256 << 20, "");
 
@@ -23,6 +24,9 @@ public final class SessionTable {
 
     /** 1990 in Unix time. No trace in relative time begins after twenty years. */
     private static final long EARLIEST_UNIX_NANOS = 631_152_000 * VirtualTime.SECOND;
+
+    /** The end of a session that no event ends. */
+    private static final long OPEN = EventKernel.MAX_TIME_NANOS;
 
     private static final String EXAMPLE = "such as: host_1, 0, 3600";
 
@@ -38,6 +42,8 @@ public final class SessionTable {
     public record History(String host, long line, List<Session> sessions) {}
 
     private record Entry(long from, long until, long line) {}
+
+    private record Event(long time, boolean joins, int host, long line) {}
 
     private final Sheet sheet;
     private final FileNotes notes;
@@ -81,12 +87,15 @@ public final class SessionTable {
      * @throws DataError if the table is ambiguous or its sessions overlap
      */
     public static List<History> read(String text, TableOptions options, @Nullable String origin, FileNotes notes) {
+        OtherFormats.refuseJson(text, "host,start,end", "host_1,0,3600");
         Sheet sheet = new Sheet(text, 3, SessionColumns::isHeader, options, notes);
         if (sheet.rows().isEmpty()) {
             throw new DataError(0, "the table has no sessions", EXAMPLE);
         }
         SessionTable table = new SessionTable(sheet, notes);
-        Values starts = table.hasCounts() ? table.readCounted() : table.readRows();
+        EventColumns events = EventColumns.of(sheet);
+        Values starts =
+                events != null ? table.readEvents(events) : table.hasCounts() ? table.readCounted() : table.readRows();
         return table.histories(table.origin(origin, starts));
     }
 
@@ -151,6 +160,50 @@ public final class SessionTable {
         return starts;
     }
 
+    /** A host whose first event is a leave was online from the start; one whose last is a join stays online. */
+    private Values readEvents(EventColumns columns) {
+        Values values = sheet.times("time", sheet.headings().get(columns.time()), Unit.SECOND);
+        List<Event> events = new ArrayList<>();
+        for (Table.Row row : sheet.rows()) {
+            events.add(new Event(
+                    times.instant(row.field(columns.time()), values, row.line()),
+                    columns.isJoin(row),
+                    names.add(row.field(columns.host()), row.line()),
+                    row.line()));
+        }
+        events.sort(Comparator.comparingLong(Event::time));
+        names.names().forEach(name -> entries.add(new ArrayList<>()));
+        long start = isAbsolute(events.get(0).time()) ? events.get(0).time() : 0;
+        int repeated = 0;
+        for (Event event : events) {
+            List<Entry> own = entries.get(event.host());
+            if (own.isEmpty() && !event.joins()) {
+                own.add(new Entry(start, OPEN, event.line()));
+            }
+            if (event.joins() == (!own.isEmpty() && own.get(own.size() - 1).until() == OPEN)) {
+                repeated++;
+            } else if (event.joins()) {
+                own.add(new Entry(event.time(), OPEN, event.line()));
+            } else {
+                Entry open = own.remove(own.size() - 1);
+                own.add(new Entry(open.from(), event.time(), open.line()));
+            }
+        }
+        notes.say("joins and leaves from "
+                + FileNotes.quote(sheet.headings().get(columns.event()).text()) + ", host from "
+                + FileNotes.quote(sheet.headings().get(columns.host()).text()) + ", " + values.description()
+                + "; hosts keep their last state");
+        if (repeated > 0) {
+            notes.warn(FileNotes.count(repeated, "event") + " ignored: the host had already joined or left");
+        }
+        sheet.noteUnused(each -> false, "");
+        return values;
+    }
+
+    private boolean isAbsolute(long firstNanos) {
+        return times.form() != Timestamps.Form.NUMBER || firstNanos >= EARLIEST_UNIX_NANOS;
+    }
+
     private List<Entry> entriesOf(Table.Row row, int column) {
         int host = names.add(row.field(column), row.line());
         if (host == entries.size()) {
@@ -176,7 +229,7 @@ public final class SessionTable {
                 .mapToLong(Entry::from)
                 .min()
                 .orElse(0);
-        boolean absolute = times.form() != Timestamps.Form.NUMBER || first >= EARLIEST_UNIX_NANOS;
+        boolean absolute = isAbsolute(first);
         long origin = absolute || FIRST.equals(given) ? first : 0;
         if (given != null && !given.equals(FIRST)) {
             try {
@@ -219,7 +272,9 @@ public final class SessionTable {
                     host,
                     own.isEmpty() ? 0 : own.get(0).line(),
                     own.stream()
-                            .map(each -> new Session(Math.max(0, each.from() - origin), each.until() - origin))
+                            .map(each -> new Session(
+                                    Math.max(0, each.from() - origin),
+                                    each.until() == OPEN ? OPEN : each.until() - origin))
                             .toList()));
         }
         if (histories.stream().allMatch(each -> each.sessions().isEmpty())) {

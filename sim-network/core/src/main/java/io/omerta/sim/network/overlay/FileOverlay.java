@@ -67,7 +67,11 @@ final class FileOverlay implements OverlayRule {
                     : new FileOverlay(
                             fields,
                             GraphFormat.read(
-                                    path, text, fields.find(GraphFormat.KEY), TableOptions.of(fields, COLUMNS, null)));
+                                    path,
+                                    text,
+                                    fields.find(GraphFormat.KEY),
+                                    TableOptions.of(fields, COLUMNS, null),
+                                    NodePopulation.MOST_NODES));
         } catch (DataError e) {
             e.report(path, fields.span(PATH), reading);
             return null;

@@ -2,22 +2,27 @@ package io.omerta.sim.network.topology;
 
 import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
+import io.omerta.sim.network.measured.Numbers;
+import io.omerta.sim.network.measured.OtherFormats;
 import io.omerta.sim.network.measured.PairColumns;
 import io.omerta.sim.network.measured.Sheet;
 import io.omerta.sim.network.measured.Table.Row;
 import io.omerta.sim.network.measured.TableOptions;
 import java.util.Collections;
+import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.ObjLongConsumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** Reads the formats that have a line for each edge or router. */
 final class EdgeLines {
-    /** Two autonomous systems, -1 for provider and customer or 0 for peers, and perhaps the source of that. */
-    static final Pattern RELATIONSHIP = Pattern.compile("([0-9]+)\\|([0-9]+)\\|(-1|0)(\\|.*)?");
+    /** Two autonomous systems, -1 or 1 for provider and customer, 0 for peers or 2 for siblings, and perhaps the source of that. */
+    static final Pattern RELATIONSHIP = Pattern.compile("([0-9]+)\\|([0-9]+)\\|(-1|[012])(\\|.*)?");
 
     /** A router of a Rocketfuel map: its number, its location and, behind the arrow, its neighbours. */
     static final Pattern ROUTER = Pattern.compile("([0-9]++)\\s++@.*?->");
@@ -27,6 +32,9 @@ final class EdgeLines {
     private static final Pattern WEIGHTED = Pattern.compile("(\\S++)\\s++(\\S++)\\s++(\\S++)");
 
     private static final Pattern NUMBERED = Pattern.compile("(node_)?[0-9]+");
+
+    private static final int HEAD_LINES = 100;
+    private static final int PART_LINES = 20_000;
 
     private EdgeLines() {}
 
@@ -79,7 +87,7 @@ final class EdgeLines {
 
     private static void forEachLine(String text, ObjLongConsumer<String> action) {
         long number = 0;
-        for (String line : text.lines().toList()) {
+        for (String line : (Iterable<String>) text.lines()::iterator) {
             number++;
             if (!line.isBlank() && !line.startsWith("#")) {
                 action.accept(line.strip(), number);
@@ -88,7 +96,12 @@ final class EdgeLines {
     }
 
     static void readTable(String text, TableOptions options, GraphBuilder graph, FileNotes notes) {
+        OtherFormats.refuseJson(text, "from,to", "paris,tokyo");
+        if (2 * text.lines().count() > graph.mostVertices()) {
+            graph.limitVertices(countVertices(text, options, graph.mostVertices()), 0);
+        }
         Sheet sheet = new Sheet(text, 2, EdgeLines::isHeader, options, notes);
+        OtherFormats.refuseAdjacencyMatrix(sheet);
         for (Row row : sheet.rows()) {
             if (row.fields().size() < 2) {
                 throw new DataError(
@@ -116,10 +129,40 @@ final class EdgeLines {
         }
     }
 
-    /** Whatever its words, a row without digits above rows of numbered nodes is a header. */
+    /** Counts until a limit is passed. A whole table takes ten times the memory of its text, so it is read in parts below its first lines. */
+    private static int countVertices(String text, TableOptions options, int most) {
+        Iterator<String> lines = text.lines().iterator();
+        String head = take(lines, HEAD_LINES);
+        Set<String> names = new LinkedHashSet<>();
+        try {
+            while (lines.hasNext() && names.size() <= most) {
+                Sheet part =
+                        new Sheet(head + take(lines, PART_LINES), 2, EdgeLines::isHeader, options, new FileNotes());
+                PairColumns ends = PairColumns.ends(part, new FileNotes());
+                part.rows().forEach(row -> Collections.addAll(names, row.field(ends.from()), row.field(ends.to())));
+            }
+        } catch (DataError e) {
+            return 0; // reading the whole table reports it, with the right line
+        }
+        return names.size();
+    }
+
+    private static String take(Iterator<String> lines, int count) {
+        StringBuilder text = new StringBuilder();
+        for (int i = 0; i < count && lines.hasNext(); i++) {
+            text.append(lines.next()).append('\n');
+        }
+        return text.toString();
+    }
+
+    /** Whatever its words, a row is a header if it has no digits above numbered nodes, or an empty corner above an index. */
     private static boolean isHeader(Row row, List<Row> below) {
         return PairColumns.namesEnds(row, below)
                 || Sheet.isWordsAboveNumbers(row, below)
+                || (!below.isEmpty()
+                        && row.field(0).isEmpty()
+                        && row.fields().stream().noneMatch(Numbers::isQuantity)
+                        && below.stream().allMatch(next -> Numbers.isQuantity(next.field(0))))
                 || (!below.isEmpty()
                         && row.fields().stream().noneMatch(EdgeLines::hasDigit)
                         && below.stream()

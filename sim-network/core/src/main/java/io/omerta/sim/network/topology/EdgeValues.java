@@ -20,6 +20,9 @@ final class EdgeValues {
     /** One hour; more is a timestamp or a wrong unit. */
     private static final double LONGEST_MILLIS = 3.6e6;
 
+    private static final String PLACE =
+            "set missing_coordinates: neighbours to place such nodes between their neighbours";
+
     private final GraphFile graph;
     private final Topology.Options options;
     private final @Nullable Coordinates coordinates;
@@ -99,6 +102,13 @@ final class EdgeValues {
             byDefault++;
             return usual;
         }
+        if (coordinates != null) {
+            GraphFile.Vertex vertex = graph.vertices().get(coordinates.has(edge.from()) ? edge.to() : edge.from());
+            throw new DataError(
+                    vertex.attributes().line(),
+                    "the node " + FileNotes.quote(vertex.name()) + " has no coordinates, so its edges have no distance",
+                    mayPlace() ? PLACE : "give it a latitude and a longitude, or set edge_delay, such as 5 ms");
+        }
         Row row = edge.attributes();
         List<String> others = unused().filter(
                         i -> Numbers.isQuantity(row.field(i)) && graph.format() != GraphFormat.CAIDA)
@@ -110,9 +120,11 @@ final class EdgeValues {
                         + FileNotes.quote(graph.names().get(edge.to())) + " has no delay"
                         + (others.isEmpty() ? "" : ", only " + FileNotes.list(others)),
                 "set edge_delay, such as 5 ms" + (others.isEmpty() ? "" : "; or columns: {delay: NAME} and unit")
-                        + (coordinates == null && Coordinates.of(graph).latitude() >= 0
-                                ? "; or delay_from_distance: true"
-                                : ""));
+                        + (Coordinates.of(graph, false).latitude() >= 0 ? "; or delay_from_distance: true" : ""));
+    }
+
+    private boolean mayPlace() {
+        return coordinates != null && coordinates.latitude() >= 0 && !options.placing();
     }
 
     private double value(Row row, int column, double otherwise) {
@@ -134,6 +146,10 @@ final class EdgeValues {
         }
         if (options.edgeNanos() != null) {
             describeFallback("edge_delay", byDefault, "edge_delay", notes);
+        }
+        if (byDefault > 0 && mayPlace()) {
+            notes.warn("edge_delay applies to " + FileNotes.count(byDefault, "edge")
+                    + " at nodes without coordinates, so routes through them may be faster than light; " + PLACE);
         }
         if (delay < 0 && options.table().unit() != null) {
             notes.warn("the key unit has no effect: no attribute is read as the delay");

@@ -6,7 +6,6 @@ import io.omerta.sim.network.measured.Heading;
 import io.omerta.sim.network.measured.HostNames;
 import io.omerta.sim.network.measured.Numbers;
 import io.omerta.sim.network.measured.Table.Row;
-import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.topology.GraphFile.Direction;
 import java.text.Normalizer;
 import java.util.ArrayList;
@@ -28,6 +27,7 @@ final class GraphBuilder {
     private record Pending(String from, String to, @Nullable Direction direction, Row attributes) {}
 
     private final FileNotes notes;
+    private final int mostVertices;
     private final Map<String, Integer> indices = new LinkedHashMap<>();
     private final HostNames mentioned = new HostNames();
     private final List<GraphFile.Vertex> vertices = new ArrayList<>();
@@ -37,8 +37,22 @@ final class GraphBuilder {
     private Direction usual = Direction.BOTH_WAYS;
     private Numbers numbers = Numbers.PLAIN;
 
-    GraphBuilder(FileNotes notes) {
+    GraphBuilder(FileNotes notes, int mostVertices) {
         this.notes = notes;
+        this.mostVertices = mostVertices;
+    }
+
+    int mostVertices() {
+        return mostVertices;
+    }
+
+    void limitVertices(int count, long line) {
+        if (count > mostVertices) {
+            throw new DataError(
+                    line,
+                    "the graph has more than the limit of " + FileNotes.count(mostVertices, "node"),
+                    "keep a part of the graph");
+        }
     }
 
     /** Of edges that do not give their own. */
@@ -58,10 +72,7 @@ final class GraphBuilder {
                     id == null ? "a node has no id" : "a second node has the id " + FileNotes.quote(id),
                     "give each node an id of its own");
         }
-        if (indices.size() > NodePopulation.MOST_NODES) {
-            throw new DataError(
-                    line, "there are more than " + NodePopulation.MOST_NODES + " nodes", "keep a part of the graph");
-        }
+        limitVertices(indices.size(), line);
         String label = Stream.of("label", "Label", "name", "Name")
                 .filter(attributes::containsKey)
                 .findFirst()

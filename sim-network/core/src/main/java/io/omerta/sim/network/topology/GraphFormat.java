@@ -6,6 +6,7 @@ import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Key;
 import java.util.List;
 import java.util.Locale;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -43,9 +44,11 @@ public enum GraphFormat {
      * Reads a graph.
      *
      * @param given null to recognise the format
+     * @param mostVertices checked while reading
      * @throws DataError if the text is no graph in that format
      */
-    public static GraphFile read(String path, String text, @Nullable GraphFormat given, TableOptions options) {
+    public static GraphFile read(
+            String path, String text, @Nullable GraphFormat given, TableOptions options, int mostVertices) {
         String name = path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
         GraphFormat format = given == null ? recognise(name, text) : given;
         FileNotes notes = new FileNotes();
@@ -54,7 +57,7 @@ public enum GraphFormat {
                 && (options.decimal() != null || Stream.of("from", "to").anyMatch(options.columns()::containsKey))) {
             notes.warn("the keys decimal, columns.from and columns.to have no effect on " + format.title);
         }
-        GraphBuilder graph = new GraphBuilder(notes);
+        GraphBuilder graph = new GraphBuilder(notes, mostVertices);
         switch (format) {
             case GML -> Gml.read(text, graph);
             case GRAPHML -> GraphMl.read(text, graph);
@@ -83,6 +86,13 @@ public enum GraphFormat {
                 || EdgeLines.ROUTER.matcher(first).lookingAt()) {
             return ROCKETFUEL;
         }
-        return EdgeLines.RELATIONSHIP.matcher(first).matches() ? CAIDA : EDGES;
+        // A third field of 1 or 2 could also be a delay.
+        Matcher fields = EdgeLines.RELATIONSHIP.matcher(first);
+        return fields.matches()
+                        && (fields.group(3).equals("0")
+                                || name.contains("as-rel")
+                                || lines.stream().anyMatch(line -> line.contains("|-1")))
+                ? CAIDA
+                : EDGES;
     }
 }

@@ -3,7 +3,9 @@ package io.omerta.sim.network.topology;
 import io.omerta.sim.network.region.Routes;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Paths of least delay, found when they are first used. A pair always gets the same path, whatever was asked before. */
@@ -20,16 +22,22 @@ final class ShortestRoutes extends Routes {
     /** Shared without a lock: routes are immutable, and a thread that misses one finds the same again. */
     private final @Nullable Route[] cache;
 
+    /** By pair, the arcs that are taken even if a detour is faster. */
+    private final Map<Long, Integer> directArcs = new LinkedHashMap<>();
+
     private record Route(long pair, int[] arcs, double millis, double loss) {}
 
     /** @param arcs strongly connected, with one self-loop at each vertex */
-    ShortestRoutes(int vertices, List<Arc> arcs) {
+    ShortestRoutes(int vertices, List<Arc> arcs, boolean prefersDirect) {
         this.vertices = vertices;
         this.arcs = List.copyOf(arcs);
         loops = new int[vertices];
         for (int i = 0; i < arcs.size(); i++) {
             if (arcs.get(i).from() == arcs.get(i).to()) {
                 loops[arcs.get(i).from()] = i;
+            } else if (prefersDirect) {
+                directArcs.put(
+                        (long) arcs.get(i).from() * vertices + arcs.get(i).to(), i);
             }
         }
         hasLoss = arcs.stream().anyMatch(arc -> arc.loss() > 0);
@@ -42,7 +50,8 @@ final class ShortestRoutes extends Routes {
         int slot = (int) (pair % cache.length);
         Route route = cache[slot];
         if (route == null || route.pair() != pair) {
-            int[] path = from == to ? new int[] {loops[from]} : search(from, to);
+            Integer direct = from == to ? Integer.valueOf(loops[from]) : directArcs.get(pair);
+            int[] path = direct != null ? new int[] {direct} : search(from, to);
             long nanos = 0;
             double delivered = 1;
             for (int arc : path) {

@@ -27,11 +27,13 @@ import org.jspecify.annotations.Nullable;
 
 /** Turns a graph file into hosts and the routes between them. */
 final class Topology {
-    private static final int MOST_VERTICES = 200_000;
+    static final int MOST_VERTICES = 200_000;
 
     /**
      * @param edgeNanos delay of edges that have none
      * @param localNanos delay within vertices that have no self-loop
+     * @param placing whether vertices without coordinates lie between their neighbours
+     * @param routing null if the scenario does not choose
      */
     record Options(
             TableOptions table,
@@ -39,21 +41,16 @@ final class Topology {
             @Nullable Long edgeNanos,
             boolean byDistance,
             @Nullable Long localNanos,
-            boolean largestOnly) {}
+            boolean largestOnly,
+            boolean placing,
+            @Nullable Routing routing) {}
 
     private Topology() {}
 
     /** @throws DataError if a value is missing or wrong, or the graph is not connected */
     static MeasuredNetwork.Hosts of(GraphFile graph, Options options) {
-        if (graph.vertices().size() > MOST_VERTICES) {
-            throw new DataError(
-                    0,
-                    "it has " + FileNotes.count(graph.vertices().size(), "node") + "; a topology may have "
-                            + FileNotes.count(MOST_VERTICES, "node"),
-                    "keep a part of the graph");
-        }
         FileNotes notes = graph.notes();
-        Coordinates coordinates = options.byDistance() ? Coordinates.of(graph) : null;
+        Coordinates coordinates = options.byDistance() ? Coordinates.of(graph, options.placing()) : null;
         EdgeValues values = new EdgeValues(graph, options, coordinates);
         List<Arc> all = arcs(graph, values);
         values.describe(notes);
@@ -83,8 +80,13 @@ final class Topology {
                     0, "no two nodes can reach each other", "add edges that lead back, or make the graph undirected");
         }
         List<String> guessed = addLoops(arcs, hosts, options.localNanos());
-        notes.say("routed by least delay");
-        return new MeasuredNetwork.Hosts(hosts, new ShortestRoutes(hosts.size(), arcs), guessed, dropped, notes);
+        boolean direct = options.routing() == Routing.DIRECT;
+        notes.say(direct ? "routed over the direct edge, else by least delay" : "routed by least delay");
+        if (options.routing() == null) {
+            Routing.warnOfDetours(arcs, hosts, notes);
+        }
+        return new MeasuredNetwork.Hosts(
+                hosts, new ShortestRoutes(hosts.size(), arcs, direct), guessed, dropped, notes);
     }
 
     /** At most one for each ordered pair: no route takes the slower of two parallel edges. */

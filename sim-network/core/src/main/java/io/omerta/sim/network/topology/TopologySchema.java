@@ -44,7 +44,18 @@ public final class TopologySchema {
             ChoiceSchema.of("all", false, "largest", true),
             "all",
             "Whether all nodes of the graph must be connected, or only its largest connected component is kept.");
-    private static final List<Key<?>> OPTIONS = List.of(GraphFormat.KEY, EDGE_DELAY, BY_DISTANCE, LARGEST);
+    private static final Key<Boolean> PLACING = Key.optional(
+            "missing_coordinates",
+            ChoiceSchema.of("neighbours", true),
+            "their edges need a delay or edge_delay",
+            "With delay_from_distance: places vertices without coordinates between their neighbours.");
+    private static final Key<Routing> ROUTING = Key.optional(
+            "routing",
+            ChoiceSchema.of(Routing.class),
+            "least-delay",
+            "Whether messages always take the path of least delay, or the direct edge where there is one.");
+    private static final List<Key<?>> OPTIONS =
+            List.of(GraphFormat.KEY, EDGE_DELAY, BY_DISTANCE, PLACING, LARGEST, ROUTING);
 
     /** Becomes a preset with a region for each host or vertex. */
     public static final SchemaNode<SuppliedPreset> PRESET = ObjectSchema.of(
@@ -86,11 +97,19 @@ public final class TopologySchema {
                 fields.find(EDGE_DELAY),
                 fields.get(BY_DISTANCE),
                 fields.find(MeasuredNetwork.LOCAL_DELAY),
-                fields.get(LARGEST));
+                fields.get(LARGEST),
+                fields.find(PLACING) != null,
+                fields.find(ROUTING));
+        if (options.placing() && !options.byDistance()) {
+            fields.problem(PLACING, "missing_coordinates needs delay_from_distance: true", "");
+            return null;
+        }
         try {
             MeasuredNetwork.Hosts hosts = READ.computeIfAbsent(
                     new Request(path, text, fields.find(GraphFormat.KEY), options),
-                    request -> Topology.of(GraphFormat.read(path, text, request.format(), options.table()), options));
+                    request -> Topology.of(
+                            GraphFormat.read(path, text, request.format(), options.table(), Topology.MOST_VERTICES),
+                            options));
             hosts.notes().report("Topology", path, reading);
             return MeasuredNetwork.preset(hosts, path, fields);
         } catch (DataError e) {

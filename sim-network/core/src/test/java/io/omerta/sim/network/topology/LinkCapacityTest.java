@@ -134,7 +134,7 @@ final class LinkCapacityTest {
                     arcs.addAll(List.of(arc, arc.between(arc.to(), node)));
                 }
             }
-            routes = new ShortestRoutes(nodes, arcs);
+            routes = new ShortestRoutes(nodes, arcs, false);
             population = NodePopulation.of(
                     new NetworkPreset(
                             "tree",

@@ -28,6 +28,7 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
     private final Overlay overlay;
     private final Mesh[] meshes;
     private final MessageCache[] caches;
+    private final Validators[] validators;
     private final Deliveries deliveries;
     private final Initiators publishers;
     private final RandomStream[] streams;
@@ -67,6 +68,7 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
         this.streams = streams.streams("gossipsub.node", nodes);
         this.publishing = streams.stream("gossipsub.publish");
         this.meshes = new Mesh[nodes];
+        this.validators = new Validators[nodes];
         this.caches = new MessageCache[nodes];
         this.withholds = new boolean[nodes];
         RandomStream withholding = streams.stream("gossipsub.withhold");
@@ -118,6 +120,7 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
             }
         };
         meshes[node] = new Mesh(spec, peers, streams[node], control, now());
+        validators[node] = new Validators(spec.router());
         caches[node] = new MessageCache(spec);
     }
 
@@ -184,8 +187,8 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
         long content = payload < 0 ? ~payload : payload;
         int message = (int) content;
         int hops = (int) (content >>> 32);
-        long validationNanos = spec.router().validationNanos();
         boolean first = deliveries.receive(message, node, hops, payload < 0);
+        long validationNanos = first ? validators[node].take(now()) : 0;
         MessageCache.Entry entry = caches[node].entry(message);
         if (first) {
             entry.hops = hops;
@@ -199,7 +202,7 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
         if (!first || withholds[node]) {
             return;
         }
-        gossipEndNanos = now() + validationNanos + gossipNanos();
+        gossipEndNanos = Math.max(gossipEndNanos, now() + validationNanos + gossipNanos());
         if (spec.router().idontwant()) {
             for (Peer peer : meshes[node].members()) {
                 if (peer.node != sender.node) {

@@ -83,6 +83,11 @@ public final class GossipSubSchema implements WorkloadKinds {
             QuantitySchema.durationAtLeast(0),
             "0 s",
             "Time between receiving a message and forwarding it.");
+    private static final Key<Long> VALIDATORS = Key.optional(
+            "validators",
+            new IntegerSchema(1, 1_000_000),
+            "unlimited",
+            "Messages that a node validates at once; the others wait in order.");
     private static final Key<Boolean> IDONTWANT = Key.withDefault(
             "idontwant",
             new BooleanSchema(),
@@ -115,6 +120,7 @@ public final class GossipSubSchema implements WorkloadKinds {
                                         ADVERTISED,
                                         BACKOFF,
                                         VALIDATION,
+                                        VALIDATORS,
                                         IDONTWANT,
                                         ScoreSchema.KEY),
                                 GossipSubSchema::spec)
@@ -124,6 +130,16 @@ public final class GossipSubSchema implements WorkloadKinds {
     private static GossipSubSpec spec(Fields fields) {
         if (!fields.get(SCORING) && fields.isGiven(ScoreSchema.KEY)) {
             fields.reading().notes().unused("workload.score", "workload.scoring is false");
+        }
+        if (fields.isGiven(VALIDATORS) && fields.get(VALIDATION) == 0) {
+            fields.reading().notes().unused("workload.validators", "workload.validation is 0 s");
+        } else if (!fields.isGiven(VALIDATORS)
+                && fields.get(MESSAGES) > 1
+                && fields.get(VALIDATION) > fields.get(INTERVAL)) {
+            fields.reading()
+                    .notes()
+                    .warn(
+                            "messages come faster than one processor validates them, but none waits; set workload.validators");
         }
         return new GossipSubSpec(
                 fields.get(MESSAGES).intValue(),
@@ -155,7 +171,8 @@ public final class GossipSubSchema implements WorkloadKinds {
                 fields.get(ADVERTISED).intValue(),
                 fields.get(BACKOFF),
                 fields.get(VALIDATION),
-                fields.get(IDONTWANT));
+                fields.get(IDONTWANT),
+                Objects.requireNonNullElse(fields.find(VALIDATORS), 0L).intValue());
     }
 
     private static void check(Fields fields) {

@@ -13,6 +13,7 @@ import io.omerta.sim.kernel.VirtualTime;
  * @param backoffNanos time after a PRUNE in which neither side grafts the other
  * @param validationNanos time between receiving a message and forwarding it
  * @param idontwant whether a node tells its mesh at once what it has received (v1.2)
+ * @param validators messages that a node validates at once; 0 for any number
  */
 public record RouterOptions(
         int outboundDegree,
@@ -22,7 +23,8 @@ public record RouterOptions(
         int gossipHeartbeats,
         long backoffNanos,
         long validationNanos,
-        boolean idontwant) {
+        boolean idontwant,
+        int validators) {
     /** The specification's recommendations, scaled down for small meshes. */
     public static RouterOptions defaults(int degree, int lowDegree) {
         return new RouterOptions(
@@ -33,6 +35,7 @@ public record RouterOptions(
                 3,
                 VirtualTime.MINUTE,
                 0,
-                false);
+                false,
+                0);
     }
 }
