@@ -115,6 +115,10 @@ public final class Flight {
         horizonNanos = roundTripNanos + BACKLOG_NANOS;
     }
 
+    long roundTripNanos() {
+        return horizonNanos - BACKLOG_NANOS;
+    }
+
     /** A stream has something to send. */
     void wants(Stream stream) {
         if (turns.add(stream)) {

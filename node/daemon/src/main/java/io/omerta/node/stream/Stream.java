@@ -20,9 +20,6 @@ public final class Stream {
     /** Longest content of one message. */
     static final int CHUNK_BYTES_MAX = 64 << 10;
 
-    /** What a side offers at most, and what it keeps at most for the other side, whatever that offers. */
-    static final int WINDOW_MAX = 1 << 20;
-
     private static final int EARLY_MAX = 4_096;
     static final long REPEAT_NANOS = 10_000_000_000L;
     private static final int BACKOFF_MAX = 3;
@@ -46,6 +43,7 @@ public final class Stream {
 
     private final Deque<Flight.Chunk> underWay = new ArrayDeque<>();
     private final Pieces unsent = new Pieces();
+    private final WindowSize sendWindow = new WindowSize();
     private long written;
     private long received;
     private long allowed = FIRST_WINDOW;
@@ -55,6 +53,7 @@ public final class Stream {
 
     private final Pieces ready = new Pieces();
     private final NavigableMap<Long, byte[]> early = new TreeMap<>();
+    private final WindowSize receiveWindow = new WindowSize();
     private long earlyBytes;
     private long arrived;
     private long consumed;
@@ -262,7 +261,7 @@ public final class Stream {
                 add(next.getKey(), next.getValue());
             }
         } else if (early.size() < EARLY_MAX
-                && earlyBytes < 2 * WINDOW_MAX
+                && earlyBytes < WindowSize.BYTES_USUAL + Math.max(WindowSize.BYTES_USUAL, toldAllowed - arrived)
                 && early.putIfAbsent(offset, message) == null) {
             earlyBytes += message.length + Pieces.OVERHEAD_BYTES;
         }
@@ -301,7 +300,7 @@ public final class Stream {
         if (has > written - unsent.bytes() + (endSent ? 1 : 0)) {
             return false;
         }
-        long takes = Math.min(offered, has + WINDOW_MAX);
+        long takes = Math.min(offered, has + sendWindow.bytes(Math.max(has, received), tunnel.flight().roundTripNanos(), now));
         boolean news = takes > allowed || has > received;
         if (takes > allowed) {
             allowed = takes;
@@ -330,7 +329,8 @@ public final class Stream {
     }
 
     /** Whether the other side has something to hear, and when at the latest. */
-    long tellAt(long now, int window) {
+    long tellAt(long now, int windowMax) {
+        int window = window(now, windowMax);
         long takes = Math.max(toldAllowed, consumed + window);
         boolean hasEnd = hasWholeContent() && !toldEnd;
         if (tellAt == Long.MIN_VALUE
@@ -344,8 +344,12 @@ public final class Stream {
         return tellAt;
     }
 
-    void tell(long now, int window) {
-        toldAllowed = Math.max(toldAllowed, consumed + window);
+    private int window(long now, int windowMax) {
+        return Math.min(windowMax, receiveWindow.bytes(consumed, tunnel.flight().roundTripNanos(), now));
+    }
+
+    void tell(long now, int windowMax) {
+        toldAllowed = Math.max(toldAllowed, consumed + window(now, windowMax));
         toldArrived = arrived;
         toldEnd = hasWholeContent();
         toldAt = now;

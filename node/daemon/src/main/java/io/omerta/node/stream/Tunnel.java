@@ -357,7 +357,7 @@ public final class Tunnel {
 
     private int window() {
         int part = isShort ? 0 : WINDOWS_BYTES / Math.max(1, streams.size());
-        return Math.max(Stream.FIRST_WINDOW, Math.min(Stream.WINDOW_MAX, part));
+        return Math.max(Stream.FIRST_WINDOW, Math.min(WindowSize.BYTES_MAX, part));
     }
 
     /** Says whether memory is short: the other side is then offered the smallest windows. */

@@ -3,14 +3,21 @@ package io.omerta.node.transfer;
 /**
  * How fast a path is sent to: a window of pieces that may be on their way, spread over a round trip. The window shrinks by
  * three tenths when a twentieth of a round's pieces is lost while round trips are longer than they could be, as they are
- * where a queue is full; without such a queue only when a fifth is, so that a bad radio link is not taken for a full one.
+ * where a queue is full; without such a queue when a fifth is, or when {@link LossRate} finds congestion over several rounds.
  * It also shrinks while a queue holds a second or more, as those of some modems do without dropping anything; a queue
  * that stays when the window is at its smallest is somebody else's, and counts as part of the path. Otherwise it grows.
- * It never falls below the ten that RFC 6928 lets everybody begin with.
+ * It never falls below the ten that RFC 6928 lets everybody begin with, nor grows beyond twice the bandwidth-delay product.
  */
 final class CongestionControl {
     static final int WINDOW_MIN = 10;
-    static final int WINDOW_MAX = 512;
+
+    /** A lower cap would starve beside TCP in a long queue. */
+    private static final int CAP_MIN = 512;
+
+    private static final int CAP_MAX = 4_096;
+
+    /** The share of the highest measured rate that is remembered a round later. */
+    private static final double RATE_MEMORY = 0.95;
 
     private static final double LOSS_WITH_QUEUE = 0.05;
     private static final double LOSS_WITHOUT_QUEUE = 0.2;
@@ -21,6 +28,8 @@ final class CongestionControl {
     private static final int ROUNDS_TO_BLAME_OTHERS = 8;
     private static final long INITIAL_ROUND_TRIP = 100 * MILLI;
 
+    private final LossRate loss = new LossRate();
+    private double piecesPerNano;
     private double window = 2 * WINDOW_MIN;
     private boolean probing = true;
     private long smoothed;
@@ -35,6 +44,12 @@ final class CongestionControl {
     /** The last piece of the current round, by order of sending. */
     private long roundEnd;
 
+    /** How many pieces arrived in the round that last shrank the window. */
+    private int capacity;
+
+    private long shrunkAtOrder;
+    private int lossesToRefute;
+    private long roundBeganAt;
     private int arrivedInRound;
     private int lostInRound;
 
@@ -93,8 +108,31 @@ final class CongestionControl {
         }
     }
 
-    void lost(int pieces) {
-        lostInRound += pieces;
+    /** Takes the fate of each transmission, in their order. */
+    void settled(long order, boolean isLost) {
+        lostInRound += isLost ? 1 : 0;
+        if (order > shrunkAtOrder) { // else the window has already answered for it
+            loss.settled(isLost);
+        }
+    }
+
+    /** A transmission that was counted as lost has arrived. If most did that ended slow start, it goes on. */
+    void wasNotLost(long order) {
+        if (lossesToRefute > 0 && order <= shrunkAtOrder && --lossesToRefute == 0) {
+            probing = true;
+        }
+        lostInRound = Math.max(0, lostInRound - 1);
+        loss.wasNotLost();
+    }
+
+    /** Slow near the window that last filled the path, as in CUBIC: loss shows only two rounds after it is caused. */
+    private double growth() {
+        double distance = loss.isPathLossy() ? window : Math.abs(window - capacity);
+        return Math.max(1, Math.min(window / 16, distance / 4));
+    }
+
+    private double cap() {
+        return Math.max(CAP_MIN, Math.min(CAP_MAX, 2 * piecesPerNano * shortest));
     }
 
     /**
@@ -104,22 +142,30 @@ final class CongestionControl {
      * @param latestOrder of the piece that was sent last
      * @param full whether there was more to send than the window let through
      */
-    void arrived(int pieces, long highestOrder, long latestOrder, boolean full) {
+    void arrived(int pieces, long highestOrder, long latestOrder, boolean full, long now) {
         arrivedInRound += pieces;
         boolean bloated = smoothed - QUEUE_NANOS_MAX > unloaded;
         if (probing && full && !bloated) {
-            window = Math.min(WINDOW_MAX, window + pieces);
+            window = Math.min(cap(), window + pieces);
         }
         if (highestOrder < roundEnd) {
             return;
         }
+        piecesPerNano = Math.max(RATE_MEMORY * piecesPerNano, arrivedInRound / Math.max(shortest + 1.0, now - roundBeganAt));
         boolean queue = smoothed > shortest + shortest / 4 + MILLI;
         double tolerated = queue ? LOSS_WITH_QUEUE : LOSS_WITHOUT_QUEUE;
-        if (bloated || (lostInRound > 1 && lostInRound > tolerated * (arrivedInRound + lostInRound))) {
+        // Slow start ends with heavy loss, so it need not heed light loss.
+        boolean congested = loss.endRound() && (!probing || window >= CAP_MIN);
+        if (bloated || congested || (lostInRound > 1 && lostInRound > tolerated * (arrivedInRound + lostInRound))) {
+            lossesToRefute = probing && !bloated ? lostInRound / 2 + 1 : 0;
             window = Math.max(WINDOW_MIN, window * SHRINKING);
+            loss.shrunk(window(), !probing);
+            // Lingering at a long queue that is full would leave TCP too little.
+            capacity = probing || queue ? 0 : arrivedInRound;
+            shrunkAtOrder = latestOrder;
             probing = false;
         } else if (full && !probing) {
-            window = Math.min(WINDOW_MAX, window + Math.max(1, window / 16));
+            window = Math.min(cap(), window + growth());
         }
         bloatedRoundsAtMinimum = bloated && window == WINDOW_MIN ? bloatedRoundsAtMinimum + 1 : 0;
         if (bloatedRoundsAtMinimum == ROUNDS_TO_BLAME_OTHERS) {
@@ -127,6 +173,7 @@ final class CongestionControl {
             probing = true;
         }
         roundEnd = latestOrder + 1;
+        roundBeganAt = now;
         arrivedInRound = 0;
         lostInRound = 0;
     }
@@ -134,6 +181,7 @@ final class CongestionControl {
     /** Nothing has come back for several timeouts: the path is as good as new. */
     void collapse() {
         window = WINDOW_MIN;
+        piecesPerNano = 0;
         probing = true;
         shortest = Long.MAX_VALUE;
         unloaded = Long.MAX_VALUE;

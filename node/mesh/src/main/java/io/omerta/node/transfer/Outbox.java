@@ -1,9 +1,8 @@
 package io.omerta.node.transfer;
 
+import io.omerta.node.transfer.InFlight.Piece;
 import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -23,8 +22,8 @@ public final class Outbox implements Box {
     /** After this time a message is given up. */
     static final long LIFETIME_NANOS = 60_000_000_000L;
 
-    /** Less than an {@link Inbox} holds; the longest messages leave a third of it to others. */
-    private static final int UNDER_WAY_BYTES_MAX = 3 << 20;
+    /** Less than an {@link Inbox} holds; the longest messages leave some of it to others. */
+    private static final int UNDER_WAY_BYTES_MAX = 7 << 19;
 
     private static final int UNDER_WAY_WITH_LONGEST_BYTES_MAX = 2 << 20;
 
@@ -38,12 +37,6 @@ public final class Outbox implements Box {
 
     private static final int TIMEOUTS_TO_COLLAPSE = 3;
 
-    private record Piece(Outgoing message, int index, long order, long sentAt) {
-        boolean isOnItsWay() {
-            return message.orders[index] == order;
-        }
-    }
-
     /** Those that hold something, in turn. */
     private final Deque<Lane> lanes = new ArrayDeque<>();
 
@@ -51,15 +44,12 @@ public final class Outbox implements Box {
     private final Map<Long, Outgoing> underWay = new LinkedHashMap<>();
 
     private final Deque<Piece> lost = new ArrayDeque<>();
-    private final Deque<Piece> sent = new ArrayDeque<>();
     private final CongestionControl pace = new CongestionControl();
+    private final InFlight inFlight = new InFlight(pace);
     private final UploadLimit limit;
 
     private long limitedUntil = Long.MIN_VALUE;
     private long nextNumber;
-    private long lastOrder;
-    private long highestArrived;
-    private int onTheirWay;
     private int queuedBytes;
     private int queuedMessages;
     private int underWayBytes;
@@ -130,27 +120,25 @@ public final class Outbox implements Box {
      * @return whether there was one
      */
     public boolean write(ByteBuffer to, byte type, long now) {
-        if (extra == 0 && (onTheirWay >= pace.window() || nextAt(now) > now)) {
+        if (extra == 0 && (inFlight.count() >= pace.window() || nextAt(now) > now)) {
             return false;
         }
         Piece next = next(now);
         if (next == null) {
             return false;
         }
-        Outgoing message = next.message;
-        int bytes = 1 + Fragment.HEADER_BYTES + Fragment.length(message.content.length, next.index);
+        Outgoing message = next.message();
+        int bytes = 1 + Fragment.HEADER_BYTES + Fragment.length(message.content.length, next.index());
         if (to.remaining() < bytes) {
             lost.addFirst(next);
             return false;
         }
         to.put(type);
-        Fragment.encode(to, message.number, message.content, next.index, (int) (now / 1000));
-        if (onTheirWay++ == 0) {
+        Fragment.encode(to, message.number, message.content, next.index(), (int) (now / 1000));
+        if (inFlight.count() == 0) {
             timerFrom = now;
         }
-        long order = ++lastOrder;
-        message.orders[next.index] = order;
-        sent.addLast(new Piece(message, next.index, order, now));
+        inFlight.add(message, next.index(), now);
         pace.sent(now);
         limitedUntil = limit.charge(bytes + Fragment.ENVELOPE_BYTES, now);
         extra = Math.max(0, extra - 1);
@@ -164,10 +152,10 @@ public final class Outbox implements Box {
     /** The next piece to send: first what was lost, then one of each lane in turn. */
     private @Nullable Piece next(long now) {
         for (Piece piece = lost.pollFirst(); piece != null; piece = lost.pollFirst()) {
-            Outgoing message = piece.message;
+            Outgoing message = piece.message();
             if (underWay.get(message.number) == message
-                    && message.orders[piece.index] == 0
-                    && !message.arrived.get(piece.index)) {
+                    && message.orders[piece.index()] == 0
+                    && !message.arrived.get(piece.index())) {
                 return piece;
             }
         }
@@ -223,9 +211,10 @@ public final class Outbox implements Box {
         if (from.remaining() < Integer.BYTES + 1) {
             return false;
         }
-        int stampMicros = from.getInt();
+        int elapsedMicros = (int) (now / 1000) - from.getInt();
+        long roundTrip = elapsedMicros * 1000L;
         int receipts = Byte.toUnsignedInt(from.get());
-        boolean full = hasUnsent() || onTheirWay >= pace.window() * 3 / 4;
+        boolean full = (hasUnsent() && limitedUntil <= now) || inFlight.count() >= pace.window() * 3 / 4;
         int arrived = 0;
         for (int i = 0; i < receipts; i++) {
             Receipt receipt = Receipt.decode(from);
@@ -234,33 +223,32 @@ public final class Outbox implements Box {
             }
             Outgoing message = underWay.get(receipt.message());
             if (message != null) {
-                arrived += settle(message, receipt);
+                arrived += settle(message, receipt, roundTrip, now);
             }
         }
         if (arrived > 0) {
-            int elapsedMicros = (int) (now / 1000) - stampMicros;
-            if (elapsedMicros >= 0) {
-                pace.measured(elapsedMicros * 1000L);
+            if (roundTrip >= 0) {
+                pace.measured(roundTrip);
             }
             timeouts = 0;
             timerFrom = now;
-            findLost(now);
-            pace.arrived(arrived, highestArrived, lastOrder, full);
+            inFlight.findLost(now, lost::addLast);
+            pace.arrived(arrived, inFlight.highestArrived(), inFlight.lastOrder(), full, now);
         }
         return true;
     }
 
-    private int settle(Outgoing message, Receipt receipt) {
+    private int settle(Outgoing message, Receipt receipt, long roundTrip, long now) {
         int pieces = message.orders.length;
         int below = Math.min(receipt.below(), pieces);
         int arrived = 0;
         for (int i = message.arrived.nextClearBit(0); i < below; i = message.arrived.nextClearBit(i + 1)) {
-            arrived += settle(message, i);
+            arrived += settle(message, i, roundTrip, now);
         }
         for (int i = receipt.others().nextSetBit(0);
                 i >= 0 && below + i < pieces;
                 i = receipt.others().nextSetBit(i + 1)) {
-            arrived += message.arrived.get(below + i) ? 0 : settle(message, below + i);
+            arrived += message.arrived.get(below + i) ? 0 : settle(message, below + i, roundTrip, now);
         }
         if (message.arrived.cardinality() == pieces) {
             drop(message);
@@ -268,21 +256,13 @@ public final class Outbox implements Box {
         return arrived;
     }
 
-    private int settle(Outgoing message, int index) {
+    private int settle(Outgoing message, int index, long roundTrip, long now) {
         if (index >= message.next) {
             return 0; // acknowledged before it was sent: the peer is confused
         }
         message.arrived.set(index);
-        highestArrived = Math.max(highestArrived, message.orders[index]);
-        takeOffItsWay(message, index);
+        inFlight.arrived(message, index, roundTrip, now);
         return 1;
-    }
-
-    private void takeOffItsWay(Outgoing message, int index) {
-        if (message.orders[index] != 0) {
-            message.orders[index] = 0;
-            onTheirWay--;
-        }
     }
 
     private void drop(Outgoing message) {
@@ -300,34 +280,16 @@ public final class Outbox implements Box {
         if (underWay.remove(message.number, message)) {
             underWayBytes -= message.content.length;
             for (int i = 0; i < message.next; i++) {
-                takeOffItsWay(message, i);
+                inFlight.remove(message, i);
             }
         }
-    }
-
-    /** What was overtaken is lost once a quarter of a round trip more than usual has passed (RFC 8985, 6.2). */
-    private void findLost(long now) {
-        long patience = pace.roundTripNanos() * 5 / 4 + Inbox.DELAY_NANOS;
-        int found = 0;
-        for (Piece piece = sent.peekFirst(); piece != null; piece = sent.peekFirst()) {
-            if (piece.isOnItsWay()) {
-                if (piece.order > highestArrived || now - piece.sentAt < patience) {
-                    break;
-                }
-                takeOffItsWay(piece.message, piece.index);
-                lost.addLast(piece);
-                found++;
-            }
-            sent.removeFirst();
-        }
-        pace.lost(found);
     }
 
     /** When {@link #tick} or {@link #write} has something to do; {@link Long#MAX_VALUE} if that depends on others. */
     public long wakeAt(long now) {
-        long timeout = onTheirWay == 0 ? Long.MAX_VALUE : timerFrom + timeoutNanos();
+        long timeout = inFlight.count() == 0 ? Long.MAX_VALUE : timerFrom + timeoutNanos();
         boolean more = !lost.isEmpty() || hasUnsent();
-        return more && onTheirWay < pace.window() ? Math.min(timeout, nextAt(now)) : timeout;
+        return more && inFlight.count() < pace.window() ? Math.min(timeout, nextAt(now)) : timeout;
     }
 
     private long timeoutNanos() {
@@ -337,7 +299,7 @@ public final class Outbox implements Box {
     /** Repeats the oldest pieces if nothing was acknowledged for too long, and gives up messages that are too old. */
     public void tick(long now) {
         expire(now);
-        if (onTheirWay == 0 || now < timerFrom + timeoutNanos()) {
+        if (inFlight.count() == 0 || now < timerFrom + timeoutNanos()) {
             return;
         }
         if (++timeouts == TIMEOUTS_TO_COLLAPSE) {
@@ -345,16 +307,7 @@ public final class Outbox implements Box {
         }
         timerFrom = now;
         extra = PIECES_REPEATED;
-        List<Piece> repeated = new ArrayList<>();
-        while (repeated.size() < PIECES_REPEATED && !sent.isEmpty()) {
-            Piece piece = sent.removeFirst();
-            if (piece.isOnItsWay()) {
-                takeOffItsWay(piece.message, piece.index);
-                repeated.add(piece);
-            }
-        }
-        Collections.reverse(repeated);
-        repeated.forEach(lost::addFirst);
+        inFlight.takeOldest(PIECES_REPEATED).forEach(lost::addFirst);
     }
 
     private void expire(long now) {
@@ -402,7 +355,7 @@ public final class Outbox implements Box {
                 message.lane.takeBack();
             }
         }
-        sent.clear();
+        inFlight.clear();
         lost.clear();
         timeouts = 0;
         pace.collapse();
@@ -422,7 +375,7 @@ public final class Outbox implements Box {
     @Override
     public void giveUp() {
         expire(Long.MAX_VALUE);
-        sent.clear();
+        inFlight.clear();
         lost.clear();
     }
 }

@@ -1,5 +1,6 @@
 package io.omerta.node.transfer;
 
+import org.jspecify.annotations.Nullable;
 import java.util.BitSet;
 
 /** A message in an {@link Outbox}, and how far it has come. */
@@ -13,6 +14,12 @@ final class Outgoing {
     /** Order of the last sending of each piece; 0 if it is not on its way. */
     long[] orders = new long[0];
 
+    /** When each piece was last sent. */
+    long[] sentAt = orders;
+
+    /** The last transmission of each piece that was taken for lost; null until there is one. */
+    private InFlight.Piece @Nullable [] presumedLost;
+
     /** The first piece that was never sent. */
     int next;
 
@@ -25,8 +32,21 @@ final class Outgoing {
     void begin(long newNumber) {
         number = newNumber;
         orders = new long[Fragment.count(content.length)];
+        sentAt = new long[orders.length];
+        presumedLost = null;
         arrived.clear();
         next = 0;
+    }
+
+    void presumeLost(InFlight.Piece piece) {
+        if (presumedLost == null) {
+            presumedLost = new InFlight.Piece[orders.length];
+        }
+        presumedLost[piece.index()] = piece;
+    }
+
+    InFlight.@Nullable Piece presumedLost(int index) {
+        return presumedLost == null ? null : presumedLost[index];
     }
 
     boolean isWhollySent() {
