@@ -8,7 +8,7 @@ unit=omerta
 trap 'code=$?; [ $code = 0 ] || { systemctl status $unit; journalctl -u $unit -n 30; } || :; systemctl exit $code' EXIT
 
 say() { echo "== $*"; }
-as() { user=$1; shift; setpriv --reuid="$user" --regid="$user" --clear-groups env HOME=/tmp "$@"; }
+as() { user=$1; shift; setpriv --reuid="$user" --regid="$user" --clear-groups env HOME=/tmp SHELL=/usr/sbin/nologin "$@"; }
 shows() { [ "$(systemctl show $unit --property "$1" --value)" = "$2" ]; }
 runs() { curl --silent --fail --max-time 2 http://127.0.0.1:9464/healthz >/dev/null; }
 runs_anew() { runs && ! shows MainPID "$before"; }

@@ -133,7 +133,7 @@ final class DevnetMachines {
     }
 
     private static String output(MachineSsh ssh, String line) throws IOException {
-        Process process = new ProcessBuilder(ssh.command(false, List.of(line)))
+        Process process = ssh.process(false, List.of(line))
                 .redirectErrorStream(true)
                 .start();
         process.getOutputStream().close();

@@ -1,5 +1,9 @@
 package io.omerta.cli.doctor;
 
+import java.util.stream.Stream;
+import io.omerta.node.machine.DefaultImage;
+import io.omerta.node.machine.Emulation;
+import io.omerta.node.machine.SmallImage;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.machine.GuestTrial;
 import io.omerta.node.machine.Image;
@@ -34,7 +38,7 @@ public final class RentingCheck {
                     NAME, MachineCheck.Status.OK, "not possible here; only providers need it: " + e.getMessage(), ""));
         }
         Scopes scopes = Scopes.find();
-        return List.of(confinement(found, scopes), guest(terminal, found, scopes, node));
+        return Stream.concat(Stream.of(confinement(found, scopes)), guest(terminal, found, scopes, node).stream()).toList();
     }
 
     private static MachineCheck confinement(QemuCheck found, Scopes scopes) {
@@ -51,31 +55,44 @@ public final class RentingCheck {
                         found.weakness().orElseThrow());
     }
 
-    private static MachineCheck guest(Terminal terminal, QemuCheck found, Scopes scopes, NodeFolder node) {
+    private static List<MachineCheck> guest(Terminal terminal, QemuCheck found, Scopes scopes, NodeFolder node) {
         try {
             if (Files.isDirectory(node.images())) {
                 ImageStore images = new ImageStore(node.images());
                 Optional<Image> image =
                         images.find(IMAGE).filter(small -> small.architecture() == found.architecture());
+                image = image.isPresent() ? image : DefaultImage.find(images, found.architecture());
                 if (image.isPresent()) {
                     terminal.err().println("booting a guest, which may take half a minute...");
-                    return new MachineCheck(
-                            GUEST, MachineCheck.Status.OK, GuestTrial.speed(found, scopes, images, image.get()), "");
+                    GuestTrial.Result trial = GuestTrial.run(found, scopes, images, image.get());
+                    return List.of(speed(trial.summary(), trial.emulation(), ""));
                 }
             }
         } catch (IOException e) {
-            return new MachineCheck(
+            return List.of(new MachineCheck(
                     GUEST,
                     MachineCheck.Status.WARN,
                     "none boots from the image \"" + IMAGE + "\", which \"omerta machine image make\" rebuilds: "
                             + DeskClient.printable(String.valueOf(e.getMessage())),
-                    "");
+                    ""));
         }
-        return new MachineCheck(
-                GUEST,
-                MachineCheck.Status.OK,
-                "none was booted, for " + node.root() + " has no image; VMs run " + MachineTrial.speed(found),
+        MachineCheck guest = speed(
+                "none was booted, for " + node.root() + " has no image",
+                MachineTrial.emulation(found),
                 "after " + (Files.exists(node.config()) ? "" : "\"omerta node init\" and ")
                         + "\"omerta machine image make\" this check boots one");
+        return SmallImage.obstacle(found.architecture())
+                .map(why -> List.of(guest, new MachineCheck("default image", MachineCheck.Status.WARN, why, "")))
+                .orElse(List.of(guest));
+    }
+
+    private static MachineCheck speed(String detail, Optional<Emulation> emulation, String next) {
+        return emulation
+                .map(slow -> new MachineCheck(
+                        GUEST,
+                        MachineCheck.Status.WARN,
+                        detail + "; " + slow.detail(),
+                        slow.remedy() + (next.isEmpty() ? "" : "; " + next)))
+                .orElse(new MachineCheck(GUEST, MachineCheck.Status.OK, detail, next));
     }
 }

@@ -37,13 +37,13 @@ final class ContainerImages {
     }
 
     /** Pulls the image if the name is a registry reference that is not stored yet. */
-    static void pullIfMissing(NodeFolder folder, String name, Consumer<String> progress) {
+    static void pullIfMissing(NodeFolder folder, String name, String arch, Consumer<String> progress) {
         if (isReference(name)) {
             folder.requireNode();
             try {
                 ImageStore store = new ImageStore(folder.images());
                 if (store.find(name).isEmpty()) {
-                    pull(store, name, true, progress);
+                    pull(store, name, arch, true, progress);
                 }
             } catch (IOException e) {
                 throw new InvalidInputException(FileTrouble.describe(e), e);
@@ -51,13 +51,13 @@ final class ContainerImages {
         }
     }
 
-    /** Pulls an image and stores it under its reference. */
-    static Image pull(ImageStore store, String name, boolean applyConfig, Consumer<String> progress) {
+    /** Pulls an image and stores it under its reference. An empty architecture stands for the small image's. */
+    static Image pull(ImageStore store, String name, String arch, boolean applyConfig, Consumer<String> progress) {
         try {
             ImageReference reference = ImageReference.parse(name);
             progress.accept("pulling " + name + " from " + reference.registry());
             Architecture architecture =
-                    store.find(SMALL).map(Image::architecture).orElseGet(Architecture::host);
+                    arch.isEmpty() ? store.find(SMALL).map(Image::architecture).orElseGet(Architecture::host) : Architecture.parse(arch);
             Registry.Pinned pinned = new Registry(reference, new RegistryLogin(System.getenv())).resolve(architecture);
             List<Image.Part> parts = new ArrayList<>(
                     DefaultImage.obtain(store, architecture, progress).parts());

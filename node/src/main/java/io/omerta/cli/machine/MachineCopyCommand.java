@@ -153,15 +153,15 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
                             "./" + source.name() + (isFolder ? "/." : "")));
         }
         String folder = RentedMachines.quoted(to.toString());
-        List<String> unpacking = ssh(id, "mkdir -p -- " + folder + " && tar -xof - -C " + folder);
+        ProcessBuilder unpacking = ssh(id, "mkdir -p -- " + folder + " && tar -xof - -C " + folder);
         return send("-cf", folders, unpacking) && send("-chf", files, unpacking);
     }
 
-    private static boolean send(String options, List<String> members, List<String> unpacking)
+    private static boolean send(String options, List<String> members, ProcessBuilder unpacking)
             throws InterruptedException {
         List<String> packing = new ArrayList<>(List.of("tar", options, "-"));
         packing.addAll(members);
-        return members.isEmpty() || copy(packing, unpacking).areBothZero();
+        return members.isEmpty() || copy(new ProcessBuilder(packing), unpacking).areBothZero();
     }
 
     /** The names in each folder: BusyBox's tar looks for all in the last one that it is given. */
@@ -178,9 +178,9 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         StringBuilder packing = new StringBuilder(
                 "tar " + (following ? "-chf" : "-cf") + " - -C " + RentedMachines.quoted(folder.toString()));
         names.forEach(name -> packing.append(" ./").append(RentedMachines.quoted(name)));
-        List<String> ssh = ssh(id, packing.toString());
+        ProcessBuilder ssh = ssh(id, packing.toString());
         try (FetchedFiles fetched = new FetchedFiles(to)) {
-            Exits exits = copy(ssh, fetched.unpacking());
+            Exits exits = copy(ssh, new ProcessBuilder(fetched.unpacking()));
             if (exits.ofReader() != 0) {
                 return false; // a file that has come in part must not replace one that is whole
             }
@@ -197,9 +197,9 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         }
     }
 
-    private List<String> ssh(String id, String line) {
+    private ProcessBuilder ssh(String id, String line) {
         MachineSsh machine = MachineSsh.to(desk, id);
-        return machine.command(false, List.of(machine.carriable(line)));
+        return machine.process(false, List.of(machine.carriable(line)));
     }
 
     /** The exit codes of a program and of the one that reads its output. */
@@ -210,12 +210,13 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     }
 
     /** Runs two programs, the first one's output being the other's input. */
-    private static Exits copy(List<String> from, List<String> to) throws InterruptedException {
-        ProcessBuilder source = new ProcessBuilder(from).redirectError(ProcessBuilder.Redirect.INHERIT);
+    private static Exits copy(ProcessBuilder from, ProcessBuilder to) throws InterruptedException {
+        ProcessBuilder source = from.redirectError(ProcessBuilder.Redirect.INHERIT);
         source.environment().put("COPYFILE_DISABLE", "1"); // otherwise the tar of macOS adds ._* files
-        ProcessBuilder target = new ProcessBuilder(to)
+        ProcessBuilder target = new ProcessBuilder(to.command())
                 .redirectError(ProcessBuilder.Redirect.INHERIT)
                 .redirectOutput(ProcessBuilder.Redirect.INHERIT);
+        target.environment().putAll(to.environment()); // a copy, because a pipeline changes its builders
         try {
             List<Process> both = ProcessBuilder.startPipeline(List.of(source, target));
             return new Exits(both.get(0).waitFor(), both.get(1).waitFor());

@@ -130,6 +130,17 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
         @Option(names = "--arch", paramLabel = "ARCH", description = "amd64 or arm64 (default: this computer's).")
         private String architecture = Architecture.host().word();
 
+        @Option(
+                names = "--pinned",
+                description = "Download packages pinned by SHA-256 from Debian's snapshot archive (the default without apt).")
+        private boolean pinned;
+
+        @Option(
+                names = "--mirror",
+                paramLabel = "URL",
+                description = "Download the pinned packages from this Debian mirror (default: OMERTA_DEBIAN_MIRROR, if set).")
+        private String mirror = "";
+
         Make(Terminal terminal) {
             this.terminal = terminal;
         }
@@ -139,7 +150,10 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             ImageStore store = store(spec, node);
             try {
                 ImageStore.requireName(name);
-                Image image = SmallImage.make(store, Architecture.parse(architecture), terminal.err()::println);
+                Architecture guest = Architecture.parse(architecture);
+                Image image = pinned || !mirror.isEmpty()
+                        ? SmallImage.makePinned(store, guest, mirror, terminal.err()::println)
+                        : SmallImage.make(store, guest, terminal.err()::println);
                 store.name(name, image);
                 describe(terminal, name, image);
                 return CliExit.HELD.code();
@@ -206,6 +220,12 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
         @Option(names = "--ignore-config", description = ContainerImages.IGNORE_CONFIG)
         private boolean ignoreConfig;
 
+        @Option(
+                names = "--arch",
+                paramLabel = "ARCH",
+                description = "amd64 or arm64 (default: that of the image \"small\", or this computer's).")
+        private String architecture = "";
+
         Pull(Terminal terminal) {
             this.terminal = terminal;
         }
@@ -216,7 +236,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             describe(
                     terminal,
                     name,
-                    ContainerImages.pull(store(spec, node), name, !ignoreConfig, terminal.err()::println));
+                    ContainerImages.pull(store(spec, node), name, architecture, !ignoreConfig, terminal.err()::println));
             return CliExit.HELD.code();
         }
     }

@@ -48,8 +48,14 @@ public record MachineSsh(Path socket, String id, String key) {
                 found.path("key").asText());
     }
 
-    /** The command line of {@code ssh}. */
-    public List<String> command(boolean terminal, List<String> remote) {
+    /** {@code ssh} runs its ProxyCommand through $SHELL, which for a service account refuses all commands. */
+    public ProcessBuilder process(boolean terminal, List<String> remote) {
+        ProcessBuilder builder = new ProcessBuilder(command(terminal, remote));
+        builder.environment().put("SHELL", "/bin/sh");
+        return builder;
+    }
+
+    private List<String> command(boolean terminal, List<String> remote) {
         List<String> command = new ArrayList<>(List.of(
                 "ssh",
                 "-F",
@@ -126,7 +132,7 @@ public record MachineSsh(Path socket, String id, String key) {
      */
     int run(boolean terminal, List<String> remote, Terminal here) throws InterruptedException {
         Consumer<String> say = here.err()::println;
-        ProcessBuilder builder = new ProcessBuilder(command(terminal, remote)).inheritIO();
+        ProcessBuilder builder = process(terminal, remote).inheritIO();
         if (!terminal && !here.out().interactive()) {
             // Left to itself, ssh drops without a word what a full file or a reader that has gone does not take.
             builder.redirectOutput(ProcessBuilder.Redirect.PIPE);

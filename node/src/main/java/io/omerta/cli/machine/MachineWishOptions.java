@@ -174,7 +174,7 @@ public final class MachineWishOptions {
                 throw new InvalidInputException("--price-max: " + e.getMessage());
             }
         }
-        ContainerImages.pullIfMissing(folder, image, warn);
+        ContainerImages.pullIfMissing(folder, image, architecture, warn);
         return command;
     }
 

@@ -73,18 +73,10 @@ class MachineBadInputTest {
         devnet = Devnet.found(folder, Devnet.NODES_MIN);
         config = Files.readString(provider.resolve("omerta.yaml")).replace("kind: process, price: 2", OFFER);
         Files.writeString(provider.resolve("omerta.yaml"), config);
-        // No machine comes up here, so none would show that KVM boots nothing, and each would wait for it.
-        Files.writeString(
-                Files.createDirectories(folder.resolve(".cache/omerta")).resolve("accelerator"), "no KVM");
-        String home = System.setProperty("user.home", folder.toString());
-        try {
             devnet.start(
                     new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
                     null,
                     HostClock.system());
-        } finally {
-            System.setProperty("user.home", home);
-        }
         devnet.awaitConnections();
         add("junk", 100_000);
         await(this::isFree);

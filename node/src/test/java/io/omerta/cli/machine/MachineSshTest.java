@@ -1,5 +1,7 @@
 package io.omerta.cli.machine;
 
+import java.nio.file.Path;
+import java.util.List;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -9,6 +11,12 @@ import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 class MachineSshTest {
+    @Test
+    void theProxyCommandDoesNotDependOnTheLoginShell() {
+        ProcessBuilder ssh = new MachineSsh(Path.of("socket"), "a", "key").process(false, List.of());
+        assertEquals("/bin/sh", ssh.environment().get("SHELL"));
+    }
+
     @Test
     void aBrokenConnectionIsPutDownToTheEndOfItsOwnMachineAlone() throws IOException {
         JsonNode machines = new JsonMapper()

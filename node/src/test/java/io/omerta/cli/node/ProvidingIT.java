@@ -1,5 +1,7 @@
 package io.omerta.cli.node;
 
+import com.sun.net.httpserver.HttpServer;
+import java.net.InetSocketAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
@@ -146,12 +148,22 @@ class ProvidingIT {
 
     @Test
     void aConsumerBringsTheImageThatItsProviderCannotBuild() throws Exception {
+        HttpServer emptyMirror = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        emptyMirror.start();
+        try {
+            rentFromAProviderWithoutApt("http://127.0.0.1:" + emptyMirror.getAddress().getPort());
+        } finally {
+            emptyMirror.stop(0);
+        }
+    }
+
+    private void rentFromAProviderWithoutApt(String mirror) throws Exception {
         Path programs = Files.createDirectory(folder.resolve("programs"));
         Files.createSymbolicLink(programs.resolve("apt-get"), Path.of("/bin/false"));
         network.start("ann");
         network.create("bob", "join", network.invite("ann"));
         network.configure("bob", "{kind: qemu, price: 0}");
-        spawnBob("PATH=" + programs + ":" + System.getenv("PATH"));
+        spawnBob("PATH=" + programs + ":" + System.getenv("PATH"), "OMERTA_DEBIAN_MIRROR=" + mirror);
         ImageStore images = new ImageStore(network.folder("ann").images());
         boolean builds = "all".equals(System.getProperty("omerta.machines"));
         if (!builds) { // as an earlier build may have left it
@@ -168,7 +180,9 @@ class ProvidingIT {
         assertEquals("Linux", inVm(rented.succeeded().strip(), "uname"));
         assertEquals(builds, rented.err().contains("building the small image for"), rented.err());
         assertEquals(builds, images.find("small").isPresent());
-        assertTrue(Files.readString(folder.resolve("bob.log")).contains("there is no apt-get here"));
+        String log = Files.readString(folder.resolve("bob.log"));
+        assertTrue(log.contains("cannot build the small image: cannot fetch busybox"), log);
+        assertTrue(Files.isWritable(Path.of("/dev/kvm")) || log.contains("VMs are emulated"), log);
     }
 
     private void spawnBob(String... environment) throws Exception {

@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import io.omerta.node.platform.Architecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -17,21 +18,16 @@ class GuestTrialTest {
     @TempDir
     private Path folder;
 
-    private Accelerator.Choice choice() {
-        return new Accelerator.Choice(folder.resolve("accelerator"));
-    }
-
     @Test
     void anAcceleratorThatBootsNothingIsNotNamed() throws IOException {
-        assumeTrue(Accelerator.present() != Accelerator.HVF, "this needs an accelerator that is missing");
+        assumeTrue(Accelerator.presentFor(Architecture.host()) != Accelerator.HVF, "this needs an accelerator that is missing");
         QemuCheck check = Guests.qemu();
         ImageStore images = Guests.store();
 
-        QemuMachines.Speed speed =
-                GuestTrial.boot(check, Scopes.find(), choice(), Accelerator.HVF, images, Guests.image(images));
+        Image small = Guests.image(images);
 
-        assertEquals("none", speed.accelerator());
-        assertEquals("no HVF\n", Files.readString(folder.resolve("accelerator")));
+        assertEquals("none", GuestTrial.boot(check, Scopes.find(), Accelerator.HVF, images, small).accelerator());
+        assertEquals(check.architecture() == Architecture.AMD64, MachineTrial.fails(check, Accelerator.HVF));
     }
 
     /** What a guest leaves on its console that ends at once. */
@@ -42,7 +38,7 @@ class GuestTrialTest {
         Image image = new Image(List.of(images.add(Image.Role.KERNEL, junk), images.add(Image.Role.INITRAMFS, junk)));
 
         IOException failure = assertThrows(
-                IOException.class, () -> GuestTrial.boot(check, scopes, choice(), Accelerator.HVF, images, image));
+                IOException.class, () -> GuestTrial.boot(check, scopes, Accelerator.HVF, images, image));
 
         return String.valueOf(failure.getMessage());
     }
@@ -52,7 +48,6 @@ class GuestTrialTest {
         String failure = failureOfJunk(Scopes.find());
 
         assertTrue(failure.startsWith("it has ended before it was up; its console"), failure);
-        assertFalse(Files.exists(folder.resolve("accelerator")));
     }
 
     @Test

@@ -57,6 +57,7 @@ public final class Guests {
                 && !SmallImage.isOfAnotherVersion(store, made.get())) {
             return made.get();
         }
+        require(DebianPackages.installedArchitecture().isPresent(), "tests build their image only with apt");
         try {
             Image image = SmallImage.make(store, line -> {});
             store.name(NAME, image);

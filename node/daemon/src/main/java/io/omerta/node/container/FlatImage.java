@@ -1,5 +1,7 @@
 package io.omerta.node.container;
 
+import java.util.Collections;
+import java.util.Set;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -22,6 +24,10 @@ public final class FlatImage implements Closeable {
     static final int LINKS_MAX = 40;
 
     private static final int ENTRIES_MAX = 2_000_000;
+
+    /** What an entry takes on the heap beside its texts. */
+    private static final int ENTRY_BYTES = 300;
+
     private static final int DEPTH_MAX = 512;
     private static final int NAME_BYTES_MAX = 255;
     private static final int TEXT_BYTES_MAX = 4 << 20;
@@ -30,6 +36,9 @@ public final class FlatImage implements Closeable {
 
     private final Spool spool = new Spool();
     private final Node root = new Node(Inode.FOLDER);
+    private final Set<Inode> hardLinked = Collections.newSetFromMap(new IdentityHashMap<>());
+    private final long heapBytes;
+    private long heldBytes;
     private int layer;
     private int entries;
     private long newestSeconds;
@@ -46,7 +55,23 @@ public final class FlatImage implements Closeable {
         }
     }
 
-    FlatImage() throws IOException {}
+    FlatImage() throws IOException {
+        this(Runtime.getRuntime().maxMemory());
+    }
+
+    /** @param heapBytes of which the list of files may take two thirds */
+    FlatImage(long heapBytes) throws IOException {
+        this.heapBytes = heapBytes;
+    }
+
+    private void hold(long bytes) throws IOException {
+        heldBytes += bytes;
+        if (heldBytes > heapBytes / 3 * 2) {
+            throw new IOException("its first " + entries + " files fill the Java heap of " + (heapBytes >> 20)
+                    + " MiB; raise that with OMERTA_JAVA_OPTS=-Xmx" + ((heapBytes >> 29) + 1) + "g. An image can have "
+                    + ENTRIES_MAX + " files");
+        }
+    }
 
     /** Applies the next layer, an uncompressed tar stream. */
     void apply(InputStream tar) throws IOException {
@@ -92,6 +117,7 @@ public final class FlatImage implements Closeable {
         if (name.length() > NAME_BYTES_MAX) {
             throw new IOException("a file name is longer than " + NAME_BYTES_MAX + " bytes");
         }
+        hold((long) ENTRY_BYTES + name.length() + inode.target().length() + inode.attributes().length());
         Node node = folder.children.computeIfAbsent(name, absent -> new Node(inode));
         newestSeconds = Math.max(newestSeconds, inode.seconds());
         node.inode = inode;
@@ -111,6 +137,7 @@ public final class FlatImage implements Closeable {
             throw new IOException(
                     entry.path() + " is a hard link to " + entry.target() + ", which is not a file of the image");
         }
+        hardLinked.add(target.inode);
         return target.inode;
     }
 
@@ -207,7 +234,12 @@ public final class FlatImage implements Closeable {
             if (!child.getKey().startsWith(WHITEOUT)) { // AUFS keeps the targets of hard links in such a folder
                 String path = prefix + child.getKey();
                 Inode inode = child.getValue().inode;
-                inode.write(path, inode.isFolder() ? null : written.putIfAbsent(inode, path), spool, out);
+                String firstPath = written.get(inode);
+                if (firstPath == null && hardLinked.contains(inode)) {
+                    hold(path.length());
+                    written.put(inode, path);
+                }
+                inode.write(path, firstPath, spool, out);
                 write(child.getValue(), path + "/", written, out);
             }
         }

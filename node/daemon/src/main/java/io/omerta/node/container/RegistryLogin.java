@@ -50,6 +50,9 @@ public final class RegistryLogin {
         file("REGISTRY_AUTH_FILE", "")
                 .or(() -> file("XDG_RUNTIME_DIR", "containers/auth.json"))
                 .ifPresent(files::add);
+        file("XDG_CONFIG_HOME", "containers/auth.json")
+                .or(() -> file("HOME", ".config/containers/auth.json"))
+                .ifPresent(files::add);
         file("DOCKER_CONFIG", "config.json")
                 .or(() -> file("HOME", ".docker/config.json"))
                 .ifPresent(files::add);

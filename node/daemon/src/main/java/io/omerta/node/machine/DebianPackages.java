@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import java.util.Optional;
 import io.omerta.node.platform.Architecture;
 import java.io.File;
 import java.io.IOException;
@@ -47,7 +48,7 @@ final class DebianPackages {
      * @param shallow a package that comes only with the libraries that it names itself
      */
     PackageTree fetch(List<String> programs, String shallow, Consumer<String> say) throws IOException {
-        if (installedArchitecture().equals(architecture.word())) {
+        if (installedArchitecture().equals(Optional.of(architecture.word()))) {
             try {
                 return download(programs, shallow, say);
             } catch (IOException e) {
@@ -114,12 +115,11 @@ final class DebianPackages {
         return new PackageTree(tree);
     }
 
-    private static String installedArchitecture() throws IOException {
+    /** Empty without apt. */
+    static Optional<String> installedArchitecture() {
         return QemuCheck.output(List.of("apt-get", "--version"))
                 .flatMap(apt -> QemuCheck.output(List.of("dpkg", "--print-architecture")))
-                .orElseThrow(() -> new IOException(
-                        "the image is built from Debian's packages, and there is no apt-get here: " + ELSEWHERE))
-                .strip();
+                .map(String::strip);
     }
 
     List<String> kernel() throws IOException {

@@ -13,7 +13,7 @@ import java.util.Optional;
 
 /**
  * Boots an image as a rented machine would be, confined and limited alike, until its card answers. An accelerator that runs a few
- * instructions may still not boot Linux. What comes of it is remembered for the nodes of this user.
+ * instructions may still not boot Linux.
  */
 public final class GuestTrial {
     private static final MachineSize SIZE = new MachineSize(1, 192L << 20);
@@ -23,39 +23,53 @@ public final class GuestTrial {
 
     private GuestTrial() {}
 
-    /**
-     * Gives how machines run here, in words.
-     *
-     * @throws IOException if the guest does not come up, with the end of its console
-     */
-    public static String speed(QemuCheck check, Scopes scopes, ImageStore images, Image image) throws IOException {
-        QemuMachines.Speed speed =
-                boot(check, scopes, Accelerator.Choice.ofUser(), Accelerator.present(), images, image);
-        String booted = String.format(Locale.ROOT, "a guest has booted in %.1f s; VMs run ", speed.bootMillis() / 1e3);
-        return booted
-                + (speed.accelerator().equals(Accelerator.TCG.word())
-                        ? MachineTrial.emulated()
-                        : "at full speed (" + speed.accelerator().toUpperCase(Locale.ROOT) + ")");
+    /** @param summary the boot time, and the accelerator if there is one */
+    public record Result(String summary, Optional<Emulation> emulation) {}
+
+    /** @throws IOException if the guest does not come up, with the end of its console */
+    public static Result run(QemuCheck check, Scopes scopes, ImageStore images, Image image) throws IOException {
+        Accelerator quick = Accelerator.presentFor(check.architecture());
+        QemuMachines.Speed speed = boot(check, scopes, quick, images, image);
+        String booted = String.format(Locale.ROOT, "a guest has booted in %.1f s", speed.bootMillis() / 1e3);
+        return speed.accelerator().equals(Accelerator.TCG.word())
+                ? new Result(booted, Optional.of(Emulation.here(check.architecture())))
+                : new Result(booted + "; VMs run at full speed (" + quick + ")", Optional.empty());
     }
 
-    /** @param quick is tried first */
-    static QemuMachines.Speed boot(
-            QemuCheck check,
-            Scopes scopes,
-            Accelerator.Choice choice,
-            Accelerator quick,
-            ImageStore images,
-            Image image)
+    /** The accelerator if it boots the provider's small image, or else emulation. Without a usable image, a few instructions decide. */
+    static Accelerator working(QemuCheck check, Scopes scopes, Accelerator quick, ImageStore images) {
+        try {
+            Image small = DefaultImage.obtain(images, check.architecture(), step -> {});
+            return boot(check, scopes, quick, images, small).accelerator().equals(quick.word()) ? quick : Accelerator.TCG;
+        } catch (IOException inconclusive) {
+            return MachineTrial.fails(check, quick) ? Accelerator.TCG : quick;
+        }
+    }
+
+    /** @param quick is tried first, and then emulation: an image that boots nowhere says nothing about it */
+    static QemuMachines.Speed boot(QemuCheck check, Scopes scopes, Accelerator quick, ImageStore images, Image image)
             throws IOException {
+        try {
+            return bootOnce(check, scopes, quick, images, image);
+        } catch (IOException e) {
+            if (quick == Accelerator.TCG || Thread.currentThread().isInterrupted()) {
+                throw e;
+            }
+            return bootOnce(check, scopes, Accelerator.TCG, images, image);
+        }
+    }
+
+    private static QemuMachines.Speed bootOnce(
+            QemuCheck check, Scopes scopes, Accelerator accelerator, ImageStore images, Image image) throws IOException {
         byte[] name = new byte[Hash.BYTES];
         new SecureRandom().nextBytes(name);
         Hash session = Hash.of(name);
         Order order = new Order(PeerId.of(name), SIZE, image, NO_KEY, Order.ALONE);
         Path folder = Files.createTempDirectory("omerta-trial-");
         try (Tunnels nowhere = new Tunnels((to, message) -> {})) {
-            QemuMachines machines = new QemuMachines(check, scopes, choice, nowhere, images, any -> Optional.of(order));
+            QemuMachines machines = new QemuMachines(check, scopes, nowhere, images, any -> Optional.of(order));
             try {
-                return machines.trial(session, folder, quick);
+                return machines.trial(session, folder, accelerator);
             } finally {
                 machines.remove(session, folder);
             }

@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import java.util.Optional;
 import io.omerta.node.file.TemporaryFiles;
 import io.omerta.node.platform.Architecture;
 import java.io.File;
@@ -22,36 +23,20 @@ public final class MachineTrial {
 
     private static final int ENDED_ITSELF = 33;
     private static final long PATIENCE_SECONDS = 30;
-    private static final Path KVM = Path.of("/dev/kvm");
 
     private MachineTrial() {}
 
-    /** How machines will run here as far as that is known without a guest, in words, with what would make them faster. */
-    public static String speed(QemuCheck check) {
-        if (check.architecture() != Architecture.AMD64) {
-            return "at a speed that only a booted guest shows";
-        }
-        if (TemporaryFiles.trouble().isPresent()) {
-            return "at a speed that cannot be tried without temporary files";
-        }
-        Accelerator.Choice choice = Accelerator.Choice.ofUser();
-        Accelerator best = choice.best();
-        if (best != Accelerator.TCG && runs(check, best)) {
-            return "at full speed (" + best + ")" + (choice.isProved() ? "" : " if that boots Linux");
-        }
-        return runs(check, Accelerator.TCG) ? emulated() : "but none runs: \"" + check.program() + "\" fails";
+    /** Present if VMs will be emulated, as far as that is known without a guest. */
+    public static Optional<Emulation> emulation(QemuCheck check) {
+        Accelerator present = Accelerator.presentFor(check.architecture());
+        return present == Accelerator.TCG || fails(check, present)
+                ? Optional.of(Emulation.here(check.architecture()))
+                : Optional.empty();
     }
 
-    /** That machines are slow here, and why. */
-    static String emulated() {
-        String slow = "emulated in software, ten times slower than they could be: ";
-        if (Accelerator.present() != Accelerator.TCG) {
-            return slow + "this computer's " + Accelerator.present() + " boots none, which is usual inside a VM";
-        }
-        return slow
-                + (Files.exists(KVM)
-                        ? "this user may not open /dev/kvm; \"sudo usermod -aG kvm $USER\" and a new login allow it"
-                        : "there is no /dev/kvm; virtualisation may be off in the firmware");
+    /** Whether an accelerator fails where emulation works. The instructions are for amd64 only. */
+    static boolean fails(QemuCheck check, Accelerator accelerator) {
+        return check.architecture() == Architecture.AMD64 && !runs(check, accelerator) && runs(check, Accelerator.TCG);
     }
 
     private static boolean runs(QemuCheck check, Accelerator accelerator) {
@@ -75,7 +60,7 @@ public final class MachineTrial {
     }
 
     private static List<String> command(QemuCheck check, Accelerator accelerator, Path firmware) {
-        List<String> command = new ArrayList<>(List.of(check.program(), "-machine", "pc", "-m", "16"));
+        List<String> command = new ArrayList<>(List.of(check.program(), "-machine", "q35", "-m", "16"));
         command.addAll(accelerator.options(Architecture.AMD64));
         command.addAll(List.of("-nodefaults", "-no-user-config", "-display", "none", "-monitor", "none", "-no-reboot"));
         command.addAll(List.of("-bios", firmware.toString(), "-device", "isa-debug-exit,iobase=0x501,iosize=1"));

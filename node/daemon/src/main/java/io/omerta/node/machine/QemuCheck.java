@@ -1,5 +1,7 @@
 package io.omerta.node.machine;
 
+import java.nio.file.Files;
+import java.nio.file.Path;
 import io.omerta.node.platform.Architecture;
 import java.io.File;
 import java.io.IOException;
@@ -36,7 +38,12 @@ public record QemuCheck(
 
     /** How to get confinement. */
     private static final String CONFINEMENT_REMEDY =
-            "run \"apt-get install bubblewrap\" and allow it user namespaces (on Ubuntu, enable the AppArmor profile bwrap-userns-restrict)";
+            "run \"apt-get install bubblewrap\" and allow it user namespaces (on Ubuntu 24.04: \"apt-get install apparmor-profiles"
+                    + " && cp /usr/share/apparmor/extra-profiles/bwrap-userns-restrict /etc/apparmor.d/"
+                    + " && apparmor_parser -r /etc/apparmor.d/bwrap-userns-restrict\")";
+
+    /** RHEL and its relatives have only this QEMU, for their own architecture. */
+    private static final Path QEMU_KVM = Path.of("/usr/libexec/qemu-kvm");
 
     /** QEMU is installed, but does not start with the options that VMs get. */
     public static final class ProbeException extends IOException {
@@ -81,14 +88,12 @@ public record QemuCheck(
     private static String remedy(Architecture architecture) {
         return "on Debian and Ubuntu run \"apt-get install qemu-system-"
                 + (architecture == Architecture.AMD64 ? "x86" : "arm")
-                + " bubblewrap\", on macOS \"brew install qemu\"";
+                + " bubblewrap\", on Fedora and RHEL \"dnf install qemu-kvm bubblewrap\", on macOS \"brew install qemu\"";
     }
 
     /** The same for guests of an architecture, which is emulated if it is not this computer's. */
     public static QemuCheck find(Architecture architecture) throws IOException {
-        String name = "qemu-system-" + architecture.kernelName();
-        String program = QemuProbe.locate(name, System.getenv().getOrDefault("PATH", "/usr/bin"))
-                .orElse(name);
+        String program = program(architecture, System.getenv().getOrDefault("PATH", "/usr/bin"), QEMU_KVM);
         String said = output(List.of(program, "--version"))
                 .orElseThrow(() -> new IOException(program + " is not there: " + remedy(architecture)));
         Matcher version = VERSION.matcher(said);
@@ -102,6 +107,12 @@ public record QemuCheck(
                     + ", which Debian has from 12 on and Ubuntu from 24.04 on");
         }
         return QemuProbe.run(program, major + "." + minor, "bwrap", architecture);
+    }
+
+    static String program(Architecture architecture, String searchPath, Path qemuKvm) throws IOException {
+        String name = "qemu-system-" + architecture.kernelName();
+        return QemuProbe.locate(name, searchPath)
+                .orElse(architecture.isNative() && Files.isExecutable(qemuKvm) ? qemuKvm.toString() : name);
     }
 
     /** @throws IOException if machines can have no disks here, with the remedy */

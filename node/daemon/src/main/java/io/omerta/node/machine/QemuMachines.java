@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import java.util.Set;
 import io.omerta.node.compute.Machines;
 import io.omerta.node.ops.ShortPath;
 import io.omerta.node.tunnel.Tunnels;
@@ -35,35 +36,32 @@ public final class QemuMachines implements Machines {
 
     private static final long BOOT_NANOS = 240_000_000_000L;
 
-    /** A quick processor that has not brought a machine up by then never will. */
-    private static final long TRIAL_NANOS = 20_000_000_000L;
-
-    /** A cloud image has a boot loader and a whole system to get through. */
-    private static final long CLOUD_TRIAL_NANOS = 60_000_000_000L;
+    /** An accelerator that has not booted the small image by then never will. */
+    private static final long TRIAL_NANOS = 30_000_000_000L;
 
     private static final long POLL_MILLIS = 20;
 
     private final Tunnels tunnels;
     private final ImageStore images;
     private final Function<Hash, Optional<Order>> orders;
-    private final Accelerator.Choice accelerators;
+    private final AcceleratorChoice accelerators;
     private final QemuCommand command;
     private final Scopes scopes;
     private final DiskStock stock = new DiskStock();
     private final Map<Hash, Machine> machines = new ConcurrentHashMap<>();
+    private final Set<Hash> awaitingTrial = ConcurrentHashMap.newKeySet();
     private volatile long bootMillis;
 
     /**
      * @param orders what was promised for a session
      */
     public QemuMachines(QemuCheck check, Tunnels tunnels, ImageStore images, Function<Hash, Optional<Order>> orders) {
-        this(check, Scopes.find(), Accelerator.Choice.ofUser(), tunnels, images, orders);
+        this(check, Scopes.find(), tunnels, images, orders);
     }
 
     QemuMachines(
             QemuCheck check,
             Scopes scopes,
-            Accelerator.Choice accelerators,
             Tunnels tunnels,
             ImageStore images,
             Function<Hash, Optional<Order>> orders) {
@@ -71,14 +69,16 @@ public final class QemuMachines implements Machines {
         this.tunnels = tunnels;
         this.images = images;
         this.orders = orders;
-        this.accelerators = accelerators;
+        this.accelerators = new AcceleratorChoice(
+                () -> Accelerator.presentFor(check.architecture()),
+                quick -> GuestTrial.working(check, scopes, quick, images),
+                System::nanoTime);
         this.command = new QemuCommand(check.program(), check.confined(), check.sandboxed(), check.architecture());
     }
 
     /** One machine, from its folder to its end. */
     private final class Machine implements Running {
         private final Hash session;
-        private final Accelerator accelerator;
         private final Signer signer;
         private final ByteString madeOf;
         private final CardSocket card;
@@ -92,7 +92,6 @@ public final class QemuMachines implements Machines {
 
         Machine(Hash session, Path folder, Order order, Accelerator accelerator) throws IOException {
             this.session = session;
-            this.accelerator = accelerator;
             this.madeOf = order.image().digest(order.size());
             byte[] secret = new byte[KeyPair.PRIVATE_KEY_BYTES];
             new SecureRandom().nextBytes(secret);
@@ -104,7 +103,7 @@ public final class QemuMachines implements Machines {
             try {
                 this.guard = Guard.start(
                         scopes.around(
-                                nameOf(session) + "-" + accelerator.word(), // the scope of a first try may linger
+                                nameOf(session) + "-" + accelerator.word(),
                                 order.size(),
                                 command.of(nameOf(session), folder, order, images, accelerator, scratch)),
                         folder,
@@ -230,75 +229,45 @@ public final class QemuMachines implements Machines {
 
     @Override
     public Running create(Hash session, Path folder) throws IOException {
-        return boot(session, folder, best(), isProved(), true);
+        awaitingTrial.add(session);
+        Accelerator accelerator = accelerators.await();
+        if (!awaitingTrial.remove(session)) {
+            throw new IOException("nobody wants it any more");
+        }
+        try {
+            return boot(session, folder, accelerator, BOOT_NANOS, true);
+        } catch (IOException e) {
+            accelerators.doubt();
+            throw e;
+        }
     }
 
-    private Accelerator best() {
-        return command.architecture().isNative() ? accelerators.best() : Accelerator.TCG;
+    /** Boots a VM that has no consumer. */
+    Speed trial(Hash session, Path folder, Accelerator accelerator) throws IOException {
+        boot(session, folder, accelerator, accelerator == Accelerator.TCG ? BOOT_NANOS : TRIAL_NANOS, false);
+        return new Speed(accelerator.word(), bootMillis);
     }
 
-    private boolean isProved() {
-        return best() == Accelerator.TCG || accelerators.isProved();
-    }
-
-    /** Boots a machine that has no consumer; the quick accelerator is tried anew, whatever is known of it. */
-    Speed trial(Hash session, Path folder, Accelerator quick) throws IOException {
-        return new Speed(
-                boot(session, folder, quick, quick == Accelerator.TCG, false)
-                        .accelerator
-                        .word(),
-                bootMillis);
-    }
-
-    private Machine boot(Hash session, Path folder, Accelerator accelerator, boolean proved, boolean rented)
+    private Machine boot(Hash session, Path folder, Accelerator accelerator, long patienceNanos, boolean rented)
             throws IOException {
         Order order = orders.apply(session).orElseThrow(() -> new IOException("nobody has reserved it"));
         long began = System.nanoTime();
-        Machine machine = start(session, folder, order, accelerator);
-        boolean emulated = !proved
-                && !boots(machine, order.image().isCloud() ? CLOUD_TRIAL_NANOS : TRIAL_NANOS)
-                && !machine.unwanted;
-        if (emulated) {
-            remove(session, folder);
-            for (String file : List.of("nic", "qmp", "scratch")) {
-                Files.deleteIfExists(folder.resolve(file));
-            }
-            began = System.nanoTime();
-            machine = start(session, folder, order, Accelerator.TCG);
-        }
-        if (!machine.comesUp(BOOT_NANOS, rented)) {
+        Machine machine = new Machine(session, folder, order, accelerator);
+        machines.put(session, machine);
+        if (!machine.comesUp(patienceNanos, rented)) {
             String missing = machine.card.isAlive()
                     ? "; it is up, but its consumer does not ask for it"
                     : machine.console.explanation();
-            throw new IOException("it was not up after " + BOOT_NANOS / 1_000_000_000 + " s" + missing);
+            throw new IOException("it was not up after " + patienceNanos / 1_000_000_000 + " s" + missing);
         }
         ScratchDisk.forgetKey(nameOf(session)); // the machine has read it
-        accelerators.learn(accelerator, !emulated); // not before: an image that boots nowhere says nothing about it
         bootMillis = (System.nanoTime() - began) / 1_000_000;
         return machine;
     }
 
-    private Machine start(Hash session, Path folder, Order order, Accelerator accelerator) throws IOException {
-        Machine machine = new Machine(session, folder, order, accelerator);
-        machines.put(session, machine);
-        return machine;
-    }
-
-    private static boolean boots(Machine machine, long patienceNanos) {
-        long until = System.nanoTime() + patienceNanos;
-        while (!machine.card.isAlive() && !machine.ended && !machine.unwanted && System.nanoTime() - until < 0) {
-            try {
-                TimeUnit.MILLISECONDS.sleep(POLL_MILLIS);
-            } catch (InterruptedException e) {
-                Thread.currentThread().interrupt();
-                return false;
-            }
-        }
-        return machine.card.isAlive();
-    }
-
     @Override
     public void remove(Hash session, Path folder) throws IOException {
+        awaitingTrial.remove(session);
         Machine machine = machines.remove(session);
         if (machine != null) {
             machine.end();
@@ -309,6 +278,7 @@ public final class QemuMachines implements Machines {
 
     @Override
     public void giveUp(Hash session) {
+        awaitingTrial.remove(session);
         Machine machine = machines.get(session);
         if (machine != null) {
             machine.unwanted = true;
@@ -318,19 +288,24 @@ public final class QemuMachines implements Machines {
     /**
      * How fast machines are here.
      *
-     * @param accelerator kvm, hvf, or none; empty before a machine has shown which
+     * @param accelerator kvm, hvf, or none; empty until a trial has shown which
      * @param bootMillis that the last one took to come up, or 0
      */
     public record Speed(String accelerator, long bootMillis) {}
 
     public Speed speed() {
-        return new Speed(isProved() ? best().word() : "", bootMillis);
+        return new Speed(accelerators.current().map(Accelerator::word).orElse(""), bootMillis);
     }
 
-    /** What keeps machines in their place here, in words. */
+    /** Present while VMs are emulated. Asking also starts a trial of the accelerator if one is due. */
+    public Optional<Emulation> emulation() {
+        return accelerators.current().filter(Accelerator.TCG::equals).map(tcg -> Emulation.here(command.architecture()));
+    }
+
+    /** What confines VMs here, and the accelerator that is tried first. */
     public String confinement() {
         return (command.confined() ? "confined" : "not confined") + (command.sandboxed() ? "" : ", no sandbox") + "; "
-                + scopes.description();
+                + scopes.description() + "; accelerator: " + Accelerator.presentFor(command.architecture()).word();
     }
 
     /**
@@ -342,8 +317,9 @@ public final class QemuMachines implements Machines {
         stock.fill(draft);
     }
 
-    /** Waits for a disk that is being made. */
+    /** Ends a trial, and waits for a disk that is being made. */
     public void close() {
+        accelerators.close();
         stock.close();
     }
 

@@ -1,5 +1,7 @@
 package io.omerta.node.machine;
 
+import io.omerta.node.file.TemporaryFiles;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.platform.Architecture;
 import java.io.IOException;
 import java.io.InputStream;
@@ -60,11 +62,61 @@ public final class SmallImage {
         return make(store, Architecture.host(), say);
     }
 
-    /** The same for any architecture. */
+    /** The same for any architecture: with apt if this computer has it and no mirror is set, otherwise from the pinned packages. */
     public static Image make(ImageStore store, Architecture architecture, Consumer<String> say) throws IOException {
+        return usesApt()
+                ? make(store, architecture, work -> withApt(work, architecture, say), say)
+                : makePinned(store, architecture, "", say);
+    }
+
+    /** @param mirror empty for that of the environment, or else Debian's snapshot archive */
+    public static Image makePinned(ImageStore store, Architecture architecture, String mirror, Consumer<String> say)
+            throws IOException {
+        PinnedPackages packages = PinnedPackages.of(architecture, mirror.isEmpty() ? configuredMirror() : mirror);
+        return make(store, architecture, work -> packages.fetch(work, say), say);
+    }
+
+    /** What may keep a node without the image from building it, with the remedy. Contacts no server. */
+    public static Optional<String> obstacle(Architecture architecture) {
+        String missing = "this node has no default image yet, and ";
+        Optional<String> temporary =
+                TemporaryFiles.trouble().map(why -> missing + "cannot build it: " + why + "; " + TemporaryFiles.REMEDY);
+        try {
+        return temporary.isPresent() || usesApt()
+                ? temporary
+                : Optional.of(missing + "must first download "
+                        + PinnedPackages.of(architecture, configuredMirror()).summary()
+                        + "; run \"omerta machine image make\" now to see that it can");
+        } catch (IOException e) {
+            return Optional.of(missing + PinnedPackages.MIRROR_VARIABLE + " is invalid: " + e.getMessage());
+        }
+    }
+
+    private static String configuredMirror() {
+        return System.getenv().getOrDefault(PinnedPackages.MIRROR_VARIABLE, "");
+    }
+
+    private static boolean usesApt() {
+        return configuredMirror().isEmpty() && DebianPackages.installedArchitecture().isPresent();
+    }
+
+    private static PackageTree withApt(Path work, Architecture architecture, Consumer<String> say) throws IOException {
+        try {
+            return new DebianPackages(work, architecture).fetch(PROGRAMS, SFTP_PACKAGE, say);
+        } catch (IOException e) {
+            throw new IOException(FileTrouble.describe(e) + "; \"omerta machine image make --pinned\" needs no apt", e);
+        }
+    }
+
+    private interface Packages {
+        PackageTree unpackIn(Path work) throws IOException;
+    }
+
+    private static Image make(ImageStore store, Architecture architecture, Packages packages, Consumer<String> say)
+            throws IOException {
         Path work = Files.createTempDirectory("omerta-image-");
         try {
-            return make(store, architecture, work, say);
+            return assemble(store, architecture, packages.unpackIn(work), work, say);
         } finally {
             try (Stream<Path> content = Files.walk(work)) {
                 for (Path path : content.sorted(Comparator.reverseOrder()).toList()) {
@@ -74,10 +126,8 @@ public final class SmallImage {
         }
     }
 
-    private static Image make(ImageStore store, Architecture architecture, Path work, Consumer<String> say)
+    private static Image assemble(ImageStore store, Architecture architecture, PackageTree tree, Path work, Consumer<String> say)
             throws IOException {
-        DebianPackages packages = new DebianPackages(work, architecture);
-        PackageTree tree = packages.fetch(PROGRAMS, SFTP_PACKAGE, say);
         Path kernel = tree.find(name -> name.startsWith("vmlinuz")).orElseThrow(() -> PackageTree.lacking("kernel"));
         say.accept("writing the initramfs");
         Path initramfs = work.resolve("initramfs");

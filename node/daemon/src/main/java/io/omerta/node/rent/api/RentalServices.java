@@ -323,6 +323,11 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         return hosting.confinement();
     }
 
+    /** That VMs are emulated, or that the small image cannot be built. */
+    public List<String> warnings() {
+        return hosting.warnings();
+    }
+
     /** What could not be removed, in words. */
     public List<String> troubles() {
         return hosting.troubles();

@@ -1,5 +1,7 @@
 package io.omerta.node.rent.provider;
 
+import io.omerta.node.machine.Emulation;
+import java.util.stream.Stream;
 import io.omerta.node.compute.ProcessMachines;
 import io.omerta.node.compute.Rentals;
 import io.omerta.node.machine.ImageStore;
@@ -40,6 +42,7 @@ public final class Hosting implements AutoCloseable {
             Consumer<String> warn) {}
 
     private final Supplier<OfferTerms> offered;
+    private final Consumer<String> warn;
     private final Path diskDraft;
     private final ProcessMachines processes;
     private final @Nullable SharedImage sharedImage;
@@ -47,11 +50,13 @@ public final class Hosting implements AutoCloseable {
     private final @Nullable ProviderService providerService;
     private final @Nullable Rentals rentals;
     private volatile LongSupplier nowMillis = System::currentTimeMillis;
+    private volatile Optional<Emulation> loggedEmulation = Optional.empty();
     private volatile boolean takesOnlyLeases;
 
     /** @param check null unless the node provides QEMU VMs */
     public Hosting(Ports ports, boolean provides, @Nullable QemuCheck check, SessionBook book) throws IOException {
         this.offered = ports.offered();
+        this.warn = ports.warn();
         this.diskDraft = ports.folder().resolve("disk.draft");
         Files.deleteIfExists(diskDraft);
         if (check != null) {
@@ -111,6 +116,25 @@ public final class Hosting implements AutoCloseable {
         if (qemu != null && offered.get().size().scratchBytes() > 0) {
             qemu.stockDisk(diskDraft);
         }
+        if (qemu != null) {
+            logAccelerator(qemu);
+        }
+    }
+
+    private void logAccelerator(QemuMachines machines) {
+        String accelerator = machines.speed().accelerator();
+        Optional<Emulation> now = machines.emulation();
+        if (!accelerator.isEmpty() && !now.equals(loggedEmulation)) {
+            loggedEmulation = now;
+            warn.accept(now.map(Emulation::describe).orElse("new VMs are no longer emulated; accelerator: " + accelerator));
+        }
+    }
+
+    /** What the owner should act on although VMs can be rented. */
+    public List<String> warnings() {
+        return qemu == null || sharedImage == null
+                ? List.of()
+                : Stream.concat(qemu.emulation().map(Emulation::describe).stream(), sharedImage.warning().stream()).toList();
     }
 
     /** Answers a consumer. */

@@ -23,6 +23,7 @@ final class SharedImage implements AutoCloseable {
     private final Consumer<String> warn;
     private @Nullable Thread build;
     private long buildNanos;
+    private volatile Optional<String> failure = Optional.empty();
 
     SharedImage(ImageStore images, Architecture architecture, Consumer<String> warn) {
         this.images = images;
@@ -52,7 +53,17 @@ final class SharedImage implements AutoCloseable {
         try {
             DefaultImage.obtain(images, architecture, step -> {});
         } catch (IOException e) {
-            warn.accept("cannot build the small image: " + FileTrouble.describe(e));
+            failure = Optional.of("cannot build the small image: " + FileTrouble.describe(e));
+            failure.ifPresent(warn);
+        }
+    }
+
+    /** Why the last build failed, while there is still no image. */
+    Optional<String> warning() {
+        try {
+            return failure.isEmpty() || DefaultImage.find(images, architecture).isEmpty() ? failure : Optional.empty();
+        } catch (IOException unreadable) {
+            return failure;
         }
     }
 

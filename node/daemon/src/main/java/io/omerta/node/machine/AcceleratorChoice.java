@@ -1,0 +1,112 @@
+package io.omerta.node.machine;
+
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.function.LongSupplier;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Which accelerator a node's VMs get. Only a trial of the provider's own decides that, never a renter's image, and nothing is stored.
+ * For use by several threads.
+ */
+final class AcceleratorChoice implements AutoCloseable {
+    /** Renters whose images fail cannot cause trials more often. */
+    private static final long PAUSE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    /** The pause doubles with each failed trial, up to about four hours. */
+    private static final int DOUBLINGS_MAX = 8;
+
+    private static final long WAIT_MILLIS = 90_000;
+    private static final long CLOSE_MILLIS = 10_000;
+
+    private final Supplier<Accelerator> present;
+    private final Function<Accelerator, Accelerator> trial;
+    private final LongSupplier clockNanos;
+    private Accelerator candidate = Accelerator.TCG;
+    private Optional<Accelerator> chosen = Optional.of(Accelerator.TCG);
+    private @Nullable Thread trying;
+    private boolean doubted;
+    private boolean closed;
+    private int failures;
+    private long triedAt;
+
+    /** @param trial returns its argument if that works, and otherwise {@link Accelerator#TCG} */
+    AcceleratorChoice(Supplier<Accelerator> present, Function<Accelerator, Accelerator> trial, LongSupplier clockNanos) {
+        this.present = present;
+        this.trial = trial;
+        this.clockNanos = clockNanos;
+    }
+
+    /** Starts a trial if one is due. Empty until the first has ended. */
+    synchronized Optional<Accelerator> current() {
+        if (trying == null && !closed) {
+            Accelerator now = present.get();
+            if (now != candidate) {
+                candidate = now;
+                chosen = Optional.of(now).filter(Accelerator.TCG::equals);
+                failures = 0;
+            }
+            boolean again = (doubted || failures > 0) && clockNanos.getAsLong() - triedAt >= PAUSE_NANOS << failures;
+            if (now != Accelerator.TCG && (chosen.isEmpty() || again)) {
+                doubted = false;
+                trying = new Thread(() -> tryOut(now), "accelerator trial");
+                trying.setDaemon(true);
+                trying.start();
+            }
+        }
+        return chosen;
+    }
+
+    private void tryOut(Accelerator tried) {
+        Accelerator result = tried;
+        try {
+            result = trial.apply(tried);
+        } finally {
+            synchronized (this) {
+                chosen = Optional.of(result);
+                failures = result == tried ? 0 : Math.min(DOUBLINGS_MAX, failures + 1);
+                triedAt = clockNanos.getAsLong();
+                trying = null;
+            }
+        }
+    }
+
+    /** For a VM that starts now; waits a while for a trial that is running. */
+    Accelerator await() {
+        var unused = current();
+        join(WAIT_MILLIS);
+        return current().orElseGet(present);
+    }
+
+    /** A VM has not booted, which may be the fault of its image or of the accelerator. */
+    synchronized void doubt() {
+        doubted = true;
+    }
+
+    private void join(long millis) {
+        Thread thread;
+        synchronized (this) {
+            thread = trying;
+        }
+        try {
+            if (thread != null) {
+                thread.join(millis);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+    }
+
+    @Override
+    public void close() {
+        synchronized (this) {
+            closed = true;
+            if (trying != null) {
+                trying.interrupt();
+            }
+        }
+        join(CLOSE_MILLIS);
+    }
+}
