@@ -15,6 +15,11 @@ class NestedKvmIT {
     @Timeout(value = 90, unit = TimeUnit.MINUTES)
     void theProvidersUnitRentsOutAVmWithKvm() throws Exception {
         String script = Path.of("package", "kvm.sh").toAbsolutePath().toString();
-        assertEquals(0, new ProcessBuilder(script, System.getProperty("omerta.kvm")).inheritIO().start().waitFor());
+        assertEquals(
+                0,
+                new ProcessBuilder(script, System.getProperty("omerta.kvm"))
+                        .inheritIO()
+                        .start()
+                        .waitFor());
     }
 }

@@ -133,9 +133,8 @@ final class DevnetMachines {
     }
 
     private static String output(MachineSsh ssh, String line) throws IOException {
-        Process process = ssh.process(false, List.of(line))
-                .redirectErrorStream(true)
-                .start();
+        Process process =
+                ssh.process(false, List.of(line)).redirectErrorStream(true).start();
         process.getOutputStream().close();
         // Reading ends with the process.
         CompletableFuture.delayedExecutor(1, TimeUnit.MINUTES).execute(process.toHandle()::destroyForcibly);

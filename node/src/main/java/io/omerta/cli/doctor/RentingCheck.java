@@ -1,22 +1,22 @@
 package io.omerta.cli.doctor;
 
-import java.util.stream.Stream;
+import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.machine.DefaultImage;
 import io.omerta.node.machine.Emulation;
-import io.omerta.node.machine.SmallImage;
-import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.machine.GuestTrial;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineTrial;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.Scopes;
+import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** Whether this computer can rent out machines. Who does not want that, misses nothing. */
 public final class RentingCheck {
@@ -38,7 +38,8 @@ public final class RentingCheck {
                     NAME, MachineCheck.Status.OK, "not possible here; only providers need it: " + e.getMessage(), ""));
         }
         Scopes scopes = Scopes.find();
-        return Stream.concat(Stream.of(confinement(found, scopes)), guest(terminal, found, scopes, node).stream()).toList();
+        return Stream.concat(Stream.of(confinement(found, scopes)), guest(terminal, found, scopes, node).stream())
+                .toList();
     }
 
     private static MachineCheck confinement(QemuCheck found, Scopes scopes) {

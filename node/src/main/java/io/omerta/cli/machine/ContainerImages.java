@@ -56,8 +56,9 @@ final class ContainerImages {
         try {
             ImageReference reference = ImageReference.parse(name);
             progress.accept("pulling " + name + " from " + reference.registry());
-            Architecture architecture =
-                    arch.isEmpty() ? store.find(SMALL).map(Image::architecture).orElseGet(Architecture::host) : Architecture.parse(arch);
+            Architecture architecture = arch.isEmpty()
+                    ? store.find(SMALL).map(Image::architecture).orElseGet(Architecture::host)
+                    : Architecture.parse(arch);
             Registry.Pinned pinned = new Registry(reference, new RegistryLogin(System.getenv())).resolve(architecture);
             List<Image.Part> parts = new ArrayList<>(
                     DefaultImage.obtain(store, architecture, progress).parts());

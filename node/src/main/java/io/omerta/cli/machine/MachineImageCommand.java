@@ -132,13 +132,15 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
 
         @Option(
                 names = "--pinned",
-                description = "Download packages pinned by SHA-256 from Debian's snapshot archive (the default without apt).")
+                description =
+                        "Download packages pinned by SHA-256 from Debian's snapshot archive (the default without apt).")
         private boolean pinned;
 
         @Option(
                 names = "--mirror",
                 paramLabel = "URL",
-                description = "Download the pinned packages from this Debian mirror (default: OMERTA_DEBIAN_MIRROR, if set).")
+                description =
+                        "Download the pinned packages from this Debian mirror (default: OMERTA_DEBIAN_MIRROR, if set).")
         private String mirror = "";
 
         Make(Terminal terminal) {
@@ -236,7 +238,8 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             describe(
                     terminal,
                     name,
-                    ContainerImages.pull(store(spec, node), name, architecture, !ignoreConfig, terminal.err()::println));
+                    ContainerImages.pull(
+                            store(spec, node), name, architecture, !ignoreConfig, terminal.err()::println));
             return CliExit.HELD.code();
         }
     }

@@ -73,10 +73,10 @@ class MachineBadInputTest {
         devnet = Devnet.found(folder, Devnet.NODES_MIN);
         config = Files.readString(provider.resolve("omerta.yaml")).replace("kind: process, price: 2", OFFER);
         Files.writeString(provider.resolve("omerta.yaml"), config);
-            devnet.start(
-                    new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
-                    null,
-                    HostClock.system());
+        devnet.start(
+                new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
+                null,
+                HostClock.system());
         devnet.awaitConnections();
         add("junk", 100_000);
         await(this::isFree);

@@ -1,13 +1,12 @@
 package io.omerta.cli.node;
 
-import com.sun.net.httpserver.HttpServer;
-import java.net.InetSocketAddress;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.node.config.ConfigKey;
@@ -19,6 +18,7 @@ import io.omerta.node.platform.Architecture;
 import io.omerta.node.rent.RentedMachines;
 import java.io.IOException;
 import java.net.InetAddress;
+import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -151,7 +151,8 @@ class ProvidingIT {
         HttpServer emptyMirror = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         emptyMirror.start();
         try {
-            rentFromAProviderWithoutApt("http://127.0.0.1:" + emptyMirror.getAddress().getPort());
+            rentFromAProviderWithoutApt(
+                    "http://127.0.0.1:" + emptyMirror.getAddress().getPort());
         } finally {
             emptyMirror.stop(0);
         }

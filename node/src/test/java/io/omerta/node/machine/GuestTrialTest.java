@@ -1,12 +1,11 @@
 package io.omerta.node.machine;
 
-import io.omerta.node.platform.Architecture;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.omerta.node.platform.Architecture;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -20,13 +19,18 @@ class GuestTrialTest {
 
     @Test
     void anAcceleratorThatBootsNothingIsNotNamed() throws IOException {
-        assumeTrue(Accelerator.presentFor(Architecture.host()) != Accelerator.HVF, "this needs an accelerator that is missing");
+        assumeTrue(
+                Accelerator.presentFor(Architecture.host()) != Accelerator.HVF,
+                "this needs an accelerator that is missing");
         QemuCheck check = Guests.qemu();
         ImageStore images = Guests.store();
 
         Image small = Guests.image(images);
 
-        assertEquals("none", GuestTrial.boot(check, Scopes.find(), Accelerator.HVF, images, small).accelerator());
+        assertEquals(
+                "none",
+                GuestTrial.boot(check, Scopes.find(), Accelerator.HVF, images, small)
+                        .accelerator());
         assertEquals(check.architecture() == Architecture.AMD64, MachineTrial.fails(check, Accelerator.HVF));
     }
 
@@ -37,8 +41,8 @@ class GuestTrialTest {
         Path junk = Files.write(folder.resolve("junk"), new byte[100_000]);
         Image image = new Image(List.of(images.add(Image.Role.KERNEL, junk), images.add(Image.Role.INITRAMFS, junk)));
 
-        IOException failure = assertThrows(
-                IOException.class, () -> GuestTrial.boot(check, scopes, Accelerator.HVF, images, image));
+        IOException failure =
+                assertThrows(IOException.class, () -> GuestTrial.boot(check, scopes, Accelerator.HVF, images, image));
 
         return String.valueOf(failure.getMessage());
     }

@@ -32,11 +32,18 @@ class PinnedImageIT {
         try {
             ImageStore store = new ImageStore(folder);
             Image image = SmallImage.makePinned(
-                    store, architecture, "http://127.0.0.1:" + mirror.getAddress().getPort(), line -> {});
+                    store,
+                    architecture,
+                    "http://127.0.0.1:" + mirror.getAddress().getPort(),
+                    line -> {});
 
             assertTrue(SmallImage.isCurrent(store, image));
-            assertEquals(architecture, Architecture.ofKernel(store.file(image.part(Image.Role.KERNEL).orElseThrow())));
-            String booted = GuestTrial.run(QemuCheck.find(architecture), Scopes.find(), store, image).summary();
+            assertEquals(
+                    architecture,
+                    Architecture.ofKernel(
+                            store.file(image.part(Image.Role.KERNEL).orElseThrow())));
+            String booted = GuestTrial.run(QemuCheck.find(architecture), Scopes.find(), store, image)
+                    .summary();
             assertTrue(booted.startsWith("a guest has booted"), booted);
         } finally {
             mirror.stop(0);

@@ -1,7 +1,5 @@
 package io.omerta.node.container;
 
-import java.util.Collections;
-import java.util.Set;
 import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -11,10 +9,12 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
+import java.util.Collections;
 import java.util.Deque;
 import java.util.IdentityHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -117,7 +117,10 @@ public final class FlatImage implements Closeable {
         if (name.length() > NAME_BYTES_MAX) {
             throw new IOException("a file name is longer than " + NAME_BYTES_MAX + " bytes");
         }
-        hold((long) ENTRY_BYTES + name.length() + inode.target().length() + inode.attributes().length());
+        hold((long) ENTRY_BYTES
+                + name.length()
+                + inode.target().length()
+                + inode.attributes().length());
         Node node = folder.children.computeIfAbsent(name, absent -> new Node(inode));
         newestSeconds = Math.max(newestSeconds, inode.seconds());
         node.inode = inode;

@@ -1,11 +1,8 @@
 package io.omerta.node.machine;
 
 import io.omerta.node.platform.Architecture;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 
@@ -30,7 +27,8 @@ enum Accelerator {
 
     List<String> options(Architecture guest) {
         if (this == KVM && guest == Architecture.AMD64) {
-            // Nested virtualisation is code of the provider's kernel, outside bubblewrap and the sandbox. On arm64 it is off anyway.
+            // Nested virtualisation is code of the provider's kernel, outside bubblewrap and the sandbox. On arm64 it
+            // is off anyway.
             return List.of("-accel", option, "-cpu", cpu + ",svm=off,vmx=off");
         }
         // Emulating the pointer authentication of "max" makes arm64 guests much slower.

@@ -33,7 +33,8 @@ final class AcceleratorChoice implements AutoCloseable {
     private long triedAt;
 
     /** @param trial returns its argument if that works, and otherwise {@link Accelerator#TCG} */
-    AcceleratorChoice(Supplier<Accelerator> present, Function<Accelerator, Accelerator> trial, LongSupplier clockNanos) {
+    AcceleratorChoice(
+            Supplier<Accelerator> present, Function<Accelerator, Accelerator> trial, LongSupplier clockNanos) {
         this.present = present;
         this.trial = trial;
         this.clockNanos = clockNanos;

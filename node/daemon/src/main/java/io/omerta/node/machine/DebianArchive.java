@@ -16,11 +16,12 @@ final class DebianArchive {
     private DebianArchive() {}
 
     static void unpack(Path deb, Path to) throws IOException {
-        try (ArArchiveInputStream members = new ArArchiveInputStream(new BufferedInputStream(Files.newInputStream(deb)))) {
+        try (ArArchiveInputStream members =
+                new ArArchiveInputStream(new BufferedInputStream(Files.newInputStream(deb)))) {
             for (ArArchiveEntry member = members.getNextEntry(); member != null; member = members.getNextEntry()) {
                 if (member.getName().startsWith("data.tar.")) {
-                    try (TarArchiveInputStream files = new TarArchiveInputStream(
-                            new CompressorStreamFactory().createCompressorInputStream(new BufferedInputStream(members)))) {
+                    try (TarArchiveInputStream files = new TarArchiveInputStream(new CompressorStreamFactory()
+                            .createCompressorInputStream(new BufferedInputStream(members)))) {
                         unpack(files, to.toAbsolutePath().normalize());
                     }
                     return;
@@ -42,7 +43,8 @@ final class DebianArchive {
                 Files.copy(below(root, entry.getLinkName()), file, StandardCopyOption.REPLACE_EXISTING);
             } else if (!entry.isSymbolicLink()) {
                 Files.copy(files, file, StandardCopyOption.REPLACE_EXISTING);
-            } else if (entry.getLinkName().matches("lib[^/]*\\.so[^/]*")) { // a library's soname; it cannot lead outside
+            } else if (entry.getLinkName()
+                    .matches("lib[^/]*\\.so[^/]*")) { // a library's soname; it cannot lead outside
                 Files.deleteIfExists(file);
                 Files.createSymbolicLink(file, Path.of(entry.getLinkName()));
             }

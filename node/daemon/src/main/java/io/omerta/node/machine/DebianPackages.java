@@ -1,6 +1,5 @@
 package io.omerta.node.machine;
 
-import java.util.Optional;
 import io.omerta.node.platform.Architecture;
 import java.io.File;
 import java.io.IOException;
@@ -10,6 +9,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;

@@ -7,12 +7,17 @@ import java.nio.file.Files;
 public record Emulation(String cause, String remedy) {
     /** For this computer, once its VMs are known to be emulated. */
     static Emulation here(Architecture guest) {
-        return of(guest, Accelerator.presentFor(guest), Files.exists(Accelerator.KVM_DEVICE), System.getProperty("user.name"));
+        return of(
+                guest,
+                Accelerator.presentFor(guest),
+                Files.exists(Accelerator.KVM_DEVICE),
+                System.getProperty("user.name"));
     }
 
     static Emulation of(Architecture guest, Accelerator present, boolean hasDevice, String user) {
         if (!guest.isNative()) {
-            return new Emulation(guest.word() + " is not this computer's architecture", "set machines.architecture to native");
+            return new Emulation(
+                    guest.word() + " is not this computer's architecture", "set machines.architecture to native");
         }
         if (present != Accelerator.TCG) {
             return new Emulation(

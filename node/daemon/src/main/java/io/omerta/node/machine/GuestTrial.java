@@ -40,7 +40,9 @@ public final class GuestTrial {
     static Accelerator working(QemuCheck check, Scopes scopes, Accelerator quick, ImageStore images) {
         try {
             Image small = DefaultImage.obtain(images, check.architecture(), step -> {});
-            return boot(check, scopes, quick, images, small).accelerator().equals(quick.word()) ? quick : Accelerator.TCG;
+            return boot(check, scopes, quick, images, small).accelerator().equals(quick.word())
+                    ? quick
+                    : Accelerator.TCG;
         } catch (IOException inconclusive) {
             return MachineTrial.fails(check, quick) ? Accelerator.TCG : quick;
         }
@@ -60,7 +62,8 @@ public final class GuestTrial {
     }
 
     private static QemuMachines.Speed bootOnce(
-            QemuCheck check, Scopes scopes, Accelerator accelerator, ImageStore images, Image image) throws IOException {
+            QemuCheck check, Scopes scopes, Accelerator accelerator, ImageStore images, Image image)
+            throws IOException {
         byte[] name = new byte[Hash.BYTES];
         new SecureRandom().nextBytes(name);
         Hash session = Hash.of(name);

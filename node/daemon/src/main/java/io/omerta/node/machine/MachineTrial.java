@@ -1,7 +1,5 @@
 package io.omerta.node.machine;
 
-import java.util.Optional;
-import io.omerta.node.file.TemporaryFiles;
 import io.omerta.node.platform.Architecture;
 import java.io.File;
 import java.io.IOException;
@@ -9,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Lets a machine of a few instructions run, to see how fast machines are here. It needs no image, and is over in a second. */

@@ -65,8 +65,9 @@ record PinnedPackages(URI mirror, List<Pin> pins) {
     }
 
     private static URI root(String mirror) throws IOException {
-        String expected = "a mirror is the http or https URL, without a login, of the folder that holds Debian's \"pool\","
-                + " such as https://mirror.example/debian";
+        String expected =
+                "a mirror is the http or https URL, without a login, of the folder that holds Debian's \"pool\","
+                        + " such as https://mirror.example/debian";
         try {
             URI root = new URI(mirror.endsWith("/") ? mirror : mirror + "/");
             if (!mirror.matches("https?://[^@?#]+") || root.getHost() == null || root.getPort() > 0xffff) {
@@ -80,8 +81,8 @@ record PinnedPackages(URI mirror, List<Pin> pins) {
 
     /** How much is fetched, and from where. */
     String summary() {
-        return pins.size() + " Debian packages (" + (pins.stream().mapToLong(Pin::bytes).sum() >> 20) + " MiB) from "
-                + mirror.getAuthority();
+        return pins.size() + " Debian packages ("
+                + (pins.stream().mapToLong(Pin::bytes).sum() >> 20) + " MiB) from " + mirror.getAuthority();
     }
 
     /** @param work an empty folder */
@@ -104,7 +105,9 @@ record PinnedPackages(URI mirror, List<Pin> pins) {
                 return;
             } catch (IOException e) {
                 String reason = e instanceof UnknownHostException ? "the host name is not found" : e.getMessage();
-                if (attempt == ATTEMPTS || e instanceof LastingException || Thread.currentThread().isInterrupted()) {
+                if (attempt == ATTEMPTS
+                        || e instanceof LastingException
+                        || Thread.currentThread().isInterrupted()) {
                     throw new IOException(
                             "cannot fetch " + pin.name() + " from " + mirror + ": " + reason
                                     + "; try another source with \"omerta machine image make --mirror URL\", or "
@@ -118,7 +121,8 @@ record PinnedPackages(URI mirror, List<Pin> pins) {
 
     private void download(Pin pin, Path file, Consumer<String> say) throws IOException {
         // Some mirrors read a plus sign as a space.
-        HttpURLConnection request = (HttpURLConnection) mirror.resolve(pin.path().replace("+", "%2B")).toURL().openConnection();
+        HttpURLConnection request = (HttpURLConnection)
+                mirror.resolve(pin.path().replace("+", "%2B")).toURL().openConnection();
         request.setConnectTimeout(TIMEOUT_MILLIS);
         request.setReadTimeout(TIMEOUT_MILLIS);
         request.setRequestProperty("User-Agent", "omerta");
@@ -129,7 +133,8 @@ record PinnedPackages(URI mirror, List<Pin> pins) {
             } else if (status == HttpURLConnection.HTTP_NOT_FOUND) {
                 throw new LastingException("HTTP 404: the URL is wrong, or the mirror has dropped this version");
             } else if (status != HttpURLConnection.HTTP_OK) {
-                throw new LastingException("HTTP " + status + (status / 100 == 3 ? ", a redirect between http and https" : ""));
+                throw new LastingException(
+                        "HTTP " + status + (status / 100 == 3 ? ", a redirect between http and https" : ""));
             }
             copy(pin, request.getInputStream(), out, say);
         } finally {

@@ -1,6 +1,5 @@
 package io.omerta.node.machine;
 
-import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 

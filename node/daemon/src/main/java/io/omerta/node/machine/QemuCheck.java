@@ -1,11 +1,11 @@
 package io.omerta.node.machine;
 
-import java.nio.file.Files;
-import java.nio.file.Path;
 import io.omerta.node.platform.Architecture;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.omerta.node.machine;
 
-import java.util.Set;
 import io.omerta.node.compute.Machines;
 import io.omerta.node.ops.ShortPath;
 import io.omerta.node.tunnel.Tunnels;
@@ -14,12 +13,11 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
@@ -299,13 +297,17 @@ public final class QemuMachines implements Machines {
 
     /** Present while VMs are emulated. Asking also starts a trial of the accelerator if one is due. */
     public Optional<Emulation> emulation() {
-        return accelerators.current().filter(Accelerator.TCG::equals).map(tcg -> Emulation.here(command.architecture()));
+        return accelerators
+                .current()
+                .filter(Accelerator.TCG::equals)
+                .map(tcg -> Emulation.here(command.architecture()));
     }
 
     /** What confines VMs here, and the accelerator that is tried first. */
     public String confinement() {
         return (command.confined() ? "confined" : "not confined") + (command.sandboxed() ? "" : ", no sandbox") + "; "
-                + scopes.description() + "; accelerator: " + Accelerator.presentFor(command.architecture()).word();
+                + scopes.description() + "; accelerator: "
+                + Accelerator.presentFor(command.architecture()).word();
     }
 
     /**

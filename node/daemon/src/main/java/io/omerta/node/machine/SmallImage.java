@@ -1,7 +1,7 @@
 package io.omerta.node.machine;
 
-import io.omerta.node.file.TemporaryFiles;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.file.TemporaryFiles;
 import io.omerta.node.platform.Architecture;
 import java.io.IOException;
 import java.io.InputStream;
@@ -82,11 +82,12 @@ public final class SmallImage {
         Optional<String> temporary =
                 TemporaryFiles.trouble().map(why -> missing + "cannot build it: " + why + "; " + TemporaryFiles.REMEDY);
         try {
-        return temporary.isPresent() || usesApt()
-                ? temporary
-                : Optional.of(missing + "must first download "
-                        + PinnedPackages.of(architecture, configuredMirror()).summary()
-                        + "; run \"omerta machine image make\" now to see that it can");
+            return temporary.isPresent() || usesApt()
+                    ? temporary
+                    : Optional.of(missing + "must first download "
+                            + PinnedPackages.of(architecture, configuredMirror())
+                                    .summary()
+                            + "; run \"omerta machine image make\" now to see that it can");
         } catch (IOException e) {
             return Optional.of(missing + PinnedPackages.MIRROR_VARIABLE + " is invalid: " + e.getMessage());
         }
@@ -97,7 +98,8 @@ public final class SmallImage {
     }
 
     private static boolean usesApt() {
-        return configuredMirror().isEmpty() && DebianPackages.installedArchitecture().isPresent();
+        return configuredMirror().isEmpty()
+                && DebianPackages.installedArchitecture().isPresent();
     }
 
     private static PackageTree withApt(Path work, Architecture architecture, Consumer<String> say) throws IOException {
@@ -126,7 +128,8 @@ public final class SmallImage {
         }
     }
 
-    private static Image assemble(ImageStore store, Architecture architecture, PackageTree tree, Path work, Consumer<String> say)
+    private static Image assemble(
+            ImageStore store, Architecture architecture, PackageTree tree, Path work, Consumer<String> say)
             throws IOException {
         Path kernel = tree.find(name -> name.startsWith("vmlinuz")).orElseThrow(() -> PackageTree.lacking("kernel"));
         say.accept("writing the initramfs");

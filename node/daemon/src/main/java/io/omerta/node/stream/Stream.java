@@ -300,7 +300,9 @@ public final class Stream {
         if (has > written - unsent.bytes() + (endSent ? 1 : 0)) {
             return false;
         }
-        long takes = Math.min(offered, has + sendWindow.bytes(Math.max(has, received), tunnel.flight().roundTripNanos(), now));
+        long takes = Math.min(
+                offered,
+                has + sendWindow.bytes(Math.max(has, received), tunnel.flight().roundTripNanos(), now));
         boolean news = takes > allowed || has > received;
         if (takes > allowed) {
             allowed = takes;

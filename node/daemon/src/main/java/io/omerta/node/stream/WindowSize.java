@@ -18,7 +18,8 @@ final class WindowSize {
     int bytes(long carried, long roundTripNanos, long now) {
         long period = ROUND_TRIPS * roundTripNanos;
         if (carriedBefore == 0 || now - periodBegan > period) {
-            carriedInLastPeriod = (long) ((carried - carriedBefore) * (period / Math.max(period + 1.0, now - periodBegan)));
+            carriedInLastPeriod =
+                    (long) ((carried - carriedBefore) * (period / Math.max(period + 1.0, now - periodBegan)));
             carriedBefore = carried;
             periodBegan = now;
         }

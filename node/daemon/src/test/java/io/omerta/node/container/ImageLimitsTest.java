@@ -10,8 +10,9 @@ class ImageLimitsTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void filesThatWouldFillTheHeapAreRefusedWhileReading(boolean asLongLinks) throws IOException {
-        String rest = asLongLinks ? ">" + "x".repeat(4_000) : "/d".repeat(20) + "=";
-        byte[] layer = TestImage.tar(IntStream.range(0, 300).mapToObj(i -> i + rest).toArray(String[]::new));
+        String rest = asLongLinks ? ">" + "x".repeat(99) : "/d=";
+        byte[] layer =
+                TestImage.tar(IntStream.range(0, 2_000).mapToObj(i -> i + rest).toArray(String[]::new));
         try (FlatImage roomy = new FlatImage(8 << 20);
                 FlatImage tight = new FlatImage(1 << 20)) {
             roomy.apply(new ByteArrayInputStream(layer));

@@ -16,7 +16,8 @@ class AcceleratorChoiceTest {
     private boolean works = true;
     private long minute;
     private int trials;
-    private final AcceleratorChoice choice = new AcceleratorChoice(() -> present, this::trial, () -> TimeUnit.MINUTES.toNanos(minute));
+    private final AcceleratorChoice choice =
+            new AcceleratorChoice(() -> present, this::trial, () -> TimeUnit.MINUTES.toNanos(minute));
 
     private Accelerator trial(Accelerator tried) {
         trials++;

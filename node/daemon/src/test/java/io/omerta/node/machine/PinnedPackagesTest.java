@@ -64,7 +64,8 @@ class PinnedPackagesTest {
         });
         server.start();
         try {
-            Pin pin = new Pin(HexFormat.of().formatHex(ImageStore.sha256().digest(pinned)), pinned.length, "pool/a+b.deb");
+            Pin pin = new Pin(
+                    HexFormat.of().formatHex(ImageStore.sha256().digest(pinned)), pinned.length, "pool/a+b.deb");
             URI mirror = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/debian/");
             return new PinnedPackages(mirror, List.of(pin)).fetch(work, line -> {});
         } finally {
@@ -86,7 +87,8 @@ class PinnedPackagesTest {
         byte[] deb = deb("./a=b");
         byte[] wrong = Arrays.copyOf(deb, deb.length + extraBytes);
         wrong[30] ^= 1;
-        String message = assertThrows(IOException.class, () -> fetch(deb, wrong)).getMessage();
+        String message =
+                assertThrows(IOException.class, () -> fetch(deb, wrong)).getMessage();
         assertTrue(message.matches("cannot fetch a\\+b.deb from .*" + reason + ".*--mirror.*"), message);
         assertFalse(Files.exists(work.resolve("tree")));
     }
@@ -99,9 +101,17 @@ class PinnedPackagesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"mirror.example/debian", "ftp://mirror.example", "http://a b", "http://a:99999", "https://me:secret@mirror.example"})
+    @ValueSource(
+            strings = {
+                "mirror.example/debian",
+                "ftp://mirror.example",
+                "http://a b",
+                "http://a:99999",
+                "https://me:secret@mirror.example"
+            })
     void aMirrorThatIsNoPlainUrlIsRefused(String mirror) {
-        String message = assertThrows(IOException.class, () -> PinnedPackages.of(Architecture.AMD64, mirror)).getMessage();
+        String message = assertThrows(IOException.class, () -> PinnedPackages.of(Architecture.AMD64, mirror))
+                .getMessage();
         assertTrue(message.startsWith("a mirror is") && !message.contains("secret"), message);
     }
 
@@ -111,10 +121,18 @@ class PinnedPackagesTest {
         PinnedPackages packages = PinnedPackages.of(architecture, "");
         assertTrue(packages.mirror().getPath().matches("/archive/debian/\\d{8}T\\d{6}Z/"));
         for (Pin pin : packages.pins()) {
-            assertTrue(pin.sha256().matches("[0-9a-f]{64}") && pin.path().endsWith(architecture.word() + ".deb"), pin.toString());
+            assertTrue(
+                    pin.sha256().matches("[0-9a-f]{64}") && pin.path().endsWith(architecture.word() + ".deb"),
+                    pin.toString());
         }
-        for (String needed : List.of("linux-image-", "busybox-static_", "dropbear-bin_", "openssh-sftp-server_", "libc6_")) {
-            assertEquals(1, packages.pins().stream().filter(pin -> pin.name().startsWith(needed)).count(), needed);
+        for (String needed :
+                List.of("linux-image-", "busybox-static_", "dropbear-bin_", "openssh-sftp-server_", "libc6_")) {
+            assertEquals(
+                    1,
+                    packages.pins().stream()
+                            .filter(pin -> pin.name().startsWith(needed))
+                            .count(),
+                    needed);
         }
     }
 }

@@ -1,16 +1,16 @@
 package io.omerta.node.machine;
 
-import java.nio.file.Path;
-import java.nio.file.Files;
-import java.io.IOException;
-import io.omerta.node.platform.Architecture;
-import org.junit.jupiter.api.io.TempDir;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.platform.Architecture;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 
 class QemuCheckTest {
     @Test

@@ -21,7 +21,14 @@ final class Bottleneck {
     private static final byte[] ZEROS = new byte[64 << 10];
 
     /** Loss and reordering are probabilities in each direction. Jitter is the longest stall of a direction, and keeps the order. */
-    record Link(double mbit, double roundTripMillis, double queueMillis, double loss, double reordered, double lateMillis, double jitterMillis) {}
+    record Link(
+            double mbit,
+            double roundTripMillis,
+            double queueMillis,
+            double loss,
+            double reordered,
+            double lateMillis,
+            double jitterMillis) {}
 
     record Result(List<Double> mbit, double dropped, double queueMillis) {}
 
@@ -126,7 +133,8 @@ final class Bottleneck {
                 jitter += link.jitterMillis;
                 nextStall = now + nanos(random.nextDouble() * 60);
             }
-            lastArrival = Math.max(lastArrival, busyUntil + nanos(link.roundTripMillis / 2 + random.nextDouble() * jitter));
+            lastArrival =
+                    Math.max(lastArrival, busyUntil + nanos(link.roundTripMillis / 2 + random.nextDouble() * jitter));
             at(lastArrival + (random.nextDouble() < link.reordered ? nanos(link.lateMillis) : 0), arrival);
             return true;
         }
@@ -213,7 +221,8 @@ final class Bottleneck {
                 byte[] frames = Arrays.copyOf(datagram.array(), datagram.position());
                 direction.send(frames.length + HEADERS_BYTES, () -> other.receive(ByteBuffer.wrap(frames)));
             }
-            long wake = Math.max(now + MILLI, Math.min(tunnel.wakeAt(), Math.min(outbox.wakeAt(now), inbox.acknowledgeAt())));
+            long wake = Math.max(
+                    now + MILLI, Math.min(tunnel.wakeAt(), Math.min(outbox.wakeAt(now), inbox.acknowledgeAt())));
             if (wake < alarm) {
                 alarm = wake;
                 at(wake, this::wake);

@@ -33,7 +33,8 @@ class GoodputTest {
         "20, 20, 50, 0, 0.05, 30, 0.85",
         "30, 40, 60, 0, 0.1, 50, 0.85"
     })
-    void oneStreamFillsThePath(double mbit, int roundTrip, int queue, double loss, double reordered, int late, double share) {
+    void oneStreamFillsThePath(
+            double mbit, int roundTrip, int queue, double loss, double reordered, int late, double share) {
         Link link = new Link(mbit, roundTrip, queue, loss, reordered, late, JITTER_MILLIS);
         int seconds = mbit > 100 ? 3 : 12;
         Result result = new Bottleneck(link, SEED).withStream().measure(seconds, seconds);

@@ -151,7 +151,8 @@ final class CongestionControl {
         if (highestOrder < roundEnd) {
             return;
         }
-        piecesPerNano = Math.max(RATE_MEMORY * piecesPerNano, arrivedInRound / Math.max(shortest + 1.0, now - roundBeganAt));
+        piecesPerNano =
+                Math.max(RATE_MEMORY * piecesPerNano, arrivedInRound / Math.max(shortest + 1.0, now - roundBeganAt));
         boolean queue = smoothed > shortest + shortest / 4 + MILLI;
         double tolerated = queue ? LOSS_WITH_QUEUE : LOSS_WITHOUT_QUEUE;
         // Slow start ends with heavy loss, so it need not heed light loss.

@@ -70,7 +70,8 @@ final class InFlight {
     void arrived(Outgoing message, int index, long roundTripNanos, long now) {
         Piece presumedLost = message.presumedLost(index);
         // An acknowledgement that comes sooner than a retransmission could cause it is for the original.
-        if (presumedLost != null && (message.orders[index] == 0 || now - message.sentAt[index] < roundTripNanos * 7 / 8)) {
+        if (presumedLost != null
+                && (message.orders[index] == 0 || now - message.sentAt[index] < roundTripNanos * 7 / 8)) {
             overtaken(now - presumedLost.sentAt - pace.roundTripNanos(), now);
             pace.wasNotLost(presumedLost.order);
         } else {
@@ -82,7 +83,8 @@ final class InFlight {
     private void overtaken(long lateNanos, long now) {
         recentMistakes++;
         if (recentMistakes > MISTAKEN_SHARE_MIN * recentLosses) {
-            allowanceNanos = Math.min(ALLOWANCE_ROUND_TRIPS_MAX * pace.roundTripNanos(), Math.max(allowanceNanos, lateNanos * 5 / 4));
+            allowanceNanos = Math.min(
+                    ALLOWANCE_ROUND_TRIPS_MAX * pace.roundTripNanos(), Math.max(allowanceNanos, lateNanos * 5 / 4));
             allowanceSetAt = now;
         }
     }

@@ -1,7 +1,7 @@
 package io.omerta.node.transfer;
 
-import org.jspecify.annotations.Nullable;
 import java.util.BitSet;
+import org.jspecify.annotations.Nullable;
 
 /** A message in an {@link Outbox}, and how far it has come. */
 final class Outgoing {

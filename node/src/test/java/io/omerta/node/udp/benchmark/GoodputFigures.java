@@ -99,8 +99,14 @@ final class GoodputFigures {
             String[] counts = ask(emulator, "get " + link).split(" ", -1);
             double dropped = 100 * Double.parseDouble(counts[1]) / Double.parseDouble(counts[0]);
             line.append(String.format(
-                    Locale.ROOT, "%s %s, %.1f %%, %s ms | ", KINDS.get(link), String.join(" + ", rates), dropped, counts[2]));
+                    Locale.ROOT,
+                    "%s %s, %.1f %%, %s ms | ",
+                    KINDS.get(link),
+                    String.join(" + ", rates),
+                    dropped,
+                    counts[2]));
         }
-        return line + "load " + Math.round(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
+        return line + "load "
+                + Math.round(ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage());
     }
 }

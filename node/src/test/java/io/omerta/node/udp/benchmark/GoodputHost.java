@@ -63,7 +63,8 @@ final class GoodputHost {
                 if (words[1].equals("omerta")) {
                     tunnel(flow, receiver);
                 } else {
-                    new Thread(new FutureTask<>(flow.sends ? tcpSender(receiver) : tcpReceiver(flow, receiver))).start();
+                    new Thread(new FutureTask<>(flow.sends ? tcpSender(receiver) : tcpReceiver(flow, receiver)))
+                            .start();
                 }
             }
         }
@@ -94,7 +95,9 @@ final class GoodputHost {
             try (Socket socket = server.accept()) {
                 socket.setSoTimeout(30_000);
                 byte[] buffer = new byte[ZEROS.length];
-                for (int length = 0; length >= 0; length = socket.getInputStream().read(buffer)) {
+                for (int length = 0;
+                        length >= 0;
+                        length = socket.getInputStream().read(buffer)) {
                     flow.bytes.addAndGet(length);
                 }
                 return null;

@@ -1,9 +1,8 @@
 package io.omerta.node.rent.provider;
 
-import io.omerta.node.machine.Emulation;
-import java.util.stream.Stream;
 import io.omerta.node.compute.ProcessMachines;
 import io.omerta.node.compute.Rentals;
+import io.omerta.node.machine.Emulation;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.QemuMachines;
@@ -27,6 +26,7 @@ import java.util.function.BiPredicate;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The provider's half of a node's renting: QEMU VMs, bare processes for tests, or nothing. */
@@ -126,7 +126,8 @@ public final class Hosting implements AutoCloseable {
         Optional<Emulation> now = machines.emulation();
         if (!accelerator.isEmpty() && !now.equals(loggedEmulation)) {
             loggedEmulation = now;
-            warn.accept(now.map(Emulation::describe).orElse("new VMs are no longer emulated; accelerator: " + accelerator));
+            warn.accept(
+                    now.map(Emulation::describe).orElse("new VMs are no longer emulated; accelerator: " + accelerator));
         }
     }
 
@@ -134,7 +135,8 @@ public final class Hosting implements AutoCloseable {
     public List<String> warnings() {
         return qemu == null || sharedImage == null
                 ? List.of()
-                : Stream.concat(qemu.emulation().map(Emulation::describe).stream(), sharedImage.warning().stream()).toList();
+                : Stream.concat(qemu.emulation().map(Emulation::describe).stream(), sharedImage.warning().stream())
+                        .toList();
     }
 
     /** Answers a consumer. */
