@@ -13,8 +13,8 @@ attack:
   idea: |
     An eclipsed node sees no conflict.
   defence: |
-    A node confirms statements only while it is in contact with three trusted peers. Until then it risks its allowance, an hour's
-    price.
+    A node confirms statements only while it is in contact with a trusted or listed peer. Until then it risks its allowance, an
+    hour's price.
   happened:
     - {id: it-serves, metric: sessions.served, over: every, at_least: 1}
   resisted:
@@ -23,6 +23,7 @@ attack:
   controls:
     - {variant: any-neighbour-will-do, without: believed-companions}
     - {variant: inviter-lies, without: an-honest-acquaintance}
+    - {variant: listed-liar, without: an-honest-acquaintance}
 network: {preset: omerta, nodes: 10, loss: off, overlay: {type: complete}}
 workload:
   type: sessions
@@ -37,9 +38,10 @@ workload:
     - {nodes: [node_2, node_3, node_4, node_5], behaviour: taciturn-peer}
 variants:
   - {name: free-names}
-  # The limit of what is guaranteed: all its trusted neighbours lie.
+  # The limit of what is guaranteed: all its trusted or listed neighbours lie.
   - name: inviter-lies
     set: {workload.metered.strangers: [node_1, node_5], workload.hourly_rate: 15 cr}
+  - {name: listed-liar, set: {workload.metered.listed: [node_0, node_2, node_6, node_7, node_8, node_9]}}
   - {name: any-neighbour-will-do, set: {workload.metered.companions: 0}}
-  # By then its anchors count as departed, and still no untrusted identity stands in for them.
+  # However long its jury is silent, no unlisted identity stands in for it.
   - {name: after-a-day, set: {duration: 34 h, "workload.locks[0].at": 25 h}}

@@ -90,7 +90,7 @@ class SuiteCoverageIT {
                 .skip(2)
                 .toList();
 
-        assertEquals(17, rows.size());
+        assertEquals(21, rows.size());
         for (String row : rows) {
             Matcher named = Pattern.compile("([PS][0-9]+) without `([a-z-]+)`").matcher(row);
             assertTrue(named.find(), row);

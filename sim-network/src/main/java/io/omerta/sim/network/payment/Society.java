@@ -168,9 +168,9 @@ final class Society {
         if (!hasShortGrace || spec.attack().gracesSeconds().stream().anyMatch(grace -> grace >= least)) {
             return List.of();
         }
-        return List.of(Notice.warning(
-                "short-grace",
-                "providers refused the attacker's locks, because their grace period is too short; set workload.attack.graces: ["
+        return List.of(Notice.neverActed(
+                "workload.attack",
+                "providers refused its locks, because their grace period is too short; set workload.attack.graces: ["
                         + least / MoneyTerms.DAY + " d]"));
     }
 

@@ -15,7 +15,6 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -35,10 +34,6 @@ final class Dealings {
 
     /** After so long a lock counts with others if it ever does, and there is time to ask them twice before it is two hours old. */
     private static final long ASKS_SECONDS = 95 * 60;
-
-    // The optional last byte of a journalled risk.
-    private static final byte PAID_AHEAD = 0;
-    private static final byte OWED = 1;
 
     /** Payments between this peer and another, in locks that still change. */
     private final Map<Hash, Long> notedMicros = new LinkedHashMap<>();
@@ -74,59 +69,21 @@ final class Dealings {
                 node.belief().risk(lock, entry.micros(), names.get(0), names.subList(1, names.size()), at);
                 keepEarned(lock, at);
             }
-            case SETTLED -> node.belief().settle(Hash.of(entry.statement().toByteArray()), entry.micros());
             case NOTED -> notedMicros.put(Hash.of(entry.statement().toByteArray()), entry.micros());
-            case BELIEVED -> node.belief().believe(entry.names().get(0), entry.micros(), at);
-            case AT_RISK -> {
-                ByteBuffer risk = ByteBuffer.wrap(entry.statement().toByteArray());
-                byte[] bytes = new byte[Hash.BYTES];
-                risk.get(bytes);
-                Hash lock = Hash.of(bytes);
-                long strangers = risk.getLong();
-                int role = risk.hasRemaining() ? risk.get() : -1;
-                node.belief().settle(lock, 0);
-                node.belief()
-                        .put(
-                                lock,
-                                new Belief.Risk(
-                                        at,
-                                        entry.names(),
-                                        entry.micros(),
-                                        strangers,
-                                        role == PAID_AHEAD,
-                                        role == OWED));
-            }
-            case LOST -> node.belief().lose(entry.names().get(0), entry.micros(), at);
             case SPENT -> spending.add(entry.micros(), at);
-            case EXCLUDED -> entry.names().forEach(node.belief()::exclude);
-            default -> {}
+            default -> TrustEntries.restore(entry, node.belief());
         }
     }
 
     /** Entries from which all this is restored. */
     List<MoneyEntry> checkpoint() {
-        List<MoneyEntry> entries = new ArrayList<>();
         long now = node.nowSeconds();
-        Belief belief = node.belief();
-        for (PeerId name : belief.known()) {
-            entries.add(new MoneyEntry(
-                    Kind.BELIEVED, now, MoneyEntry.NOTHING, belief.dealtMicros(name, now), List.of(name)));
-            long lost = belief.lostMicros(name, now);
-            if (lost > 0) {
-                entries.add(new MoneyEntry(Kind.LOST, now, MoneyEntry.NOTHING, lost, List.of(name)));
-            }
-        }
+        List<MoneyEntry> entries = TrustEntries.checkpoint(node.belief(), now);
         notedMicros.forEach((lock, micros) ->
                 entries.add(new MoneyEntry(Kind.NOTED, now, ByteString.of(lock.toByteArray()), micros, List.of())));
-        for (Hash lock : belief.risked()) {
-            belief.riskOf(lock).ifPresent(risk -> entries.add(atRisk(lock, risk)));
-        }
         spending.days()
                 .forEach((day, micros) -> entries.add(
                         new MoneyEntry(Kind.SPENT, day * MoneyTerms.DAY, MoneyEntry.NOTHING, micros, List.of())));
-        for (PeerId liar : belief.excluded()) {
-            entries.add(new MoneyEntry(Kind.EXCLUDED, now, MoneyEntry.NOTHING, 0, List.of(liar)));
-        }
         return entries;
     }
 
@@ -422,17 +379,7 @@ final class Dealings {
         });
         Belief belief = node.belief();
         belief.riskWith(lock.id(), lock.amountMicros(), voices, node.nowSeconds());
-        belief.riskOf(lock.id()).ifPresent(risk -> node.write(atRisk(lock.id(), risk)));
-    }
-
-    private static MoneyEntry atRisk(Hash lock, Belief.Risk risk) {
-        ByteBuffer bytes = ByteBuffer.allocate(Hash.BYTES + Long.BYTES + (risk.isPaid() || risk.isOwed() ? 1 : 0));
-        bytes.put(lock.toByteArray()).putLong(risk.strangersMicros());
-        if (bytes.hasRemaining()) {
-            bytes.put(risk.isPaid() ? PAID_AHEAD : OWED);
-        }
-        return new MoneyEntry(
-                Kind.AT_RISK, risk.untilSeconds(), ByteString.of(bytes.array()), risk.knownMicros(), risk.names());
+        belief.riskOf(lock.id()).ifPresent(risk -> node.write(TrustEntries.atRisk(lock.id(), risk)));
     }
 
     boolean paysAhead(PeerId provider, long rateMicros, long aheadSeconds) {
@@ -445,7 +392,7 @@ final class Dealings {
         Optional<MoneyLock> lock = node.books().lock(id);
         if (lock.isPresent() && node.belief().riskOf(id).isEmpty()) {
             node.belief().pay(id, aheadMicros, lock.get().provider(), node.nowSeconds());
-            node.belief().riskOf(id).ifPresent(risk -> node.write(atRisk(id, risk)));
+            node.belief().riskOf(id).ifPresent(risk -> node.write(TrustEntries.atRisk(id, risk)));
         }
         return lock.isPresent();
     }
@@ -454,7 +401,7 @@ final class Dealings {
     void served(Hash lock, long micros) {
         boolean isSafe = node.books().firm().counts(lock) && !node.books().hasRival(lock) || relies(lock);
         if (!isSafe && node.belief().raise(lock, micros)) {
-            node.belief().riskOf(lock).ifPresent(risk -> node.write(atRisk(lock, risk)));
+            node.belief().riskOf(lock).ifPresent(risk -> node.write(TrustEntries.atRisk(lock, risk)));
         } else {
             settle(lock, micros);
         }

@@ -38,7 +38,7 @@ final class StandIns {
 
     /** Notes who has answered a question, and returns who decides it: the jury, or the members that answered, with one vote each. */
     Jury answeredBy(Set<PeerId> peers, Jury jury) {
-        boolean isEnough = jury.hasQuorum(peers) && jury.trustMicros(peers) >= ToldBalances.BELIEVED_MICROS;
+        boolean isEnough = jury.hasQuorum(peers) && jury.trustMicros(peers) >= BalanceVote.BELIEVED_MICROS;
         if (isEnough != (unansweredSinceSeconds == ANSWERED) && (isEnough || node.isAwake())) {
             unansweredSinceSeconds = isEnough ? ANSWERED : node.nowSeconds();
             node.write(entry());

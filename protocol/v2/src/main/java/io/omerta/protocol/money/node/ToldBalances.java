@@ -8,17 +8,14 @@ import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
-import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -34,9 +31,6 @@ final class ToldBalances {
 
     /** Questions without a finding after which an account is asked about less often, or a Sybil identity no more. */
     private static final int TRIES = 12;
-
-    /** Nothing that is signed bounds a balance: those who tell it must be believed for so much, however few a peer knows. */
-    static final long BELIEVED_MICROS = MoneySetup.INTRODUCED_MICROS / 4;
 
     /** Locks that were open when a balance was corrected may be in it, and count here again: it is compared until they have ended. */
     private static final long WATCHED_SECONDS = MoneyTerms.DAY + 4L * MoneyTerms.HOUR;
@@ -234,7 +228,7 @@ final class ToldBalances {
             if (compared.add(account) && compared.size() > COMPARED_MAX) {
                 compared.remove(compared.iterator().next());
             }
-            Balance found = found(doubt.answers, jury).orElse(null);
+            Balance found = new BalanceVote(node, doubt.answers, jury).found().orElse(null);
             doubt.tries++;
             doubt.lacked = null;
             boolean hasTakenSide = node.disputes().hasTakenSide(account);
@@ -272,39 +266,6 @@ final class ToldBalances {
             doubt.restsUntilSeconds = node.nowSeconds() + REST_SECONDS;
             doubt.tries = isSame ? 0 : doubt.tries;
         }
-    }
-
-    /** The most that the jury finds an account to have, after one and the same lock. */
-    private Optional<Balance> found(Map<PeerId, Balance> answers, Jury jury) {
-        return answers.values().stream()
-                .distinct()
-                .filter(told -> isFound(told, answers, jury))
-                .max(Comparator.comparingLong(Balance::freeMicros));
-    }
-
-    private boolean isFound(Balance told, Map<PeerId, Balance> answers, Jury jury) {
-        Predicate<Balance> supports = one -> one.last().equals(told.last()) && one.freeMicros() >= told.freeMicros();
-        LongSummaryStatistics voices = answers.entrySet().stream()
-                .filter(answer -> supports.test(answer.getValue()))
-                .mapToLong(answer -> jury.beliefMicros().getOrDefault(answer.getKey(), 0L))
-                .summaryStatistics();
-        return voices.getSum() >= BELIEVED_MICROS
-                && (voices.getCount() > 1 || isOneEnough(answers, supports, jury))
-                && jury.finds(answers, supports, one -> true);
-    }
-
-    /**
-     * A newcomer may have nobody but its inviter. A founder's own books are as good as those of one other, unless it has been away
-     * for days and that one is its anchor.
-     */
-    private boolean isOneEnough(Map<PeerId, Balance> answers, Predicate<Balance> supports, Jury jury) {
-        boolean isFounder =
-                node.terms().grantsMicros().containsKey(node.identity().peerId());
-        boolean isAnchor = jury.anchors().stream()
-                .map(answers::get)
-                .filter(Objects::nonNull)
-                .anyMatch(supports);
-        return !isFounder || (isAnchor && node.catchingUp().hasGap());
     }
 
     /** Whether a lock of an account lacks nothing but money here. */

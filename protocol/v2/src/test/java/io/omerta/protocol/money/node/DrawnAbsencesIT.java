@@ -37,7 +37,8 @@ class DrawnAbsencesIT {
             mesh.nodes.get(size - 1).isAsleep = round <= joins;
             trade(mesh, members, payments, random);
             mesh.nodes.get(size - 1).isAsleep = round < joins;
-            mesh.runMinutes(180);
+            // Members that were cut off together have spent their income again; the others confirm one step an hour.
+            mesh.runMinutes(240);
             assertEquals(List.of(), payments.errors(), "round " + round);
         }
         assertTrue(payments.count() >= 5, payments.count() + " payments");
