@@ -62,7 +62,7 @@ class GraceIT {
         network.run("founder", "money", "--grace", "7").refused("already has a grace period");
         network.run("founder", "pay", network.key("member"), "5").succeeded();
         network.stop("founder");
-        network.await("the anchor is named", () -> network.warnings("member")
+        network.passUntil("the anchor is named", () -> network.warnings("member")
                 .contains("its anchor " + ShortPeerId.of(network.id("founder"))));
         assertTrue(network.run("member", "wallet").field("note").contains("omerta node trust PEER=20"));
 

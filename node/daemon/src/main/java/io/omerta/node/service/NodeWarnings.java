@@ -36,6 +36,7 @@ final class NodeWarnings {
         node.look(LedgerCapacity::of).warning().ifPresent(warnings::add);
         JournalCare.warning(node.journalBytes()).ifPresent(warnings::add);
         node.unconfined().ifPresent(warnings::add);
+        warnings.addAll(node.providerWarnings());
         new NodeSupply(node).warning().ifPresent(warnings::add);
         return warnings;
     }

@@ -243,6 +243,11 @@ public final class RunningNode implements AutoCloseable {
         return unconfined;
     }
 
+    /** That VMs are emulated, or have no default image. */
+    List<String> providerWarnings() {
+        return office.warnings();
+    }
+
     long journalBytes() {
         return journal.bytes();
     }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
-class DevnetMembersTest {
+class DevnetMembersIT {
     @Test
     void everyNodeListsAllAndItsRecordingReplays(@TempDir Path folder) throws InterruptedException {
         Devnet devnet = Devnet.found(folder, Devnet.NODES_MIN);
