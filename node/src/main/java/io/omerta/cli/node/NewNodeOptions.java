@@ -1,5 +1,7 @@
 package io.omerta.cli.node;
 
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
@@ -20,6 +22,9 @@ import picocli.CommandLine.Option;
 
 /** The first settings of a new node, for {@code init} and {@code join}. */
 final class NewNodeOptions {
+    static final String OPEN_PORT =
+            "Ask the home router to forward the node's port while the node runs. Sets listen.map_port.";
+
     @Option(names = "--name", paramLabel = "NAME", description = "The name by which other members see this node.")
     private @Nullable String name;
 
@@ -32,6 +37,12 @@ final class NewNodeOptions {
             description =
                     "Offer this computer's VMs to members: free (the default), or at so many credits an hour. Needs QEMU.")
     private @Nullable String share;
+
+    @Option(names = "--open-port", description = OPEN_PORT)
+    private boolean opensPort;
+
+    @Option(names = "--start", description = "Then start the node in the background, and report whether it connects.")
+    private boolean starts;
 
     /** Keeps "join --share INVITE" from taking the invite for a price. */
     static final class NotAnInvite implements CommandLine.IParameterPreprocessor {
@@ -54,6 +65,9 @@ final class NewNodeOptions {
         if (name != null && !read("--name", ConfigKey.NAME, name).isEmpty()) {
             settings.put(ConfigKey.NAME, '"' + name + '"');
         }
+        if (opensPort) {
+            settings.put(ConfigKey.MAP_PORT, "true");
+        }
         if (share != null) {
             settings.put(ConfigKey.MACHINES, "qemu");
             settings.put(ConfigKey.MACHINES_OWN_USE, "true");
@@ -73,6 +87,11 @@ final class NewNodeOptions {
         return settings;
     }
 
+    /** The last step of the command; returns its exit status. */
+    int startIfAsked(NodeIdentityOptions node, Terminal terminal) throws InterruptedException {
+        return starts ? ConnectionNotice.afterStart(node, terminal) : CliExit.HELD.code();
+    }
+
     private static <T> T read(String option, ConfigKey<T> key, String text) {
         try {
             return key.reader().apply(text);
@@ -89,7 +108,7 @@ final class NewNodeOptions {
             DurableFile.write(folder.config(), NodeConfig.template(settings));
         } catch (IOException e) {
             throw new InvalidInputException(
-                    "the node was created without --name and --share: " + FileTrouble.describe(e), e);
+                    "the node was created without --name, --share and --open-port: " + FileTrouble.describe(e), e);
         }
         String price = settings.get(ConfigKey.MACHINES_PRICE);
         if (price != null) {

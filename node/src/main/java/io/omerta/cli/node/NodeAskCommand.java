@@ -72,6 +72,11 @@ final class NodeAskCommand implements Callable<Integer> {
                             "Allow the income that is disputed now to be spent. Some members will not confirm those payments.")
                     .build());
         }
+        if (question == NodeQuestion.INVITE) {
+            spec.addOption(CommandLine.Model.OptionSpec.builder("--open-port")
+                    .description(NewNodeOptions.OPEN_PORT)
+                    .build());
+        }
         return commandLine;
     }
 
@@ -91,6 +96,9 @@ final class NodeAskCommand implements Callable<Integer> {
         request.put("command", question.name().toLowerCase(Locale.ROOT));
         if (spec.commandLine().getParseResult().hasMatchedOption("--spend-disputed")) {
             request.put("spend_disputed", true);
+        }
+        if (spec.commandLine().getParseResult().hasMatchedOption("--open-port")) {
+            request.put("open_port", true);
         }
         if (!spec.positionalParameters().isEmpty()) {
             String argument = spec.positionalParameters().get(0).getValue();

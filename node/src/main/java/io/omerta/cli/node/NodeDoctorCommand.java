@@ -10,6 +10,7 @@ import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.service.ConnectionFinding;
 import io.omerta.node.service.NodeExamination;
 import java.util.ArrayList;
 import java.util.List;
@@ -18,7 +19,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Looks whether a node could start, without starting it. */
+/** Looks whether a node could start, and why a running one is not connected. */
 @Command(
         name = "doctor",
         description = "Diagnose a running or stopped node. Exits with status 3 if it could not start.",
@@ -51,6 +52,13 @@ final class NodeDoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
                     ""));
         }
         checks.add(SocketBufferCheck.run());
+        for (ConnectionFinding finding : NodeExamination.connections(node.folder())) {
+            checks.add(new MachineCheck(
+                    finding.what(),
+                    finding.isProblem() ? MachineCheck.Status.WARN : MachineCheck.Status.OK,
+                    finding.detail(),
+                    finding.remedy()));
+        }
         if (checks.stream().noneMatch(check -> check.status() == MachineCheck.Status.FAIL)
                 && NodeConfig.read(node.folder().config()).get(ConfigKey.MACHINES) == ConfigKey.MachineKind.QEMU) {
             checks.addAll(RentingCheck.checks(terminal, node.folder()));

@@ -1,7 +1,6 @@
 package io.omerta.cli.node;
 
 import io.omerta.cli.options.NodeIdentityOptions;
-import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.identity.NetworkKey;
@@ -76,7 +75,7 @@ final class NodeInitCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         TreeMap<PeerId, Long> accounts = new TreeMap<>();
         founders.forEach(founder -> add("--founder", founder, accounts));
         long own = micros("--money", money);
@@ -117,7 +116,7 @@ final class NodeInitCommand implements Callable<Integer> {
         terminal.out().println("grace period: " + grace.text());
         terminal.out().println("steward: this node; run \"omerta node admit PEER\" for each member that joins");
         offerReserve(reserved, accounts.getOrDefault(made, 0L));
-        return CliExit.HELD.code();
+        return first.startIfAsked(node, terminal);
     }
 
     private long reservedMicros(Map<PeerId, Long> founderMicros, long moneyMicros, char @Nullable [] passphrase) {

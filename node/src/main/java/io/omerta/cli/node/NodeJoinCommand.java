@@ -1,7 +1,6 @@
 package io.omerta.cli.node;
 
 import io.omerta.cli.options.NodeIdentityOptions;
-import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.identity.Invite;
@@ -38,7 +37,7 @@ final class NodeJoinCommand implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         Invite read = InviteLink.parse(invite, Instant.now());
         NetworkTerms terms = AgreedTerms.of(read);
         Map<ConfigKey<?>, String> settings = first.settings(terminal);
@@ -49,6 +48,7 @@ final class NodeJoinCommand implements Callable<Integer> {
         });
         NodeInitCommand.tell(terminal, node.folder(), made);
         NewNodeOptions.write(settings, node.folder(), terminal);
-        return CliExit.HELD.code();
+        ConnectionNotice.ofInvite(read.bootstrap(), terminal);
+        return first.startIfAsked(node, terminal);
     }
 }

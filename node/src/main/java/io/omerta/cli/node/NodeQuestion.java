@@ -18,7 +18,11 @@ enum NodeQuestion {
     INVITE(
             "Create an invite. It contains the network's key, so keep it secret.",
             "address",
-            "host:port at which the node can be reached"),
+            "public HOST:PORT of this node; its LAN, IPv6 and mapped addresses are added"),
+    CONNECT(
+            "Call a member at an address, now and after each start. Two homes connect if each calls the other.",
+            "address",
+            "the member's public HOST or HOST:PORT"),
     NAME("Give a peer a name to use in other commands.", "peer", "PEER=NAME; PEER= takes the name away"),
     REKEY(
             "Rotate the network's key; the node that creates it becomes the steward. Members that do not get the new key are excluded.",
@@ -54,6 +58,6 @@ enum NodeQuestion {
 
     /** Whether the question makes no sense without its argument. */
     boolean needsArgument() {
-        return this == PING || this == NAME || this == TRUST;
+        return this == PING || this == CONNECT || this == NAME || this == TRUST;
     }
 }

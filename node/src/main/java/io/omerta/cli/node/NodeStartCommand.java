@@ -50,7 +50,7 @@ final class NodeStartCommand implements Callable<Integer> {
         NodeFolder folder = node.folder();
         NodeConfig config = NodeConfig.read(folder.config());
         if (detach) {
-            return new DetachedStart(node, config, terminal).run();
+            return ConnectionNotice.afterStart(node, terminal);
         }
         EventLog log = new EventLog(
                 terminal.err().stream(), config.get(ConfigKey.LOG_LEVEL), config.get(ConfigKey.LOG_FORMAT));

@@ -25,6 +25,9 @@ public final class NodeIdentityOptions {
             description = "The first line of this file is the identity's passphrase (default: no encryption).")
     private @Nullable Path passphraseFile;
 
+    /** Kept because the file may be a pipe, and a command may create a node and then start it. */
+    private char @Nullable [] entered;
+
     public NodeFolder folder() {
         return node.folder();
     }
@@ -37,12 +40,13 @@ public final class NodeIdentityOptions {
 
     /** Null if the identity is not sealed. */
     public char @Nullable [] passphrase() {
-        return firstLine(passphraseFile);
+        return entered == null ? firstLine(passphraseFile) : entered.clone();
     }
 
     /** The same for a command that seals the identity if that is not sealed yet. */
     public char @Nullable [] newPassphrase() {
-        return folder().isSealed() ? passphrase() : sealing(passphraseFile);
+        entered = folder().isSealed() ? passphrase() : sealing(passphraseFile);
+        return passphrase();
     }
 
     /** The passphrase in a file, for something that is sealed now; null without one. */

@@ -18,7 +18,9 @@ import io.omerta.node.portmap.PortMapping;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.wire.PeerId;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.UnknownHostException;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -32,9 +34,11 @@ import org.jspecify.annotations.Nullable;
 
 /** How a running node can be reached: its port mapping, the addresses in its invites, and why members are not connected. */
 final class Connectivity implements AutoCloseable {
-    private static final Duration LOG_PERIOD = Duration.ofSeconds(15);
+    private static final Duration LOG_PERIOD = Duration.ofSeconds(10);
     private static final Duration ROUTER_PATIENCE = Duration.ofSeconds(15);
     private static final int MEMBERS_NAMED_MAX = 5;
+    private static final int CONNECT_POLLS = 40;
+    private static final long POLL_MILLIS = 250;
 
     /** Until then UDP, TCP and relays have not all had their turn. */
     private static final long SILENCE_NANOS = 8_000_000_000L;
@@ -146,15 +150,39 @@ final class Connectivity implements AutoCloseable {
         }
     }
 
-    /** Calls a member at an address, now and after each start. */
-    synchronized ObjectNode connect(String address) {
+    /** Calls a member at an address, now and after each start, and waits a few seconds for its answer. */
+    ObjectNode connect(String address) {
         BootstrapPeer peer = parse(address, Integer.parseInt(ConfigKey.LISTEN_PORT.initial()));
-        ConfigFile.addBootstrap(folder.config(), peer);
-        mesh.ask(List.of(peer));
-        return JsonNodeFactory.instance
+        synchronized (this) {
+            ConfigFile.addBootstrap(folder.config(), peer);
+            mesh.ask(NodeSettings.bootstrap(NodeConfig.read(folder.config()), folder));
+        }
+        ObjectNode answer = JsonNodeFactory.instance
                 .objectNode()
                 .put("calling", peer.address())
                 .put("saved", "under bootstrap in " + folder.config());
+        try {
+            List<InetSocketAddress> targets = Stream.of(InetAddress.getAllByName(peer.host()))
+                    .map(ip -> new InetSocketAddress(ip, peer.port()))
+                    .toList();
+            for (int poll = 0; poll < CONNECT_POLLS && !isConnectedAt(targets); poll++) {
+                Thread.sleep(POLL_MILLIS);
+            }
+            if (isConnectedAt(targets)) {
+                return answer.put("connected", true);
+            }
+        } catch (UnknownHostException e) {
+            answer.put("warning", "cannot resolve " + peer.host());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
+        lines().forEach(answer.put("connected", false).putArray("connection")::add);
+        return answer;
+    }
+
+    private boolean isConnectedAt(List<InetSocketAddress> targets) {
+        return mesh.status().join().peers().stream()
+                .anyMatch(peer -> peer.connected() && peer.path() != null && targets.contains(peer.path()));
     }
 
     /** All findings, once the router has had time to answer. */

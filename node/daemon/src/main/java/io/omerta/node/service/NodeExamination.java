@@ -3,8 +3,10 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.ops.AdminSocket;
@@ -81,6 +83,7 @@ public final class NodeExamination {
                         System.currentTimeMillis(),
                         PeerSetup.self(folder, identity, config).lastWrittenMillis(journal));
             });
+            isGood("signing", () -> NodeRestore.requireSigning(folder, passphrase));
         }
         if (hasConfig && !runs()) {
             NodeConfig config = NodeConfig.read(folder.config());
@@ -100,6 +103,27 @@ public final class NodeExamination {
             return true;
         } catch (IOException none) {
             return false;
+        }
+    }
+
+    /** How a running node is connected, or where a stopped one will look for members. */
+    public static List<ConnectionFinding> connections(NodeFolder folder) {
+        List<ConnectionFinding> running = ConnectionFinding.ask(folder);
+        if (!running.isEmpty()) {
+            return running;
+        }
+        try {
+            List<String> addresses = NodeSettings.bootstrap(NodeConfig.read(folder.config()), folder).stream()
+                    .map(BootstrapPeer::address)
+                    .toList();
+            return addresses.isEmpty()
+                    ? List.of()
+                    : List.of(new ConnectionFinding(
+                            "peers",
+                            "not checked while the node is stopped; it will call " + String.join(", ", addresses),
+                            "start it, and run this command again"));
+        } catch (NodeRefusedException | InvalidConfigException e) {
+            return List.of(new ConnectionFinding("peers", "not checked: " + e.getMessage(), "correct the file"));
         }
     }
 

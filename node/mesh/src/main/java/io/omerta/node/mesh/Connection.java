@@ -55,6 +55,7 @@ final class Connection {
     private byte @Nullable [] machineKey;
     private long latestHello = -1;
     private boolean up;
+    private boolean answeredUs;
     private long wantedUntil;
     private long lookAfterAt;
 
@@ -92,6 +93,11 @@ final class Connection {
 
     boolean isUp() {
         return up;
+    }
+
+    /** Whether the present connection began with a hello of this node. */
+    boolean answeredUs() {
+        return answeredUs;
     }
 
     /** Whether there was a session with the peer. */
@@ -197,6 +203,7 @@ final class Connection {
             context.release(session.localIndex); // from before the peer began anew
             return;
         }
+        answeredUs = up ? answeredUs : session.initiator;
         boolean unnoticed = up && sessions.isNewLife(session);
         if (sessions.isNewLife(session)) {
             if (sessions.isAcquainted()) {

@@ -93,6 +93,9 @@ final class Delivery implements MessageHandler {
 
     @Override
     public void observed(Connection by, InetSocketAddress from, InetSocketAddress address) {
+        if (StandIn.isTcp(from)) {
+            neighbourhood.observedOverTcp(address, agenda.now());
+        }
         if (StandIn.is(from) || StandIn.is(address)) {
             return; // says nothing of the usual port
         }

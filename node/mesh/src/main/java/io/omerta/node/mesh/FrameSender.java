@@ -42,7 +42,7 @@ final class FrameSender {
         Session session = sessions.current();
         if (session != null) {
             ByteBuffer datagram = Session.begin(context.datagram, Datagram.BYTES_SAFE);
-            datagram.put(Frame.PONG).putLong(token).put(Addresses.encode(StandIn.real(to)));
+            datagram.put(Frame.PONG).putLong(token).put(Addresses.encode(context.real(to)));
             transmit(session, datagram, to);
         }
     }

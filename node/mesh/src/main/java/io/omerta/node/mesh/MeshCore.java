@@ -86,10 +86,11 @@ public final class MeshCore {
     /**
      * Tells which addresses this machine has.
      *
-     * @param addresses with the port on which it listens; loopback addresses are of no use to others
+     * @param addresses with the port on which it listens, the preferred ones first; loopback addresses are of no use to others
      */
     public void setLocalAddresses(List<InetSocketAddress> addresses) {
         traversal.setLocal(addresses);
+        neighbourhood.setLocal(addresses, agenda.now());
     }
 
     /** Takes a datagram: the first {@code length} bytes of the array, which is written to. */

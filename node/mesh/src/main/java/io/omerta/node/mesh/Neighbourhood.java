@@ -82,6 +82,11 @@ final class Neighbourhood {
         return Collections.unmodifiableList(seeds);
     }
 
+    void setLocal(List<InetSocketAddress> local, long now) {
+        addresses.setLocal(local);
+        announceIfChanged(now);
+    }
+
     void mapped(List<InetSocketAddress> forwarded, long now) {
         addresses.mapped(forwarded);
         if (!addresses.toAnnounce().equals(announced)) {
@@ -128,6 +133,15 @@ final class Neighbourhood {
     /** A peer says where this node is. When that makes a difference, the others are told. */
     void observed(Connection by, InetSocketAddress from, InetSocketAddress address, long now) {
         addresses.observed(by.peer, from, address, now);
+        announceIfChanged(now);
+    }
+
+    void observedOverTcp(InetSocketAddress address, long now) {
+        addresses.observedOverTcp(address, now);
+        announceIfChanged(now);
+    }
+
+    private void announceIfChanged(long now) {
         if (!addresses.toAnnounce().equals(announced)) {
             announceAt = Math.min(announceAt, now + SETTLING);
         }

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Where this node is, as others see it. Of each family of addresses that counts which is reported from most networks, and by
@@ -34,9 +35,22 @@ final class OwnAddresses {
     private final Map<Boolean, InetSocketAddress> chosen = new HashMap<>();
 
     private List<InetSocketAddress> mapped = List.of();
+    private List<InetSocketAddress> local = List.of();
+    private @Nullable InetSocketAddress guessed;
+    private long guessedAt;
 
     OwnAddresses(List<InetSocketAddress> advertised) {
         this.advertised = advertised;
+    }
+
+    /** Keeps the first of each family. With it, members in one LAN find each other without a relay or hairpinning. */
+    void setLocal(List<InetSocketAddress> addresses) {
+        local = Stream.of(true, false)
+                .flatMap(ipv4 -> addresses.stream()
+                        .filter(address -> address.getAddress() instanceof Inet4Address == ipv4
+                                && !address.getAddress().isLoopbackAddress())
+                        .limit(1))
+                .toList();
     }
 
     void mapped(List<InetSocketAddress> addresses) {
@@ -53,8 +67,21 @@ final class OwnAddresses {
         if (reports.size() > OBSERVERS_MAX) {
             forgetOne();
         }
+        guessed = now - guessedAt > LIFETIME_NANOS ? null : guessed;
         choose(true);
         choose(false);
+    }
+
+    /** TCP shows only the public IP address, at which the node's own port may be forwarded. A guess holds while peers repeat it. */
+    void observedOverTcp(InetSocketAddress seen, long now) {
+        if (!local.isEmpty() && seen.getAddress() instanceof Inet4Address && Addresses.isGlobal(seen)) {
+            InetSocketAddress guess =
+                    new InetSocketAddress(seen.getAddress(), local.get(0).getPort());
+            if (guessed == null || guessed.equals(guess) || now - guessedAt > LIFETIME_NANOS) {
+                guessed = guess;
+                guessedAt = now;
+            }
+        }
     }
 
     /** The oldest report of the network with most: names are free. */
@@ -68,11 +95,15 @@ final class OwnAddresses {
                 .ifPresent(entry -> reports.remove(entry.getKey()));
     }
 
-    /** What to tell others: at most one address that was observed of each family, and those that were configured or mapped. */
+    /** What to tell others: one observed and one local address of each family, and those that were configured or mapped. */
     List<InetSocketAddress> toAnnounce() {
-        return Stream.concat(
-                        Stream.concat(advertised.stream(), mapped.stream()),
-                        Stream.of(true, false).map(chosen::get))
+        return Stream.of(
+                        advertised.stream(),
+                        mapped.stream(),
+                        Stream.of(true, false).map(chosen::get),
+                        Stream.ofNullable(guessed),
+                        local.stream())
+                .flatMap(each -> each)
                 .filter(Objects::nonNull)
                 .distinct()
                 .limit(Announcement.ADDRESSES_MAX)

@@ -207,8 +207,8 @@ final class RelayClient {
     boolean seemsPublic(Connection peer) {
         Announcement announcement = neighbourhood.book().get(peer.peer);
         return (announcement != null
-                        && !announcement.addresses().isEmpty()
-                        && announcement.relays().size() < RELAYS_WANTED
+                        && announcement.addresses().stream().anyMatch(Addresses::isGlobal)
+                        && announcement.relays().size() <= (peer.answeredUs() ? 1 : 0) // one, for the other IP version
                         && !peer.passage.wasRelayed())
                 || neighbourhood.seeds().stream().anyMatch(seed -> seed.isPathOf(peer));
     }

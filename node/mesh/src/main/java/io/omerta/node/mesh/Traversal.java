@@ -10,8 +10,11 @@ import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -28,7 +31,7 @@ final class Traversal {
     private static final int CALLERS = 2;
     private static final int LOCAL_MAX = 8;
     private static final int ENTRY_POINTS = 3;
-    private static final int ENTRY_ADDRESSES = 2;
+    private static final int ENTRY_ADDRESSES = 4;
 
     /** How many of its own neighbours a node asks for a route when a peer's relays do not help. */
     private static final int MUTUAL_ASKED = 3;
@@ -191,20 +194,31 @@ final class Traversal {
     }
 
     List<BootstrapPeer> entryPoints() {
+        // A newcomer expects one member at each address, and many homes use the same private ones.
+        Set<String> taken = local.stream().map(AddressText::of).collect(Collectors.toCollection(HashSet::new));
         return client.preferred(connections.reached()).stream()
                 .filter(peer -> peer.isDirect() && client.seemsPublic(peer))
                 .limit(ENTRY_POINTS)
-                .flatMap(peer -> Stream.concat(
-                                neighbourhood.seeds().stream()
-                                        .filter(seed -> seed.belongsTo(peer.peer))
-                                        .map(Seed::address),
-                                peer.reachability.overUdp().stream())
-                        .filter(Addresses::isGlobal)
-                        .distinct()
-                        .limit(ENTRY_ADDRESSES)
-                        .map(address ->
-                                BootstrapPeer.parse(ShortPeerId.of(peer.peer).hex() + "@" + AddressText.of(address))))
+                .flatMap(this::entries)
+                .filter(entry -> taken.add(entry.address()))
                 .toList();
+    }
+
+    /** With its LAN address, since the newcomer may be behind the same router. */
+    private Stream<BootstrapPeer> entries(Connection peer) {
+        List<InetSocketAddress> addresses = Stream.concat(
+                        neighbourhood.seeds().stream()
+                                .filter(seed -> seed.belongsTo(peer.peer))
+                                .map(Seed::address),
+                        peer.reachability.overUdp().stream())
+                .distinct()
+                .limit(ENTRY_ADDRESSES)
+                .toList();
+        return addresses.stream().noneMatch(Addresses::isGlobal)
+                ? Stream.empty()
+                : addresses.stream()
+                        .map(address ->
+                                BootstrapPeer.parse(ShortPeerId.of(peer.peer).hex() + "@" + AddressText.of(address)));
     }
 
     List<InetSocketAddress> local() {

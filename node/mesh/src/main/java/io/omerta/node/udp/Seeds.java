@@ -104,11 +104,11 @@ final class Seeds {
                 TimeUnit.SECONDS);
     }
 
-    /** Asks further members, too. */
-    void add(MeshCore core, List<BootstrapPeer> more, LongSupplier now) {
-        if (members.addAll(more)) {
-            lookUpSoon(core, now);
-        }
+    /** Asks these members from now on, and no others. */
+    void set(MeshCore core, List<BootstrapPeer> wanted, LongSupplier now) {
+        members.retainAll(wanted);
+        members.addAll(wanted);
+        lookUpSoon(core, now);
     }
 
     void lookUpSoon(MeshCore core, LongSupplier now) {
@@ -127,10 +127,16 @@ final class Seeds {
         List<BootstrapPeer> others = members.stream()
                 .filter(peer -> peer.peer().isEmpty() || !peer.admits(self))
                 .toList();
+        unknownHosts.retainAll(others.stream().map(BootstrapPeer::host).toList());
+        List<InetSocketAddress> outdated = new ArrayList<>();
+        known.values().forEach(outdated::addAll);
+        known.keySet().retainAll(others);
         // Literal addresses first, so that they do not wait for a name server.
         others.stream()
                 .sorted(Comparator.comparing(peer -> peer.literal().isEmpty()))
                 .forEach(peer -> lookUp(core, now, peer, rank(peer, others)));
+        known.values().forEach(outdated::removeAll);
+        onMesh.accept(() -> outdated.forEach(core::forget));
         if (nextLookUp != null) {
             nextLookUp.cancel(false);
         }
@@ -156,11 +162,7 @@ final class Seeds {
                     .toList();
             unknownHosts.remove(peer.host());
             List<InetSocketAddress> before = Objects.requireNonNullElse(known.put(peer, addresses), List.of());
-            List<InetSocketAddress> outdated = before.stream()
-                    .filter(address -> known.values().stream().noneMatch(each -> each.contains(address)))
-                    .toList();
             onMesh.accept(() -> {
-                outdated.forEach(core::forget);
                 for (int i = 0; i < addresses.size(); i++) {
                     if (!before.contains(addresses.get(i))) {
                         core.bootstrap(now.getAsLong(), addresses.get(i), peer::admits, rank + i);

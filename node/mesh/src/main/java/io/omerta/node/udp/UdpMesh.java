@@ -24,6 +24,7 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -189,9 +190,9 @@ public final class UdpMesh implements Link {
         handOver(message.length, () -> core.sendTunnelled(now(), to, message));
     }
 
-    /** Begins to look for further members that may answer at given addresses. */
+    /** Replaces the bootstrap addresses. Established connections stay. */
     public void ask(List<BootstrapPeer> members) {
-        seeds.add(core, members, this::now);
+        seeds.set(core, members, this::now);
     }
 
     /** Lets members in who have one of these keys from now on, the newest of which comes first. */
@@ -258,6 +259,7 @@ public final class UdpMesh implements Link {
                 : Stream.concat(known.stream(), LocalAddresses.forInvite(sockets.address()).stream())
                         .map(address -> BootstrapPeer.parse(AddressText.of(address)))
                         .filter(address -> given.isEmpty() || !address.isLoopback());
+        Set<String> taken = new HashSet<>();
         List<BootstrapPeer> neighbours = isLocal
                 ? List.of()
                 : look(core::entryPoints).exceptionally(closed -> List.of()).join();
@@ -265,7 +267,7 @@ public final class UdpMesh implements Link {
                         Stream.concat(given.stream(), own)
                                 .map(at -> new BootstrapPeer(self.toHex(), at.host(), at.port())),
                         neighbours.stream())
-                .distinct()
+                .filter(entry -> taken.add(entry.address()))
                 .toList();
     }
 

@@ -21,7 +21,9 @@ import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.mesh.Drop;
+import io.omerta.node.mesh.MeshCore;
 import io.omerta.node.mesh.MeshSettings;
+import io.omerta.node.mesh.QuietHost;
 import io.omerta.node.mesh.RawMember;
 import io.omerta.node.noise.StaticKey;
 import io.omerta.protocol.crypto.KeyPair;
@@ -31,12 +33,16 @@ import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.NetworkInterface;
+import java.net.ServerSocket;
+import java.net.UnknownHostException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;
@@ -256,5 +262,51 @@ class UdpMeshTest {
             older.awaitPong();
         }
         assertEquals(0, mesh.status().get().drops().get(Drop.MALFORMED));
+    }
+
+    @Test
+    void udpGoesOnIfTheTcpPortIsBusy() throws Exception {
+        try (ServerSocket other = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            Events events = new Events();
+            UdpMesh a = open(1, other.getLocalPort(), events, null);
+            assertTrue(a.tcpProblem().isPresent());
+            assertEquals(
+                    Optional.empty(),
+                    open(2, 0, new Events(), null, address(1, a)).tcpProblem());
+            assertEquals(identity(2).peerId(), next(events.joined));
+        }
+    }
+
+    @Test
+    void aFailedLookUpIsRepeatedWithinSeconds() throws Exception {
+        QuietHost host = new QuietHost(new Random(1)::nextBytes, () -> 0);
+        MeshCore core = new MeshCore(identity(1), NETWORK, MeshSettings.DEFAULT, host, host, 1);
+        AtomicInteger lookUps = new AtomicInteger();
+        BlockingQueue<Runnable> tasks = new LinkedBlockingQueue<>();
+        Seeds seeds = new Seeds(
+                UdpSettings.onPort(0, List.of(new BootstrapPeer("", "late.test", 1))),
+                identity(1).peerId(),
+                name -> {
+                    if (lookUps.incrementAndGet() < 3) {
+                        throw new UnknownHostException(name);
+                    }
+                    return new InetAddress[] {InetAddress.getLoopbackAddress()};
+                },
+                tasks::add,
+                name -> {});
+        try {
+            seeds.start(core, () -> 1);
+            while (core.obstacles().isEmpty()) {
+                next(tasks).run();
+            }
+            assertEquals(3, lookUps.get());
+            assertEquals(List.of(), seeds.unknownHosts());
+            seeds.set(core, List.of(), () -> 1);
+            while (!core.obstacles().isEmpty()) {
+                next(tasks).run();
+            }
+        } finally {
+            seeds.close();
+        }
     }
 }

@@ -80,7 +80,11 @@ class MachineInSpacesTest {
             assertEquals("ready", answers.readLine());
             AtomicInteger leaked = new AtomicInteger();
             Process capture = spaces.start(
-                    'p', List.of("sh", "-c", "exec tcpdump -i any -nn -l 'not (udp port 9999 or arp)' 2>&1"));
+                    'p',
+                    List.of(
+                            "sh",
+                            "-c",
+                            "exec tcpdump -i any -nn -l 'not (udp port 9999 or (tcp port 9999 and net 203.0.113.0/24) or arp)' 2>&1"));
             assertTrue(
                     capture.inputReader().lines().anyMatch(line -> line.startsWith("listening on")),
                     "tcpdump has not started");
@@ -88,24 +92,15 @@ class MachineInSpacesTest {
                     new Thread(() -> capture.inputReader().lines().forEach(packet -> leaked.incrementAndGet()));
             counting.start();
             Shell shell = new Shell(new PrintStream(consumer.getOutputStream(), true, StandardCharsets.UTF_8), answers);
-            assertEquals(md5(1), shell.run(download(1)));
-            for (String forbidden : List.of(
-                    Spaces.NEIGHBOUR,
-                    "192.168.77.1",
-                    Spaces.PROVIDER,
-                    Spaces.CONSUMER,
-                    "10.0.2.2",
-                    "192.0.2.1",
-                    "169.254.77.7")) {
-                String said = shell.run("wget -O - http://" + forbidden + "/1");
-                assertTrue(said.contains("Connection refused"), forbidden + ": " + said);
-                shell.run("echo x | nc -u -w 1 " + forbidden + " 53; ping -c 1 -W 1 " + forbidden);
-            }
-            assertEquals(md5(1), shell.run(download(1)));
+            tryToLeave(shell);
             assertEquals(0, leaked.get(), "packets that left at the provider");
             if (ALL) {
                 cutAndMeasure(spaces, shell, provider, consumer);
             }
+            int before = leaked.get();
+            spaces.blockUdp();
+            tryToLeave(shell);
+            assertEquals(before, leaked.get(), "packets that left at the provider while the mesh used TCP");
             // The capture would have seen it.
             spaces.start('p', List.of("bash", "-c", "echo >/dev/tcp/" + Spaces.NEIGHBOUR + "/80"))
                     .waitFor();
@@ -113,6 +108,23 @@ class MachineInSpacesTest {
                 Thread.sleep(10);
             }
         }
+    }
+
+    private static void tryToLeave(Shell shell) throws Exception {
+        assertEquals(md5(1), shell.run(download(1)));
+        for (String forbidden : List.of(
+                Spaces.NEIGHBOUR,
+                "192.168.77.1",
+                Spaces.PROVIDER,
+                Spaces.CONSUMER,
+                "10.0.2.2",
+                "192.0.2.1",
+                "169.254.77.7")) {
+            String said = shell.run("wget -O - http://" + forbidden + "/1");
+            assertTrue(said.contains("Connection refused"), forbidden + ": " + said);
+            shell.run("echo x | nc -u -w 1 " + forbidden + " 53; ping -c 1 -W 1 " + forbidden);
+        }
+        assertEquals(md5(1), shell.run(download(1)));
     }
 
     private static void cutAndMeasure(Spaces spaces, Shell shell, Process provider, Process consumer) throws Exception {

@@ -1,5 +1,6 @@
 package io.omerta.node.machine.spaces;
 
+import io.omerta.node.portmap.Miniupnpd;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
@@ -8,7 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** Four network namespaces that see nothing but each other. Closing it removes them with all that runs in them. */
+/** Network namespaces that see nothing but each other. Closing it removes them with all that runs in them. */
 final class Spaces implements AutoCloseable {
     static final String PROVIDER = "203.0.113.1";
     static final String CONSUMER = "203.0.113.2";
@@ -46,28 +47,69 @@ final class Spaces implements AutoCloseable {
             ip -n ${name}c route add 169.254.77.7/32 via 192.0.2.1
             """;
 
+    /** The provider behind router a and the consumer behind router b. Neither does hairpinning. */
+    private static final String HOMES =
+            """
+            for each in p c i a b; do
+              ip netns add $name$each
+              ip netns exec $name$each sysctl -qw net.ipv6.conf.all.disable_ipv6=1 net.ipv6.conf.default.disable_ipv6=1 net.ipv4.ip_forward=1
+              ip -n $name$each link set lo up
+            done
+            ip -n ${name}i address add 198.51.100.7/32 dev lo
+            up() { ip -n $name$1 address add $3/24 dev $2; ip -n $name$1 link set $2 up; }
+            home() {
+              ip -n ${name}i link add to$1 type veth peer name wan netns $name$2
+              ip -n $name$2 link add lan type veth peer name eth netns $name$3
+              up i to$1 $public$1.1; up $2 wan $public$1.2; up $2 lan 192.168.$1.1; up $3 eth 192.168.$1.2
+              ip -n $name$2 route add default via $public$1.1
+              ip -n $name$3 route add default via 192.168.$1.1
+              ip netns exec $name$2 nft 'table ip home {
+                chain own { type filter hook input priority 0; iifname wan drop; }
+                chain out { type nat hook postrouting priority 100; oifname wan masquerade; }
+              }'
+            }
+            home 1 a p
+            home 2 b c
+            """;
+
     private final String name = "omerta-vm-" + ProcessHandle.current().pid();
     private final List<Process> inside = new ArrayList<>();
 
     Spaces() throws IOException {
-        shell("name=" + name + "\n" + BUILD);
+        this(BUILD);
+    }
+
+    private Spaces(String script) throws IOException {
+        shell("name=" + name + "\n" + script);
+    }
+
+    static Spaces twoHomes() throws IOException {
+        return new Spaces("public=" + Miniupnpd.PUBLIC_PREFIX + "\n" + HOMES);
+    }
+
+    /** From now on no UDP of the mesh passes the consumer's firewall. */
+    void blockUdp() throws IOException {
+        shell(
+                "ip netns exec " + name
+                        + "c nft 'table ip office { chain i { type filter hook input priority 0; udp sport 9999 drop; }; chain o { type filter hook output priority 0; udp dport 9999 drop; }; }'");
     }
 
     /** Why this machine cannot do it, or an empty text. */
     static String obstacle() {
         String probe = "omerta-vm-probe-" + ProcessHandle.current().pid();
         try {
-            shell("ip netns add " + probe + "; ip netns del " + probe + "; tcpdump --version >/dev/null");
+            shell("ip netns add " + probe + "; ip netns del " + probe
+                    + "; tcpdump --version >/dev/null; nft --version");
             return "";
         } catch (IOException e) {
-            return "iproute2, tcpdump and the right to make network namespaces are needed: " + e.getMessage();
+            return "iproute2, nftables, tcpdump and the right to make network namespaces are needed: " + e.getMessage();
         }
     }
 
     /**
      * Starts a program in a namespace.
      *
-     * @param space p, c, i or l
+     * @param space p, c, i or l; with two homes also a or b
      */
     Process start(char space, List<String> command) throws IOException {
         List<String> all = new ArrayList<>(List.of("ip", "netns", "exec", name + space));
@@ -132,6 +174,6 @@ final class Spaces implements AutoCloseable {
     @Override
     public void close() throws IOException {
         inside.forEach(Process::destroyForcibly);
-        shell("for each in p c i l; do ip netns del " + name + "$each || true; done");
+        shell("for each in p c i l a b; do ip netns del " + name + "$each || true; done");
     }
 }

@@ -6,7 +6,10 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Project;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
 import io.omerta.node.machine.Guests;
+import io.omerta.node.portmap.Miniupnpd;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.shell.ShellWord;
 import java.io.BufferedReader;
@@ -17,6 +20,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -29,11 +33,15 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Runs the guides for operators and consumers as written, with Ann and Bob in network namespaces of their own. On a free lease it then
- * checks that no packet leaves at the provider and nothing stays after {@code kill -9}. {@code -Domerta.launcher=FILE} names an
+ * Runs the guides for operators and consumers as written, with Ann and Bob behind two NAT routers in network namespaces. On a free lease it then
+ * checks that no packet leaves at the provider, over UDP or TCP, and nothing stays after {@code kill -9}. {@code -Domerta.launcher=FILE} names an
  * installed program to run instead of these classes.
  */
 class TwoFriendsIT {
+    private static final String ANN_PUBLIC = Miniupnpd.PUBLIC_PREFIX + "1.2";
+    private static final String BOB_PUBLIC = Miniupnpd.PUBLIC_PREFIX + "2.2";
+    private static final String ANN = "192.168.1.2";
+    private static final String ANNS_ROUTER = "192.168.1.1";
     private static final Pattern BLOCK = Pattern.compile("(?s)```console\n(.*?)```");
     private static final Pattern COMMAND = Pattern.compile("(ann|bob|)\\$ (.*)");
 
@@ -67,7 +75,7 @@ class TwoFriendsIT {
                                 + " \"$@\"\n")
                 .toFile()
                 .setExecutable(true));
-        spaces = new Spaces();
+        spaces = Spaces.twoHomes();
     }
 
     @AfterEach
@@ -88,11 +96,12 @@ class TwoFriendsIT {
 
     private String run(String friend, String line) throws Exception {
         Process shell = spaces.start(
-                friend.equals("ann") ? 'p' : 'c',
+                Map.of("ann", 'p', "bob", 'c', "router", 'a').get(friend),
                 List.of(
                         "env",
                         "PATH=" + folder + ":" + System.getenv("PATH"),
                         "OMERTA_DATA=" + folder.resolve(friend),
+                        "OMERTA_DEBIAN_MIRROR=http://127.0.0.1:1",
                         "timeout",
                         "300",
                         "sh",
@@ -110,11 +119,14 @@ class TwoFriendsIT {
     }
 
     /** Returns the number of commands. In the output shown, "..." stands for any text. */
-    private int follow(String page) throws Exception {
+    private int follow(String page, int firstBlock, int blocks) throws Exception {
         List<String> lines = BLOCK.matcher(
                         Files.readString(Project.ROOT.resolve("node/docs").resolve(page)))
                 .results()
+                .skip(firstBlock)
+                .limit(blocks)
                 .flatMap(block -> block.group(1).lines())
+                .map(line -> line.replace("203.0.113.1", ANN_PUBLIC).replace("198.51.100.2", BOB_PUBLIC))
                 .toList();
         String output = "";
         int commands = 0;
@@ -138,11 +150,19 @@ class TwoFriendsIT {
     @Test
     @Timeout(900)
     void theGuidesWorkAsWrittenAndAFreeLeaseLeavesNothingAtItsProvider() throws Exception {
-        assertEquals(6, follow("first-network.md"));
-        assertEquals(3, follow("machines.md"));
+        spaces.start('a', Miniupnpd.command(folder, "wan", "lan"));
+        run("router", "until ss -lun | grep -q :5351; do sleep 0.1; done; true");
+        assertEquals(5, follow("first-network.md", 0, 1));
+        assertEquals(3, follow("machines.md", 0, Integer.MAX_VALUE));
 
         run("bob", "omerta machine request");
+        assertEquals(
+                "ready",
+                spaces.java('i', "web", folder.toString()).inputReader().readLine());
         assertNoPacketLeavesAtTheProvider();
+        spaces.blockUdp();
+        assertNoPacketLeavesAtTheProvider();
+        assertTrue(run("bob", "omerta node status").contains("0 over UDP, 1 over TCP"));
 
         List<ProcessHandle> vm = nodes.get(0).descendants().toList();
         assertTrue(vm.stream()
@@ -157,27 +177,41 @@ class TwoFriendsIT {
         String get =
                 "bash -c 'exec 3<>/dev/tcp/$0/9464; printf \"GET / HTTP/1.0\\r\\nHost: localhost\\r\\n\\r\\n\" >&3; cat <&3' ";
         assertTrue(run("ann", get + "127.0.0.1").contains("Earned"));
-        assertTrue(
-                run("bob", get + Spaces.PROVIDER).startsWith("HTTP/1.1 403"),
-                "balances are not shown to other computers");
+        assertTrue(run("router", get + ANN).startsWith("HTTP/1.1 403"), "balances are not shown to other computers");
         try (Stream<Path> left = Files.list(folder.resolve("ann/machines"))) {
             assertEquals(List.of(), left.filter(Files::isDirectory).toList());
         }
+        assertTrue(run("router", "nft list table inet upnp").contains(ANN));
+        run("ann", "omerta node stop");
+        run("router", "while nft list table inet upnp | grep -q " + ANN + "; do sleep 0.1; done; true");
+    }
+
+    @Test
+    @Timeout(900)
+    void twoHomesConnectWithoutTheHelpOfARouter() throws Exception {
+        assertEquals(6, follow("first-network.md", 1, 1));
+        String log = Files.readString(folder.resolve("bob/node.log"));
+        assertTrue(log.contains("no answer from a member at " + ANN_PUBLIC + ":9999"), log);
+        String refused = run("ann", "omerta node invite --open-port");
+        assertTrue(refused.contains("router: ") && refused.contains("invite: "), refused);
+        assertTrue(NodeConfig.read(folder.resolve("ann/omerta.yaml")).get(ConfigKey.MAP_PORT));
     }
 
     private void assertNoPacketLeavesAtTheProvider() throws Exception {
-        assertEquals(
-                "ready",
-                spaces.java('i', "web", folder.toString()).inputReader().readLine());
         BufferedReader capture = spaces.start(
-                        'p', List.of("sh", "-c", "exec tcpdump -i any -nn -l 'not (udp port 9999 or arp)' 2>&1"))
+                        'p',
+                        List.of(
+                                "sh",
+                                "-c",
+                                "exec tcpdump -i any -nn -l 'not ((port 9999 and host " + BOB_PUBLIC
+                                        + ") or (udp port 5351 and host " + ANNS_ROUTER + ") or arp)' 2>&1"))
                 .inputReader();
         assertTrue(capture.lines().anyMatch(line -> line.startsWith("listening on")));
 
         String said = run(
                 "bob",
                 "omerta machine exec ID -- 'for at in "
-                        + String.join(" ", Spaces.NEIGHBOUR, Spaces.PROVIDER, Spaces.CONSUMER)
+                        + String.join(" ", ANNS_ROUTER, ANN, "192.168.2.2")
                         + "; do wget -O - http://$at/1; timeout 1 nslookup x.test $at >/dev/null 2>&1; ping -c 1 -W 1 $at; done; wget -q -O - http://"
                         + Spaces.WEB + "/1 | wc -c'");
         assertEquals(
@@ -186,9 +220,9 @@ class TwoFriendsIT {
                 said);
         assertTrue(said.contains("1048576"), said);
 
-        spaces.start('p', List.of("bash", "-c", "echo >/dev/udp/" + Spaces.NEIGHBOUR + "/4242"))
+        spaces.start('p', List.of("bash", "-c", "echo >/dev/udp/" + ANNS_ROUTER + "/4242"))
                 .waitFor();
         String first = capture.readLine();
-        assertTrue(first.contains(Spaces.NEIGHBOUR + ".4242"), "a packet left before the test's own: " + first);
+        assertTrue(first.contains(ANNS_ROUTER + ".4242"), "a packet left before the test's own: " + first);
     }
 }

@@ -82,7 +82,11 @@ public final class MeshProgram implements Program, MeshEffects, Surroundings {
                 .map(address -> id(member).toHex() + "@" + AddressText.of(address));
         return (older
                         ? own.limit(1)
-                        : Stream.concat(own, core.entryPoints().stream().map(BootstrapPeer::toString)))
+                        : Stream.concat(
+                                own,
+                                core.entryPoints().stream()
+                                        .filter(entry -> !entry.address().equals(AddressText.of(given)))
+                                        .map(BootstrapPeer::toString)))
                 .toList();
     }
 

@@ -51,7 +51,7 @@ class OlderMeshIT {
                     member -> member == 0 ? null : older,
                     "every other member older",
                     member -> member % 2 == 0 ? null : older));
-            for (long seed : DrawnNetworksTest.seeds().toArray()) {
+            for (long seed : DrawnNetworksIT.seeds().toArray()) {
                 DrawnNetwork before = new DrawnNetwork(seed, member -> older);
                 totals.merge("all older", failures(before), Integer::sum);
                 mixes.forEach((name, mix) -> {

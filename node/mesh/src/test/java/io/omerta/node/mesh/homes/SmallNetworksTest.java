@@ -106,11 +106,11 @@ class SmallNetworksTest {
         Computer first = at(Site.Nat.NONE);
         List<Computer> homes = Stream.generate(
                         () -> at(Site.Nat.PORT_PRESERVING).invitedBy(first))
-                .limit(4)
+                .limit(3)
                 .toList();
         internet.run(60);
         Computer second = at(Site.Nat.NONE).invitedBy(first);
-        internet.run(2 * 3600);
+        internet.run(900);
         for (Computer home : homes) {
             assertEquals(
                     Set.of(MeshProgram.id(first.member), MeshProgram.id(second.member)),
@@ -140,5 +140,28 @@ class SmallNetworksTest {
         assertEquals(Obstacle.Cause.NO_HANDSHAKE, cause.get());
         bob.program.setAddresses(List.of());
         assertEquals(Obstacle.Cause.NO_NETWORK, cause.get());
+    }
+
+    @Test
+    void anInviteFromOutsideWorksInTheLanOfThePublicMember() {
+        Site home = internet.site(Site.Nat.PORT_PRESERVING);
+        home.forwarding = Site.Forwarding.UDP;
+        Computer friend = at(Site.Nat.SYMMETRIC).invitedBy(internet.computer(home));
+        internet.run(10);
+        internet.computer(home).invitedBy(friend);
+        assertConnectedAfter(10);
+    }
+
+    @Test
+    void aForwardedPortIsFoundAlthoughItsOwnerHasNoUdp() {
+        Computer server = at(Site.Nat.NONE);
+        Computer office = at(Site.Nat.PORT_PRESERVING);
+        office.site.blocksUdp = true;
+        office.site.forwarding = Site.Forwarding.UDP_AND_TCP;
+        office.invitedBy(server);
+        at(Site.Nat.SYMMETRIC).invitedBy(server);
+        internet.run(60);
+        server.powerOff();
+        assertConnectedAfter(110);
     }
 }

@@ -10,7 +10,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** {@code -Domerta.networks=COUNT} draws more networks, from the seed {@code -Domerta.networks.seed}. */
-class DrawnNetworksTest {
+class DrawnNetworksIT {
     static LongStream seeds() {
         long first = Long.getLong("omerta.networks.seed", 1);
         return LongStream.range(first, first + Long.getLong("omerta.networks", 10));
