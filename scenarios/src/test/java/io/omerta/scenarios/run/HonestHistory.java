@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run;
 
+import io.omerta.protocol.money.Grace;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
@@ -8,8 +10,8 @@ import java.util.stream.IntStream;
 
 /**
  * A random history of 2 to 12 honest full nodes, as a scenario. Members trade through nights, weekends, churn and partitions; some
- * join late, and a founder may leave for good. It ends with a working day on which nothing happens. No outage is longer than a
- * weekend and the day before it, since a lock may have less grace than the terms allow.
+ * join late, and a founder may leave for good. It ends with a working day on which nothing happens. One history in four has a
+ * partition of up to the grace period.
  */
 final class HonestHistory {
     private static final int HOUR = 60;
@@ -65,6 +67,8 @@ final class HonestHistory {
         while (quietDays > 0) {
             quietDays -= ++lastDay % 7 < WORK_DAYS ? 1 : 0;
         }
+        lastDay = Math.max(
+                lastDay, splitForDays(new RandomStreams(seed).stream("long partition"), firstMinute, lastMinute));
         return String.join(
                 "\n",
                 "schema_version: 2",
@@ -139,6 +143,22 @@ final class HonestHistory {
             faults.add("{type: partition, at: " + at(Math.max(from, workingMinute())) + " min, duration: "
                     + between(2, 8 * HOUR) + " min, groups: [{count: " + between(1, nodes) + "}, others]}");
         }
+    }
+
+    /** Returns the working day after the partition, or 0 if there is none. */
+    private int splitForDays(RandomStream draws, int firstMinute, int lastMinute) {
+        if (!draws.nextBernoulli(0.25)) {
+            return 0;
+        }
+        // Only among founders has every lock the full period. The longest partition heals three hours before the first
+        // deadline.
+        int latest = (founders == nodes ? MoneyTerms.GRACE_DAYS * DAY : (int) (Grace.SHORT_SECONDS / 60)) + 10 * HOUR;
+        int from = firstMinute + 10 + draws.nextInt(lastMinute - firstMinute - 10);
+        int until = draws.nextBernoulli(0.3) ? latest : latest - draws.nextInt(latest - from);
+        faults.add("{type: partition, at: " + at(from) + " min, duration: " + (until - from) + " min, groups: [{count: "
+                + (1 + draws.nextInt(nodes - 1)) + "}, others]}");
+        int day = at(until) / DAY + 1;
+        return !hasOffices || day % 7 < WORK_DAYS ? day : day + 7 - day % 7;
     }
 
     private void lock(int minute, int consumer, int provider, int credits) {

@@ -111,6 +111,10 @@ class SessionReasonsTest {
         assertEquals(Outcome.INCONCLUSIVE, attack.attacks().get(0).outcome());
         assertEquals(Outcome.INCONCLUSIVE, Runs.verdict(attack, "attack.acted").outcome());
         assertTrue(IdleAttackers.in(run(faulty).result()).isPresent());
+        assertTrue(IdleAttackers.in(
+                        run(faulty.replace("idle-provider", "refusing-witness")).result())
+                .isPresent());
+        assertTrue(IdleAttackers.in(run().result()).isEmpty());
     }
 
     @Test

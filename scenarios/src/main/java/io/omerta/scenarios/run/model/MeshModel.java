@@ -110,6 +110,9 @@ public final class MeshModel implements ReplicationModel {
     public void warmUpEnded() {
         findings.begin();
         workload.warmUpEnded();
+        if (workload instanceof SessionWorkload sessions) {
+            sessions.restartTrafficCharts();
+        }
     }
 
     @Override

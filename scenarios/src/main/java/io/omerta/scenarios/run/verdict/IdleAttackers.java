@@ -7,11 +7,16 @@ import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.List;
 import java.util.Optional;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /** The verdict on a run in which a behaviour or deviation never acted: nothing was resisted. */
 public final class IdleAttackers {
     private static final String ID = "attack.acted";
+
+    /** A warning from before the run, which replaces the notice. */
+    private static final Pattern CANNOT_ACT =
+            Pattern.compile("workload\\.faulty\\[\\d+]\\.behaviour \\S+ has no effect");
 
     private IdleAttackers() {}
 
@@ -33,7 +38,8 @@ public final class IdleAttackers {
     }
 
     private static Optional<Verdict> of(Stream<String> warnings) {
-        return warnings.filter(Notice::saysNeverActed)
+        return warnings.filter(warning -> Notice.saysNeverActed(warning)
+                        || CANNOT_ACT.matcher(warning).find())
                 .findFirst()
                 .map(warning -> new Verdict(
                         ID, "sometimes", "every behaviour and deviation acts", Outcome.INCONCLUSIVE, warning, "", ""));

@@ -169,6 +169,7 @@ final class ClubTrade {
                     "00@2 Consumer GIVEN",
                     "00@2 Consumer UNWANTED" -> deal.lock = club.reader.lock((Struct) machine.variable("lock"));
             case "00@2 Provider WAITING" -> deal.hinder("the provider waits two hours for the lock to become firm");
+            case "00@2 Provider EXPIRED" -> deal.hinder("the provider made an offer, but did not take the lock");
             case "00@2 Provider DECLINED" -> deal.hinder("the provider declined the lock");
             case "01@2 Provider STARTING" -> {
                 deal.isVmRunning = true;

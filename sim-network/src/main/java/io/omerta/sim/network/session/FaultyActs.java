@@ -38,13 +38,26 @@ final class FaultyActs {
             SessionsSpec.Faulty faulty = spec.faulty().get(entry);
             Occasion needed = needed(faulty, spec);
             List<Integer> nodes = population.faultyNodes(entry);
-            if (!nodes.isEmpty() && nodes.stream().noneMatch(node -> of(node).has(needed))) {
-                notices.add(Notice.neverActed(
-                        "workload.faulty[" + entry + "].behaviour " + ChoiceSchema.word(faulty.behaviour()),
-                        needed.missing()));
+            String key = "workload.faulty[" + entry + "].behaviour " + ChoiceSchema.word(faulty.behaviour());
+            // A refusing witness sees no funds of its own either.
+            Occasion other = faulty.behaviour() == Behaviour.REFUSING_WITNESS ? Occasion.LOCK : needed;
+            if (!canAct(faulty.behaviour(), spec)) {
+                notices.add(Notice.neverActed(key, "it needs another workload.version"));
+            } else if (!nodes.isEmpty()
+                    && nodes.stream().noneMatch(node -> of(node).has(needed) || of(node).has(other))) {
+                notices.add(Notice.neverActed(key, needed.missing()));
             }
         }
         return notices;
+    }
+
+    private static boolean canAct(Behaviour behaviour, SessionsSpec spec) {
+        return switch (behaviour.needs()) {
+            case NOTHING -> true;
+            case VERSION_1 -> spec.runsVersion(1);
+            case VERSION_2 -> spec.runsVersion(2);
+            case WHOLE_PEERS -> spec.isOfWholePeers();
+        };
     }
 
     /** A node that does not gossip can only deviate in sessions, and so can changed protocol files. */

@@ -388,8 +388,8 @@ public final class SessionWorkload implements Workload {
         return spec.isOfWholePeers() ? traffic.byKind(ofNetwork, kernel.now()) : ofNetwork;
     }
 
-    @Override
-    public void warmUpEnded() {
+    /** The warm-up has ended. It applies to the charts of the network, and not to sessions. */
+    public void restartTrafficCharts() {
         traffic.warmUpEnded(kernel.now());
     }
 

@@ -1,0 +1,67 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.Table;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+/** Ordinary clubs get paid and keep their money. More of them: {@code omerta run scenarios/network/clubs.yaml --replications 1000}. */
+class DrawnClubsIT {
+    private static RunOutcome run(String... overrides) {
+        return Runs.run(ScenarioLoader.load(Path.of("network/clubs.yaml"), List.of(overrides)));
+    }
+
+    @Test
+    void twentyClubsAreGood() {
+        RunOutcome run = run();
+        Map<String, Double> means = Runs.metrics(run);
+
+        run.result().verdicts().forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
+        assertEquals(20, run.traces().size());
+        assertEquals(1, means.get("club.good"));
+        assertTrue(means.get("rentals.served") > 0.97 * means.get("rentals.funded"), means::toString);
+        assertTrue(means.get("club.restores") > 0 && means.get("club.departures") > 0, means::toString);
+    }
+
+    @Test
+    void withoutAMemberListAClubIsBadAndHasAReplayCommand() {
+        RunOutcome run = run("seed=16", "replications=1", "workload.member_list=false");
+
+        for (String property : List.of("ledgers-agree", "earnings-confirmed", "balances-spendable")) {
+            assertEquals(Outcome.VIOLATED, Runs.verdict(run, property).outcome(), property);
+        }
+        assertEquals(0, Runs.metrics(run).get("club.good"));
+        Table bad = run.result().tables().stream()
+                .filter(table -> table.id().equals("bad-clubs"))
+                .findFirst()
+                .orElseThrow();
+        assertTrue(bad.rows().get(0).get(1).endsWith("--seed 16 --replications 1"), bad::toString);
+    }
+
+    @Test
+    void aRunThatEndsBeforeTheAuditIsInconclusiveAndRepeatable() {
+        RunOutcome run = run("replications=1", "duration=2 d");
+
+        assertEquals(Outcome.INCONCLUSIVE, Runs.verdict(run, "nobody-convicted").outcome());
+        assertEquals(
+                run.traces().get(0).trace(),
+                run("replications=1", "duration=2 d").traces().get(0).trace());
+    }
+
+    @Test
+    void aNetworkThatCannotHoldTheClubIsRefused() {
+        for (int nodes : List.of(2, 51)) {
+            assertTrue(assertThrows(InvalidInputException.class, () -> run("network.nodes=" + nodes))
+                    .getMessage()
+                    .contains("a club has 3 to 50 members"));
+        }
+    }
+}
