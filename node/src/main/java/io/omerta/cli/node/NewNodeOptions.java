@@ -7,6 +7,7 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.machine.ProviderReadiness;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.wallet.Amount;
@@ -77,7 +78,9 @@ final class NewNodeOptions {
                             ? "0"
                             : Amount.text(read("--share takes free or a price", ConfigKey.MACHINES_PRICE, share)));
             try {
-                QemuCheck.find().weakness().ifPresent(why -> terminal.err()
+                QemuCheck check = QemuCheck.find();
+                ProviderReadiness.warnings(check).forEach(why -> terminal.err().println("warning: " + why));
+                check.weakness().ifPresent(why -> terminal.err()
                         .println("warning: the node will not start yet: " + why
                                 + "; or set machines.allow_unconfined: true"));
             } catch (IOException e) {

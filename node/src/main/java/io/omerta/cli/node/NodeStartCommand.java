@@ -1,5 +1,7 @@
 package io.omerta.cli.node;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.process.LibraryLogging;
 import io.omerta.cli.terminal.CliExit;
@@ -10,11 +12,13 @@ import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.InvalidIdentityException;
+import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.RunningNode;
 import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
 import java.util.Arrays;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -50,7 +54,9 @@ final class NodeStartCommand implements Callable<Integer> {
         NodeFolder folder = node.folder();
         NodeConfig config = NodeConfig.read(folder.config());
         if (detach) {
-            return ConnectionNotice.afterStart(node, terminal);
+            int status = ConnectionNotice.afterStart(node, terminal);
+            warnIfEmulated(folder);
+            return status;
         }
         EventLog log = new EventLog(
                 terminal.err().stream(), config.get(ConfigKey.LOG_LEVEL), config.get(ConfigKey.LOG_FORMAT));
@@ -75,6 +81,22 @@ final class NodeStartCommand implements Callable<Integer> {
                             .map(StackTraceElement::toString)
                             .collect(Collectors.joining(" < ")));
             return CliExit.INTERNAL_ERROR.code();
+        }
+    }
+
+    /** The log of a detached node is out of sight. */
+    private void warnIfEmulated(NodeFolder folder) {
+        try {
+            for (JsonNode warning : AdminSocket.ask(
+                            folder.socket(),
+                            JsonNodeFactory.instance.objectNode().put("command", "status"))
+                    .path("warnings")) {
+                if (warning.asText().startsWith("VMs are emulated")) {
+                    terminal.err().println("warning: " + warning.asText());
+                }
+            }
+        } catch (IOException stopped) {
+            // The reason has been printed.
         }
     }
 

@@ -3,10 +3,12 @@ package io.omerta.node.identity;
 import io.netty.util.NetUtil;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
+import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 
 /**
  * A peer to begin with, as text {@code peer@host:port}. The peer is known by its whole id, by its short one, or not at all:
@@ -53,6 +55,17 @@ public record BootstrapPeer(String peer, String host, int port) {
             return new BootstrapPeer("", bare, defaultPort);
         }
         return parse(bare.contains(":") && !bare.endsWith("]") ? bare : bare + ":" + defaultPort);
+    }
+
+    /**
+     * The inviter's entries, then those of other members. Two homes may use one private address, and older versions keep only the last
+     * entry for an address, so another member's entry precedes an own one that it would displace.
+     */
+    public static List<BootstrapPeer> forInvite(List<BootstrapPeer> own, List<BootstrapPeer> others) {
+        Stream<BootstrapPeer> first = own.stream()
+                .flatMap(entry -> Stream.concat(
+                        others.stream().filter(other -> other.address().equals(entry.address())), Stream.of(entry)));
+        return Stream.concat(first, others.stream()).distinct().toList();
     }
 
     /** As {@code host:port}. */

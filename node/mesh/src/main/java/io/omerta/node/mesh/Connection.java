@@ -388,6 +388,9 @@ final class Connection {
     }
 
     private void lookAfterAttempts(long now) {
+        if (!attempts.isUnderWay() && !needsSession(now)) {
+            return;
+        }
         List<InetSocketAddress> addresses = reachability.everywhere(needsRelay(now));
         attempts.repeat(addresses, now);
         if (machineKey != null && !addresses.isEmpty() && attempts.isDue(now) && needsSession(now)) {

@@ -73,7 +73,7 @@ public final class MeshCore {
 
     /** Stops looking at an address that was given to {@link #bootstrap}. */
     public void forget(InetSocketAddress address) {
-        neighbourhood.removeSeed(address);
+        neighbourhood.removeSeeds(seed -> seed.address().equals(address));
     }
 
     /** Announces the public addresses that a router claims to forward. The node keeps its relays, since a router may be wrong. */

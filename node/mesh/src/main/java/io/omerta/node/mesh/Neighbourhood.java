@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Finds peers: from given addresses, and by passing on signed announcements of where everybody is. */
@@ -64,18 +65,13 @@ final class Neighbourhood {
     }
 
     void add(Seed seed) {
-        removeSeed(seed.address());
+        removeSeeds(seed::repeats);
         seeds.add(seed);
     }
 
-    void removeSeed(InetSocketAddress address) {
-        seeds.stream()
-                .filter(seed -> seed.address().equals(address))
-                .findFirst()
-                .ifPresent(seed -> {
-                    seed.end();
-                    seeds.remove(seed);
-                });
+    void removeSeeds(Predicate<Seed> which) {
+        seeds.stream().filter(which).forEach(Seed::end);
+        seeds.removeIf(which);
     }
 
     List<Seed> seeds() {

@@ -26,6 +26,7 @@ final class Seed {
     private final Attempts attempts;
     private @Nullable PeerId found;
     private long silentSince;
+    private boolean resting;
 
     Seed(MeshContext context, InetSocketAddress address, Predicate<PeerId> expected, int rank, long now) {
         this.context = context;
@@ -39,6 +40,11 @@ final class Seed {
 
     InetSocketAddress address() {
         return address;
+    }
+
+    /** Members of different homes may have the same private address. */
+    boolean repeats(Seed other) {
+        return address.equals(other.address) && expected.equals(other.expected);
     }
 
     long silentSince() {
@@ -70,7 +76,8 @@ final class Seed {
                     .orElse(null);
         }
         Connection connection = found == null ? null : connections.get(found);
-        if (connection != null && (connection.isDirect() || connection.isTurnedAway(now))) {
+        resting = connection != null && (connection.isDirect() || connection.isTurnedAway(now));
+        if (resting) {
             attempts.restart(now + SECOND + delay);
             silentSince = now;
         } else if (attempts.isDue(now)) {
@@ -86,7 +93,7 @@ final class Seed {
     }
 
     long wakeAt() {
-        return attempts.wakeAt();
+        return resting ? Long.MAX_VALUE : attempts.wakeAt(); // the mesh ticks every second anyway
     }
 
     /** This node may have another address now, or the old path may be open again. */

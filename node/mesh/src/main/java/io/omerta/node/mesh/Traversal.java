@@ -10,11 +10,8 @@ import java.net.Inet4Address;
 import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -194,13 +191,11 @@ final class Traversal {
     }
 
     List<BootstrapPeer> entryPoints() {
-        // A newcomer expects one member at each address, and many homes use the same private ones.
-        Set<String> taken = local.stream().map(AddressText::of).collect(Collectors.toCollection(HashSet::new));
+
         return client.preferred(connections.reached()).stream()
                 .filter(peer -> peer.isDirect() && client.seemsPublic(peer))
                 .limit(ENTRY_POINTS)
                 .flatMap(this::entries)
-                .filter(entry -> taken.add(entry.address()))
                 .toList();
     }
 

@@ -27,6 +27,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -42,6 +43,14 @@ final class Seeds {
     /** Looks up a host name. */
     interface Resolver {
         InetAddress[] resolve(String host) throws UnknownHostException;
+    }
+
+    /** Equal for equal entries, so that an address that returns replaces itself. */
+    private record Expected(BootstrapPeer entry) implements Predicate<PeerId> {
+        @Override
+        public boolean test(PeerId peer) {
+            return entry.admits(peer);
+        }
     }
 
     private final UdpSettings settings;
@@ -165,7 +174,7 @@ final class Seeds {
             onMesh.accept(() -> {
                 for (int i = 0; i < addresses.size(); i++) {
                     if (!before.contains(addresses.get(i))) {
-                        core.bootstrap(now.getAsLong(), addresses.get(i), peer::admits, rank + i);
+                        core.bootstrap(now.getAsLong(), addresses.get(i), new Expected(peer), rank + i);
                     }
                 }
             });

@@ -24,7 +24,6 @@ import java.net.InetSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -259,16 +258,15 @@ public final class UdpMesh implements Link {
                 : Stream.concat(known.stream(), LocalAddresses.forInvite(sockets.address()).stream())
                         .map(address -> BootstrapPeer.parse(AddressText.of(address)))
                         .filter(address -> given.isEmpty() || !address.isLoopback());
-        Set<String> taken = new HashSet<>();
+
         List<BootstrapPeer> neighbours = isLocal
                 ? List.of()
                 : look(core::entryPoints).exceptionally(closed -> List.of()).join();
-        return Stream.concat(
-                        Stream.concat(given.stream(), own)
-                                .map(at -> new BootstrapPeer(self.toHex(), at.host(), at.port())),
-                        neighbours.stream())
-                .filter(entry -> taken.add(entry.address()))
-                .toList();
+        return BootstrapPeer.forInvite(
+                Stream.concat(given.stream(), own)
+                        .map(at -> new BootstrapPeer(self.toHex(), at.host(), at.port()))
+                        .toList(),
+                neighbours);
     }
 
     /** See {@link MeshCore#members}. */

@@ -77,17 +77,11 @@ public final class MeshProgram implements Program, MeshEffects, Surroundings {
 
     @Override
     public List<String> invite(InetSocketAddress given, List<InetSocketAddress> local) {
-        Stream<String> own = Stream.concat(Stream.of(given), local.stream())
-                .distinct()
-                .map(address -> id(member).toHex() + "@" + AddressText.of(address));
-        return (older
-                        ? own.limit(1)
-                        : Stream.concat(
-                                own,
-                                core.entryPoints().stream()
-                                        .filter(entry -> !entry.address().equals(AddressText.of(given)))
-                                        .map(BootstrapPeer::toString)))
+        List<BootstrapPeer> own = Stream.concat(Stream.of(given), local.stream())
+                .map(address -> BootstrapPeer.parse(id(member).toHex() + "@" + AddressText.of(address)))
                 .toList();
+        return (older ? own.subList(0, 1) : BootstrapPeer.forInvite(own, core.entryPoints()))
+                .stream().map(BootstrapPeer::toString).toList();
     }
 
     @Override

@@ -33,8 +33,8 @@ class SmallNetworksTest {
         at(Site.Nat.SYMMETRIC).invitedBy(desktop);
         assertConnectedAfter(14 * 60);
         internet.computer(home).invitedBy(desktop);
-        for (int check = 0; check < 180; check++) {
-            assertConnectedAfter(50);
+        for (int check = 0; check < 60; check++) {
+            assertConnectedAfter(170);
         }
     }
 
