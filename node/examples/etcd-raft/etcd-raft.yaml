@@ -1,7 +1,7 @@
 schema_version: 2
 title: etcd's Raft library
 replications: 30
-duration: 4 s
+duration: 3 s
 network: {preset: omerta, nodes: 3, loss: off}
 workload:
   type: program
@@ -10,5 +10,5 @@ workload:
   settings: {election_ticks: 5, store_vote: true}
 sweep:
   axes:
-    - {key: workload.settings.election_ticks, label: election timeout in ticks, values: [3, 5, 8, 12]}
+    - {key: workload.settings.election_ticks, label: election timeout in ticks, values: [3, 5, 7, 9]}
   metrics: [program.first_leader]

@@ -117,7 +117,7 @@ func (c *cluster) start(s *server, e event) {
 	})
 	must(err)
 	c.emit(effect{"do": "wake", "after": c.random.Int63n(int64(tick))})
-	c.advance(s, e.Now)
+	c.report(s)
 }
 
 func (c *cluster) tick(s *server, now time.Duration) {
@@ -153,8 +153,14 @@ func (c *cluster) advance(s *server, now time.Duration) {
 			}
 			c.agree("election-safety", c.leaders, s.raft.BasicStatus().Term, s.name, "both won term")
 		}
+		if ready.SoftState != nil || !raft.IsEmptyHardState(ready.HardState) {
+			c.report(s)
+		}
 		s.raft.Advance(ready)
 	}
+}
+
+func (c *cluster) report(s *server) {
 	status := s.raft.BasicStatus()
 	detail := fmt.Sprint("term ", status.Term)
 	if status.Vote != raft.None {

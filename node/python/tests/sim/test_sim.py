@@ -55,6 +55,7 @@ def test_a_graph_and_a_data_frame_define_the_network(scenario, capsys, monkeypat
     assert result.outcome == "held"
     assert list(result.table("samples-degree")["value"]) == [1, 0, 1, 2]
     assert result.estimates.set_index("name")["value"]["program.delay"] == 20
+    assert result.estimates.set_index("name")["value"]["network.sent"] == 4
     assert "scael has no effect" in str(result.warnings)
     assert "add helper.py" in str(result.warnings)
     assert capsys.readouterr().err.count("hello from 3") == 1

@@ -63,7 +63,7 @@ class Result:
     @cached_property
     def warnings(self) -> list[str]:
         """The warnings of the report, such as a setting without effect."""
-        notes = json.loads((self.folder / "result.json").read_bytes())["notes"]
+        notes = json.loads((self.folder / "result.json").read_bytes())["result"]["notes"]
         return [note.removeprefix("Warning: ") for note in notes if note.startswith("Warning: ")]
 
     def table(self, name: str) -> Any:
@@ -74,6 +74,6 @@ class Result:
         file = files[name]
         if pandas := _pandas():
             texts = dict.fromkeys(_TEXT_COLUMNS, str)
-            return pandas.read_csv(file, dtype=texts, keep_default_na=False, na_values="", float_precision="round_trip")
+            return pandas.read_csv(file, dtype=texts, keep_default_na=False, na_values="")
         with (gzip.open if file.suffix == ".gz" else open)(file, "rt", encoding="utf-8", newline="") as lines:
             return [{column: _cell(column, text) for column, text in row.items()} for row in csv.DictReader(lines)]

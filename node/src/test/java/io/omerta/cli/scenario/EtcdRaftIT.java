@@ -33,7 +33,7 @@ class EtcdRaftIT {
                         1,
                         "hunt ~/etcd-raft.yaml --runs 2000 --to ~/found.yaml",
                         "workload.settings.store_vote=false"));
-        user.omerta(0, "run ~/found.yaml", "workload.settings.store_vote=true", "duration=4 s");
+        user.omerta(0, "run ~/found.yaml", "workload.settings.store_vote=true");
     }
 
     private static String tool(String... command) throws Exception {

@@ -61,6 +61,13 @@ final class AimedFaults {
         return new Aimed(kind.head(text(at), text(Math.min(duration, left))) + where + how + "}", at * MICRO);
     }
 
+    /** A short restart in the middle of a gap, so that the answer to the first message has had time to leave. */
+    String restart(FaultKind kind, Targets.Gap gap) {
+        long length = gap.untilNanos() - gap.fromNanos();
+        return kind.head(text((gap.fromNanos() + length / 2) / MICRO), text(length / 4 / MICRO)) + ", nodes: ["
+                + id(gap.node()) + "]}";
+    }
+
     /** The node, half of the time with others that take part: a quorum hides what happens to one. */
     private Set<String> victims(int node, Targets targets) {
         Set<String> victims = new TreeSet<>(List.of(id(node)));

@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 
@@ -25,6 +26,7 @@ final class AimedSearch {
     private static final int RUNS_FOR_NOVELTY = 4;
     private static final int RUNS_OF_SEED_MAX = 100;
     private static final int BEHAVIOURS_MAX = 100_000;
+    private static final int SEEDS_SCOUTED = 60;
 
     /** Runs and judges a draft. */
     @FunctionalInterface
@@ -42,13 +44,16 @@ final class AimedSearch {
     private final FaultModel model;
     private final long endNanos;
     private final RandomStream stream;
+    private final RandomStream scouting;
     private final AimedFaults faults;
+    private final RaceRestarts restarts = new RaceRestarts();
     private final Set<Targets.Behaviour> seen = new HashSet<>();
 
     /** The runs of the present seed that can take another fault. */
     private final List<Parent> parents = new ArrayList<>();
 
     private int seedsToCompare;
+    private int scouted;
     private int runs;
     private int allowedRuns;
 
@@ -59,6 +64,7 @@ final class AimedSearch {
         // With faults a run may go on to timeouts that the undisturbed one never reaches.
         this.endNanos = Math.min(model.healedNanos(), Objects.requireNonNullElse(scenario.durationNanos(), wholeNanos));
         this.stream = new RandomStreams(scenario.seed()).stream("hunt.aimed");
+        this.scouting = new RandomStreams(scenario.seed()).stream("hunt.races");
         this.faults = new AimedFaults(scenario.mesh().network().nodes(), endNanos, model.isDefault(), stream);
     }
 
@@ -93,6 +99,30 @@ final class AimedSearch {
                 runner);
     }
 
+    /** Makes a run with a restart inside a race, if one is due. At first it also looks for races under other seeds. */
+    void nextRestart(Runner runner) {
+        if (!restarts.next(runner)
+                && scouted < SEEDS_SCOUTED
+                && crashAfter(List.of()).isPresent()) {
+            scouted++;
+            long seed = scouting.nextInt(Integer.MAX_VALUE);
+            Targets targets = new Targets(0, endNanos, scouting);
+            runner.run(undisturbed, seed, targets);
+            offerRaces(undisturbed, seed, List.of(), targets);
+        }
+    }
+
+    private Optional<FaultKind> crashAfter(List<FaultKind> kinds) {
+        return Stream.of(FaultKind.DISK_LOSS, FaultKind.CRASH)
+                .filter(model.after(kinds)::contains)
+                .findFirst();
+    }
+
+    private void offerRaces(ScenarioDraft draft, long seed, List<FaultKind> kinds, Targets targets) {
+        crashAfter(kinds).ifPresent(crash -> targets.gaps()
+                .forEach((race, gap) -> restarts.offer(race, draft, seed, faults.restart(crash, gap))));
+    }
+
     private Parent anyParent() {
         return parents.get(stream.nextInt(parents.size()));
     }
@@ -106,6 +136,7 @@ final class AimedSearch {
         Targets targets = new Targets(lastFaultNanos, endNanos, stream);
         runner.run(draft, seed, targets);
         runs++;
+        offerRaces(draft, seed, kinds, targets);
         if (seen.size() < BEHAVIOURS_MAX && seen.addAll(targets.behaviours())) {
             allowedRuns += RUNS_FOR_NOVELTY;
         }

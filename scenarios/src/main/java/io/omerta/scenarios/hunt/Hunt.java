@@ -191,6 +191,9 @@ public final class Hunt implements Experiment {
         }
         for (int i = 0; aimed != null && i < AIMED && !isOver(); i++) {
             aimed.next(this::attempt);
+            if (!isOver()) {
+                aimed.nextRestart(this::attempt);
+            }
         }
         if (space.hasVolleys() && !isOver()) {
             attempt(names -> space.volley(lots, names));

@@ -29,11 +29,20 @@ final class Targets implements ScenarioReplication.TraceWatch {
     private static final int SAMPLES = 8;
     private static final int STATE_CHANGE_WEIGHT = 3;
 
+    /** Room for a restart, whose times are whole microseconds. */
+    private static final long GAP_NANOS_MIN = 4_000;
+
     /** @param partner a node that the step received from or sent to; else the node itself */
     record Target(long nanos, int node, int partner) {}
 
     /** What steps of one group have in common. */
     record Behaviour(String before, String cause, String after, boolean changesState, String firstSent) {}
+
+    /** How a node treated the first and the second message of a race. */
+    record RaceKind(Behaviour first, Behaviour second) {}
+
+    /** The time between those two messages. */
+    record Gap(int node, long fromNanos, long untilNanos) {}
 
     /** A uniform sample of a group's steps. */
     private static final class Reservoir {
@@ -58,6 +67,7 @@ final class Targets implements ScenarioReplication.TraceWatch {
     private final Map<Behaviour, Reservoir> groups = new LinkedHashMap<>();
     private final List<Reservoir> weighted = new ArrayList<>();
     private final Reservoir races = new Reservoir();
+    private final Map<RaceKind, Gap> gaps = new LinkedHashMap<>();
     private final Map<Integer, Reception> lastReceptions = new HashMap<>();
     private @Nullable NodeSteps steps;
     private double delayNanos;
@@ -121,6 +131,11 @@ final class Targets implements ScenarioReplication.TraceWatch {
                     && last.behaviour().cause().equals(behaviour.cause())
                     && !last.behaviour().equals(behaviour)) {
                 races.offer(last.target(), stream);
+                if (gaps.size() < GROUPS_MAX && step.nanos() - last.target().nanos() >= GAP_NANOS_MIN) {
+                    gaps.putIfAbsent(
+                            new RaceKind(last.behaviour(), behaviour),
+                            new Gap(step.node(), last.target().nanos(), step.nanos()));
+                }
             }
         }
     }
@@ -128,6 +143,11 @@ final class Targets implements ScenarioReplication.TraceWatch {
     /** How much there is to aim at. */
     int richness() {
         return groups.size() + races.samples.size();
+    }
+
+    /** The first race of each kind. */
+    Map<RaceKind, Gap> gaps() {
+        return gaps;
     }
 
     Set<Behaviour> behaviours() {

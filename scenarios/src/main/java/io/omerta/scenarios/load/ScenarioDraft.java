@@ -201,7 +201,10 @@ public final class ScenarioDraft {
      * of a workload whose plug-in is a folder of that name.
      */
     public ScenarioDraft withFilesAt(Map<String, String> paths) {
-        return replacing(newPaths(paths));
+        return replacing(scalar -> paths.containsKey(scalar.text())
+                        && (Collections.frequency(values().values(), scalar.text()) == 1 || isPath(scalar))
+                ? paths.get(scalar.text())
+                : null);
     }
 
     /** The same for a scenario with programs, whose working directories move instead of their files. */
@@ -211,6 +214,7 @@ public final class ScenarioDraft {
                 folder, new ProgramPaths(base, directories, node -> replaced(node, newPaths(paths))).moved("", root));
     }
 
+    /** A word that stands only once need not be a path here: a program's files are also found through its command and folders. */
     private Function<Scalar, @Nullable String> newPaths(Map<String, String> paths) {
         return scalar -> paths.containsKey(scalar.text()) && isPath(scalar) ? paths.get(scalar.text()) : null;
     }
@@ -218,7 +222,7 @@ public final class ScenarioDraft {
     @SuppressWarnings("ReferenceEquality") // equal texts stand in several places
     private boolean isPath(Scalar name) {
         String text = name.text();
-        if (text.contains(".") || text.contains("/") || Collections.frequency(values().values(), text) == 1) {
+        if (text.contains(".") || text.contains("/")) {
             return true;
         }
         String longer = "./" + text;

@@ -233,7 +233,10 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public void warmUpEnded() {
-        metrics.values().forEach(Samples::clear);
+        // Without a warm-up this is called at time 0, after the nodes have started.
+        if (network.kernel().now() > 0) {
+            metrics.values().forEach(Samples::clear);
+        }
     }
 
     @Override
