@@ -30,12 +30,11 @@ agents:
       may: {answers: [next_lock]}
       turns: {first: 0 s, every: 50 ms, count: 400}
       departures:
-        - {type: withhold, messages: [LOCK_PROPOSED, LOCK_MADE]}
         - {type: multiply, identities: 20}
 variants:
   - name: one-name
     set:
-      agents.members[0].departures: [{type: withhold, messages: [LOCK_PROPOSED, LOCK_MADE]}]
+      agents.members[0].departures: []
   - {name: many-names}
   - {name: nobody-gives-way, set: {workload.openings_give_way: false}}
 attack:

@@ -9,7 +9,7 @@ replications: 3
 duration: 5 h
 attack:
   id: S4
-  attacker: a consumer, and five of ten witnesses
+  attacker: a consumer, and all or five of ten witnesses
   idea: |
     Blocking the witnesses blocks the payment.
   defence: |
@@ -39,7 +39,7 @@ workload:
 agents:
   members:
     - name: friend
-      nodes: [node_2, node_3, node_4, node_5, node_6]
+      nodes: [node_2, node_3, node_4, node_5, node_6, node_7, node_8, node_9, node_10, node_11]
       decides: {type: honest, sessions: 0}
       turns: {count: 0}
       departures: [{type: withhold, messages: [LOCK_SIGNED]}]
@@ -49,6 +49,7 @@ variants:
     set:
       workload.version: 1
       workload.locks: [*rental]
+      agents.members[0].nodes: [node_2, node_3, node_4, node_5, node_6]
       workload.metered: {}
       agents.members[0].departures:
         - {type: withhold, messages: [OBSERVATION, OBSERVATIONS_SEEN, PARTIAL_ATTESTATION, ATTESTATION_SHARE, ATTESTATION_RESULT, SETTLEMENT_SHARE, SETTLEMENT_RESULT]}

@@ -42,7 +42,9 @@ final class Pending {
             micros = MoneyAccount.plus(micros, records.terms.grant(account.name) - account.afterHour.freeMicros);
         }
         for (HeardLock lock : records.locks.values()) {
-            if (lock.afterHour.counts) {
+            // What was claimed too late for this ledger is nobody's here, and may be the provider's elsewhere.
+            boolean isExpired = lock.afterHour.over && lock.known().keptUntilSeconds() < records.settledSeconds;
+            if (lock.afterHour.counts && !isExpired) {
                 micros = MoneyAccount.plus(micros, lock.afterHour.paidMicros - lock.afterHour.capMicros);
             }
         }

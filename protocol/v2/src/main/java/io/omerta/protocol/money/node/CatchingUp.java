@@ -46,6 +46,7 @@ final class CatchingUp {
     private final Inquiry inquiry;
     private final ToldBalances balances;
     private final StandIns standIns;
+    private final Freshness freshness;
 
     /** Whether the locks of the open question count with those who have answered; empty where one abstains. */
     private final Map<PeerId, Map<Hash, Optional<Boolean>>> votes = new LinkedHashMap<>();
@@ -66,12 +67,14 @@ final class CatchingUp {
         this.hearing = hearing;
         this.standIns = new StandIns(node);
         this.inquiry = new Inquiry(node.books());
-        this.balances = new ToldBalances(node, hearing);
+        this.freshness = new Freshness(node);
+        this.balances = new ToldBalances(node, hearing, freshness);
         this.comparedSeconds = node.setup().fromMillis() / 1000;
     }
 
     /** The peer is awake, and last was so long ago; the first time, the money of the network is so old. */
     void woke(long napSeconds) {
+        freshness.woke(napSeconds);
         longestNapSeconds = Math.max(longestNapSeconds, napSeconds);
         if (napSeconds > MoneyTerms.DAY) {
             balances.slept(napSeconds);
@@ -125,7 +128,7 @@ final class CatchingUp {
 
     /** Whether to tell others what an account has; if this peer cannot know, it asks first. */
     boolean vouchesFor(PeerId account) {
-        if (hasGap() && !balances.isCompared(account)) {
+        if (freshness.isStale(account) || (hasGap() && !balances.isCompared(account))) {
             doubt(account);
             return false;
         }
@@ -280,6 +283,7 @@ final class CatchingUp {
                 && RestoredAccount.of(node).mayOpenWith(lock)
                 && statement.isGenuine(lock)
                 && lock.isWellFormed(node.terms())
+                && !balances.dismisses(lock)
                 && hearing.lines().line(lock).noneMatch(this::isServed)) {
             beginWith(statement);
         }
@@ -335,10 +339,14 @@ final class CatchingUp {
     }
 
     void restore(MoneyEntry entry) {
-        if (entry.kind() == MoneyEntry.Kind.UNANSWERED) {
-            standIns.restore(entry);
-            return;
+        switch (entry.kind()) {
+            case UNANSWERED -> standIns.restore(entry);
+            case STALE -> freshness.restore(entry);
+            default -> restoreFinding(entry);
         }
+    }
+
+    private void restoreFinding(MoneyEntry entry) {
         node.books().advance(entry.seconds() - 1);
         byte[] bytes = entry.statement().toByteArray();
         if (entry.kind() == MoneyEntry.Kind.CORRECTED) {
@@ -356,7 +364,8 @@ final class CatchingUp {
     }
 
     List<MoneyEntry> checkpoint() {
-        return Stream.concat(balances.checkpoint().stream(), standIns.checkpoint().stream())
+        return Stream.of(balances.checkpoint(), standIns.checkpoint(), freshness.checkpoint())
+                .flatMap(List::stream)
                 .toList();
     }
 }

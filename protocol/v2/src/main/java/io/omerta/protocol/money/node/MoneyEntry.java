@@ -89,6 +89,8 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         SIDED,
         /** Too few jurors have answered since then: 1; or enough have answered again: 0. */
         UNANSWERED,
+        /** The ledger is stale until the second that the amount names, unless the jury agrees with it sooner. */
+        STALE,
         /** The node was restored at that time; its earlier blocks are no later than the amount, in milliseconds. */
         RESTORED,
         /** The restore at that time has not recovered all that the node had signed. */

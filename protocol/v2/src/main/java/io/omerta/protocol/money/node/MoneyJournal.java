@@ -72,7 +72,7 @@ final class MoneyJournal {
                 node.reader().parse(entry.statement().toByteArray()).ifPresent(promises::recall);
             }
             case KEPT, BEGUN, WITNESSED, CLOSED, RESTORED, GAP, ASKED, RELEASED, MISSING -> promises.restore(entry);
-            case ADOPTED, CORRECTED, UNANSWERED -> node.catchingUp().restore(entry);
+            case ADOPTED, CORRECTED, UNANSWERED, STALE -> node.catchingUp().restore(entry);
             case CARRIED, WAS_CARRIED -> carrying.take(entry);
             case UNCOVERED -> {
                 if (entry.statement().length() == Hash.BYTES) {

@@ -222,11 +222,15 @@ public final class MoneyNatives {
                 return own.get().lock().isWellFormed(node.terms()) && promises.begin(own.get());
             }
         }
-        return isTaken(signed);
+        // The offer has counted money that others vouch for, so the lock must be judged the same way.
+        return isTaken(account.equals(node.identity().peerId()) ? node.hear(signed) : node.hearAsked(signed));
     }
 
     private boolean isTaken(Struct statement) {
-        Hearing.Result result = node.hear(statement);
+        return isTaken(node.hear(statement));
+    }
+
+    private static boolean isTaken(Hearing.Result result) {
         return result == Hearing.Result.NEW || result == Hearing.Result.KNOWN;
     }
 

@@ -58,6 +58,10 @@ final class ToldBalances {
         @Nullable
         Hash lacked;
 
+        /** A lock that jurors name as the last, and that this ledger has left behind. */
+        @Nullable
+        Hash outdated;
+
         void renew() {
             tries = 0;
             restsUntilSeconds = 0;
@@ -66,6 +70,7 @@ final class ToldBalances {
 
     private final MoneyNode node;
     private final Hearing hearing;
+    private final Freshness freshness;
 
     /** Those first that were not asked about for longest. */
     private final Map<PeerId, Doubt> doubts = new LinkedHashMap<>();
@@ -82,7 +87,8 @@ final class ToldBalances {
     /** Until then the ledger is known to be incomplete, since an account had to be opened. */
     private long rebuildsUntilSeconds;
 
-    ToldBalances(MoneyNode node, Hearing hearing) {
+    ToldBalances(MoneyNode node, Hearing hearing, Freshness freshness) {
+        this.freshness = freshness;
         this.hearing = hearing;
         this.node = node;
     }
@@ -206,7 +212,7 @@ final class ToldBalances {
 
     void hear(PeerId witness, PeerId account, Balance balance) {
         Doubt doubt = doubts.get(account);
-        if (doubt != null) {
+        if (doubt != null && !Objects.equals(balance.last(), doubt.outdated)) {
             doubt.answers.put(witness, balance);
         }
     }
@@ -242,6 +248,9 @@ final class ToldBalances {
                 doubt.lacked = found.last();
                 lacked.add(found.last());
             }
+            if (isSame) {
+                freshness.agree(account);
+            }
             // Those who are asked may have to ask first themselves.
             goesOn |= !isSame && doubt.tries < (differs(account) ? TRIES : 3);
             if (isSame || doubt.tries >= TRIES) {
@@ -254,6 +263,7 @@ final class ToldBalances {
             lacked.removeIf(last -> hearing.admitLine(last, node.nowSeconds()));
         }
         node.want(lacked);
+        freshness.review();
         return goesOn;
     }
 
@@ -408,5 +418,25 @@ final class ToldBalances {
                 && doubt.lacked != null
                 && doubt.lacked.equals(lock.id())
                 && !node.books().isKnown(doubt.lacked);
+    }
+
+    /**
+     * Dismisses a lock that the jury has named as the last if it is older than the ledger's: those jurors are behind. Only a node that may
+     * have missed it takes it, since its own last lock may then be a double spend, whatever the dates say.
+     */
+    boolean dismisses(MoneyLock lock) {
+        PeerId account = lock.account();
+        Doubt doubt = doubts.get(account);
+        boolean isOlder = node.books()
+                .lastCounted(account)
+                .flatMap(node.books()::lock)
+                .filter(last -> lock.startSeconds() < last.startSeconds())
+                .isPresent();
+        if (doubt == null || !isOlder || (node.catchingUp().hasGap() && !freshness.isAgreed(account))) {
+            return false;
+        }
+        doubt.outdated = lock.id();
+        doubt.lacked = null;
+        return true;
     }
 }
