@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "admit",
         description =
-                "Put peers on the member list, if this node is the steward. They also receive portions from its reserve, if it has one.",
+                "Put peers on the member list. Only the steward signs it; on any node, they receive portions from its reserve, if it has one.",
         footer = {"", "Example:", "  omerta node admit laptop"},
         sortOptions = false)
 final class NodeAdmitCommand implements Callable<Integer> {
