@@ -54,6 +54,11 @@ final class UnusedSessionKeys {
         if (spec.isMetered()) {
             idle.addAll(FixedParameters.warnings(spec.protocol()));
             addMeters(scenario, spec, idle);
+            int companions = spec.metered().companions();
+            if (companions > 1 && companions != Metered.USUAL.companions()) {
+                idle.add("with workload.metered.companions " + companions
+                        + " a node needs that many known neighbours to be online; with the default of 3 it needs one");
+            }
         }
         addLostDisks(scenario.mesh().faults(), idle);
         Long duration = scenario.durationNanos();

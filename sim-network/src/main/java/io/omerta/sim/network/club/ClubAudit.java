@@ -118,6 +118,16 @@ final class ClubAudit {
                 earnings.expect(error[account] >= -slack, club.nowNanos(), what);
             }
         });
+        // A departure makes the true amount uncertain, but gives ledgers no reason to differ.
+        if (slack > 0
+                && !errors.isEmpty()
+                && covered.stream().allMatch(deal -> exempt.get(deal) == Exemption.MID_SESSION)) {
+            agreement.expect(
+                    range.getMin() == range.getMax(),
+                    club.nowNanos(),
+                    () -> "ledgers differ by " + credits(range.getMax() - range.getMin()) + " on "
+                            + club.name(account));
+        }
         long excused = Math.min(worst, slack);
         covered.stream()
                 .map(exempt::get)

@@ -15,7 +15,8 @@ import java.util.stream.IntStream;
 
 /**
  * What the members of one club do, in minutes from the start of the run. It is drawn before the run and knows nothing of the protocol,
- * so a seed gives the same club under any rules. The only assumption is that daily overlaps link the members that have not left.
+ * so a seed gives the same club under any rules. It assumes only that daily overlaps link the members that have not left, and
+ * that the steward admits them.
  *
  * <p>Days of trade and mishaps are followed by three working days of ordinary hours, the audit, and some days to spend all money.
  */

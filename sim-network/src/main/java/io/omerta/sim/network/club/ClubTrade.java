@@ -199,7 +199,7 @@ final class ClubTrade {
                 deal.closedMinute = Math.min(deal.closedMinute, club.minute());
                 if (machine.variable("closing") instanceof Struct closing
                         && closing.get("total") instanceof Value.Int total) {
-                    deal.earnedMicros = total.value();
+                    deal.earnedMicros = Math.max(deal.earnedMicros, total.value());
                 }
             }
             default -> {}

@@ -10,13 +10,15 @@ import java.util.stream.IntStream;
 enum Exemption {
     /** The restored node then signed a conflicting lock. */
     RISKY_RESTORE("risky restores that the owner confirmed"),
-    /** A party left for good, or lost its disk, before a member that stays had the closing. */
+    /** The provider left for good, or lost its disk, before another member had the closing. */
     MID_SESSION("departures and lost disks in mid-session"),
     /** Until the lock's deadline, a party had no hour with another member, or holidays split the club. */
     BEYOND_GRACE("absences beyond a lock's grace period");
 
     /** An hour to confirm a claim, and time to connect and receive it. */
     private static final int CONFIRMING_MINUTES = 70;
+
+    private static final int CLOSING_MINUTES = 30;
 
     final String label;
 
@@ -30,30 +32,35 @@ enum Exemption {
         if (club.member(deal.consumer).hasConfirmedRisk && club.member(deal.consumer).isConvicted) {
             return Optional.of(RISKY_RESTORE);
         }
+        int end = club.minuteAt(lock.endSeconds());
         int deadline = club.minuteAt(lock.deadlineSeconds());
-        if (plan.events().stream().anyMatch(event -> interrupts(event, deal, plan))) {
+        if (plan.events().stream().anyMatch(event -> interrupts(event, deal, end, plan))) {
             return Optional.of(MID_SESSION);
         }
-        return deadline < plan.auditMinute() && lock.graceSeconds() > 0 && !reachesAll(deal, deadline, plan)
+        return deadline < plan.auditMinute()
+                        && lock.graceSeconds() > 0
+                        && !reachesAll(deal, Math.min(deal.closedMinute, end), deadline, plan)
                 ? Optional.of(BEYOND_GRACE)
                 : Optional.empty();
     }
 
-    private static boolean interrupts(ClubPlan.Event event, Deal deal, ClubPlan plan) {
+    /** A provider that had company after the end of the lock should have closed it, and has no excuse. */
+    private static boolean interrupts(ClubPlan.Event event, Deal deal, int end, ClubPlan plan) {
         return EnumSet.of(ClubPlan.Kind.LEAVES, ClubPlan.Kind.RESTORES_BACKUP, ClubPlan.Kind.RESTORES_KEYS)
                         .contains(event.kind())
                 && event.member() == deal.provider
                 && event.minute() >= deal.minute
                 && plan.members()
                         .noneMatch(other -> other != deal.provider
-                                && meet(plan, deal.provider, other, deal.closedMinute, event.minute(), 2));
+                                && (meet(plan, deal.provider, other, deal.closedMinute, event.minute(), 2)
+                                        || meet(plan, deal.provider, other, end, event.minute(), CLOSING_MINUTES)));
     }
 
     /** Whether the closing can be confirmed in time by the provider, and by all members that are online in the two days before the deadline. */
-    private static boolean reachesAll(Deal deal, int deadline, ClubPlan plan) {
+    private static boolean reachesAll(Deal deal, int closed, int deadline, ClubPlan plan) {
         BitSet reached = new BitSet();
         reached.set(deal.provider);
-        for (int minute = deal.closedMinute; minute < deadline - CONFIRMING_MINUTES; minute += 10) {
+        for (int minute = closed; minute < deadline - CONFIRMING_MINUTES; minute += 10) {
             int from = minute;
             plan.members()
                     .filter(member -> reached.stream()

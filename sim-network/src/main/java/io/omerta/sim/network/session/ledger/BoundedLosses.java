@@ -92,7 +92,10 @@ final class BoundedLosses implements SessionCheck {
                             ? unjudged + (unjudged == 1 ? " unconfirmed payment was" : " unconfirmed payments were")
                                     + " not judged"
                             : "no payment was judged")
-                    + ": " + connectivity.instability();
+                    + ": "
+                    + (connectivity.instability().isEmpty()
+                            ? "the network was not stable before the lock expired; see books.confirmed"
+                            : connectivity.instability());
         }
         return hasJudged()
                 ? ""
@@ -224,9 +227,11 @@ final class BoundedLosses implements SessionCheck {
                 .filter(pair -> !nodes.isHonest(pair.consumer()))
                 .forEach(pair -> lost.put(pair.provider(), 0L));
         Predicate<PeerId> isExempt = paysWithSplitMoney();
-        unjudged = connectivity.instability().isEmpty()
-                ? 0
-                : sales.all().filter(this::isOverdue).count();
+        boolean isStable = connectivity.instability().isEmpty();
+        unjudged = sales.all()
+                .filter(sale -> isOverdue(sale)
+                        && (!isStable || (expiredUnjudged(sale) && !isExempt.test(sale.lock.account()))))
+                .count();
         judged.forEach((sale, judgement) -> {
             if (judgement.missingMicros > 0 && isExempt.test(sale.lock.account())) {
                 notGuaranteedMicros += judgement.missingMicros;
@@ -251,6 +256,12 @@ final class BoundedLosses implements SessionCheck {
                     () -> "node " + provider + " has lost " + micros + " micro-credits, and trusted faulty nodes for "
                             + trusted);
         });
+    }
+
+    /** A provider that has left may have taken its claim with it; that loss is in {@code books.unpaid}. */
+    private boolean expiredUnjudged(Sale sale) {
+        return sale.isExpired
+                && (!judged.containsKey(sale) || connectivity.online().get(sale.provider));
     }
 
     private boolean isOverdue(Sale sale) {
