@@ -46,6 +46,11 @@ class ArchitectureTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> oneDurableWriterReplacesANodesFiles() {
+        return DurableWrites.rules().stream().map(ArchitectureTest::test);
+    }
+
+    @TestFactory
     Stream<DynamicTest> protocolAndSimulationAreDeterministic() {
         DescribedPredicate<JavaClass> deterministic =
                 JavaClass.Predicates.resideInAnyPackage("io.omerta.protocol..", "io.omerta.sim..");

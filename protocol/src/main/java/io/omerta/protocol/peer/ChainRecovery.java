@@ -1,14 +1,10 @@
 package io.omerta.protocol.peer;
 
-import io.omerta.protocol.chain.Anchor;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.ChainGap;
 import io.omerta.protocol.chain.ChainSegment;
-import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.Parsed;
-import io.omerta.protocol.chain.SegmentVerdict;
-import io.omerta.protocol.chain.SegmentVerifier;
 import io.omerta.protocol.chain.SignedHeader;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
@@ -17,9 +13,7 @@ import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.OptionalInt;
@@ -28,6 +22,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -92,6 +87,7 @@ public final class ChainRecovery implements Machine {
      * @param recalled what this peer answers to others who ask the same
      * @param allowsGap whether the peer may continue without all its blocks
      * @param formerMillis see {@link RestoredAccount#formerMillis}
+     * @param isForgottenLock whether a statement shows that the disk was put back, even if no head does
      */
     public record Setup(
             NodeIdentity identity,
@@ -101,7 +97,8 @@ public final class ChainRecovery implements Machine {
             Function<PeerId, Recall.Answer> recalled,
             Patience patience,
             boolean allowsGap,
-            long formerMillis) {
+            long formerMillis,
+            Predicate<byte[]> isForgottenLock) {
         /** For a peer that needs its whole chain, and was never restored. */
         public Setup(
                 NodeIdentity identity,
@@ -110,7 +107,7 @@ public final class ChainRecovery implements Machine {
                 AddressBook addresses,
                 Function<PeerId, Recall.Answer> recalled,
                 Patience patience) {
-            this(identity, chain, isCopy, addresses, recalled, patience, false, Long.MIN_VALUE);
+            this(identity, chain, isCopy, addresses, recalled, patience, false, Long.MIN_VALUE, statement -> false);
         }
 
         /** @param past has read the journal, and takes no further input */
@@ -129,7 +126,10 @@ public final class ChainRecovery implements Machine {
                     recalled,
                     patience,
                     Recovery.allowsGap(peer, nowMillis),
-                    Recovery.formerMillis(past));
+                    Recovery.formerMillis(past),
+                    statement -> past.money()
+                            .filter(money -> RestoredAccount.of(money).isForgottenLock(statement))
+                            .isPresent());
         }
     }
 
@@ -165,24 +165,17 @@ public final class ChainRecovery implements Machine {
 
     private final Setup setup;
     private final BooleanSupplier isClockConfirmed;
-    private final SegmentVerifier segments;
+    private final RecoveredChain own;
     private final TreeMap<PeerId, Telling> neighbours = new TreeMap<>();
-    private final List<Block> added = new ArrayList<>();
     private final Set<PeerId> met = new TreeSet<>();
     private final Set<ByteString> statements = new LinkedHashSet<>();
 
     /** What this peer has signed and still holds. */
     private final Set<ByteString> known;
 
-    private @Nullable Chain chain;
-    private @Nullable SignedHeader highest;
-    private @Nullable SignedHeader contradiction;
     private boolean isCopy;
     private long firstMillis = -1;
     private long extendedMillis = Long.MIN_VALUE / 2;
-
-    /** Of the highest head that was told and is not from before an earlier restore. */
-    private long toldHeight = -1;
 
     private State state = State.ALONE;
 
@@ -194,12 +187,10 @@ public final class ChainRecovery implements Machine {
     public ChainRecovery(Setup setup, BooleanSupplier isClockConfirmed) {
         this.setup = setup;
         this.isClockConfirmed = isClockConfirmed;
-        this.chain = setup.chain();
+        this.own = new RecoveredChain(setup.identity(), setup.chain(), setup.formerMillis());
         this.known = new LinkedHashSet<>(
                 setup.recalled().apply(setup.identity().peerId()).statements());
-        this.isCopy = setup.isCopy() || chain == null;
-        this.segments =
-                new SegmentVerifier(setup.identity().hasher(), setup.identity().verifier());
+        this.isCopy = setup.isCopy() || setup.chain() == null;
     }
 
     /**
@@ -225,12 +216,12 @@ public final class ChainRecovery implements Machine {
 
     /** The chain as far as it is known by now, or null. */
     public @Nullable Chain chain() {
-        return chain;
+        return own.chain();
     }
 
     /** The blocks that others had and this peer had not, in order. */
     public List<Block> added() {
-        return List.copyOf(added);
+        return own.added();
     }
 
     /** Whether this peer may have said more than it remembers, so that it must not go on with its sessions. */
@@ -240,12 +231,12 @@ public final class ChainRecovery implements Machine {
 
     /** The highest head of this peer that anybody has told of, or null. */
     public @Nullable SignedHeader highest() {
-        return highest;
+        return own.highest();
     }
 
     /** A head that the own chain does not have, though it is long enough, or null. */
     public @Nullable SignedHeader contradiction() {
-        return contradiction;
+        return own.contradiction();
     }
 
     /** What else neighbours say that this peer has signed, and it does not hold; nothing is verified. */
@@ -269,7 +260,7 @@ public final class ChainRecovery implements Machine {
             neighbours.forEach((peer, telling) -> askAgain(peer, telling, nowMillis, effects));
             effects.startTimer(TICK_TIMER, TICK_NANOS);
         }
-        state = contradiction != null && !setup.allowsGap() ? State.FORKED : judge(nowMillis);
+        state = contradiction() != null && !setup.allowsGap() ? State.FORKED : judge(nowMillis);
         if (state.isFinal()) {
             effects.emit(DONE, new byte[0]);
         }
@@ -288,7 +279,7 @@ public final class ChainRecovery implements Machine {
     }
 
     private long height() {
-        return chain == null ? -1 : chain.height();
+        return own.height();
     }
 
     private void ask(PeerId peer, Telling telling, long fromHeight, long nowMillis, Effects effects) {
@@ -302,7 +293,7 @@ public final class ChainRecovery implements Machine {
 
     /** Messages may be lost, and a neighbour may learn meanwhile what it did not know. */
     private void askAgain(PeerId peer, Telling telling, long nowMillis, Effects effects) {
-        boolean isWorthIt = !telling.isDone || toldHeight > height() || chain == null;
+        boolean isWorthIt = !telling.isDone || own.lacksBlocks() || chain() == null;
         if (isWorthIt && nowMillis - telling.askedMillis >= AGAIN_MILLIS) {
             ask(peer, telling, telling.isDone ? height() + 1 : telling.from, nowMillis, effects);
         }
@@ -346,9 +337,10 @@ public final class ChainRecovery implements Machine {
     private void give(PeerId from, byte[] payload, Effects effects) {
         if (ChainRequest.CODEC.parse(payload) instanceof Parsed.Read<ChainRequest> read) {
             ChainRequest request = read.record();
+            Chain chain = chain();
             boolean has = chain != null
                     && !mayBeNew()
-                    && contradiction == null
+                    && contradiction() == null
                     && request.owner().equals(chain.owner())
                     && request.fromHeight() >= chain.firstHeight()
                     && request.fromHeight() <= chain.height();
@@ -365,48 +357,20 @@ public final class ChainRecovery implements Machine {
         return setup.allowsGap() && isCopy && height() == 0;
     }
 
-    /** An earlier restore has dealt with what was signed before it. */
-    private boolean isFormer(SignedHeader block) {
-        return block.header().timeMillis() <= setup.formerMillis();
-    }
-
-    private void contradict(SignedHeader block) {
-        contradiction = isFormer(block) ? contradiction : block;
-    }
-
     private void take(Recall.Answer answer) {
-        NodeIdentity self = setup.identity();
-        SignedHeader head = answer.head();
-        if (head != null
-                && head.header().owner().equals(self.peerId())
-                && head.isSignedByOwner(self.hasher(), self.verifier())) {
-            compare(head);
-            toldHeight = isFormer(head)
-                    ? toldHeight
-                    : Math.max(toldHeight, head.header().height());
-            if (highest == null || head.header().height() > highest.header().height()) {
-                highest = head;
-            }
+        if (answer.head() != null) {
+            own.take(answer.head());
         }
-        answer.signed().stream()
-                .filter(statement -> !known.contains(statement) && statements.size() < STATEMENTS_MAX)
-                .forEach(statements::add);
-    }
-
-    /** Finds a head that is not in the own chain. */
-    private void compare(SignedHeader head) {
-        Checkpoint told = head.checkpoint(setup.identity().hasher());
-        if (chain != null
-                && told.height() <= chain.height()
-                && told.height() >= chain.firstHeight()
-                && !chain.contains(told)) {
-            contradict(head);
+        for (ByteString statement : answer.signed()) {
+            if (!known.contains(statement) && statements.size() < STATEMENTS_MAX && statements.add(statement)) {
+                isCopy = isCopy || setup.isForgottenLock().test(statement.toByteArray());
+            }
         }
     }
 
     private void take(PeerId from, @Nullable ChainSegment page, Telling telling, long nowMillis, Effects effects) {
         if (page == null) {
-            long first = chain == null ? 0 : chain.firstHeight();
+            long first = own.firstHeight();
             if (telling.from <= first || telling.from > height() || telling.knowsChain) {
                 telling.isDone = true; // it knows nothing, or nothing more
             } else {
@@ -420,58 +384,13 @@ public final class ChainRecovery implements Machine {
         telling.knowsChain = true;
         List<Block> blocks = page.blocks();
         long before = height();
-        if (takeWhatFollows(blocks)) {
+        if (own.take(blocks)) {
+            isCopy |= height() > before;
             extendedMillis = height() > before ? nowMillis : extendedMillis;
             ask(from, telling, blocks.get(blocks.size() - 1).height() + 1, nowMillis, effects);
         } else {
             telling.isDone = true; // who says what is false is not asked again
         }
-    }
-
-    /** Compares blocks with the own chain and adds those that follow it; false if they do not fit. */
-    private boolean takeWhatFollows(List<Block> blocks) {
-        NodeIdentity self = setup.identity();
-        int known = 0;
-        for (Block block : blocks) {
-            Hash own = chain == null ? null : chain.hashAt(block.height());
-            if (own == null) {
-                break;
-            }
-            SignedHeader header = block.signedHeader(self.hasher());
-            if (!header.checkpoint(self.hasher()).hash().equals(own)) {
-                if (header.header().owner().equals(self.peerId())
-                        && header.isSignedByOwner(self.hasher(), self.verifier())) {
-                    contradict(header);
-                }
-                return false;
-            }
-            known++;
-        }
-        return known == blocks.size() || extend(blocks.subList(known, blocks.size()));
-    }
-
-    private boolean extend(List<Block> blocks) {
-        NodeIdentity self = setup.identity();
-        Chain shorter = chain;
-        Anchor anchor = shorter == null
-                ? new Anchor.Genesis(self.peerId())
-                : new Anchor.After(shorter.checkpoint(), shorter.head().timeMillis());
-        if (segments.verify(new ChainSegment(blocks), anchor) instanceof SegmentVerdict.Valid valid) {
-            chain = shorter == null ? Chain.of(valid.segment()) : shorter.extended(valid.segment());
-            added.addAll(blocks);
-            isCopy = true;
-            if (highest != null) {
-                compare(highest);
-            }
-            return true;
-        }
-        SignedHeader first = blocks.get(0).signedHeader(self.hasher());
-        boolean isOwn =
-                first.header().owner().equals(self.peerId()) && first.isSignedByOwner(self.hasher(), self.verifier());
-        if (isOwn && shorter != null && first.header().height() == shorter.height() + 1) {
-            contradict(first); // it follows another block than the last one here
-        }
-        return false;
     }
 
     private State judge(long nowMillis) {
@@ -481,7 +400,7 @@ public final class ChainRecovery implements Machine {
         Patience patience = setup.patience();
         long waited = nowMillis - firstMillis;
         boolean isAnswered = neighbours.values().stream().allMatch(telling -> telling.isDone);
-        boolean lacksBlocks = toldHeight > height() || contradiction != null;
+        boolean lacksBlocks = own.lacksBlocks();
         boolean isKnown = lacksBlocks || neighbours.values().stream().anyMatch(telling -> telling.knowsChain);
         isCopy |= lacksBlocks;
         if (lacksBlocks && !setup.allowsGap()) {
@@ -490,7 +409,7 @@ public final class ChainRecovery implements Machine {
         if (lacksBlocks && nowMillis - extendedMillis < patience.answersMillis()) {
             return State.ASKING;
         }
-        if (chain == null
+        if (chain() == null
                 || waited < patience.settlingMillis()
                 || (!isAnswered && !lacksBlocks && waited < patience.answersMillis())) {
             return State.ASKING;

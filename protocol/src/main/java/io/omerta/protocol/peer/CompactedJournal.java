@@ -20,7 +20,7 @@ final class CompactedJournal {
                         SeenHead.withoutTheMiddle(parts.heads()),
                         KeptBeacons.latest(parts.beacons()),
                         restored.money().map(MoneyNode::lazyCheckpoint).orElse(parts.money()),
-                        parts.versions(),
+                        parts.raisedVersions(),
                         parts.members())
                 .joined();
     }

@@ -57,11 +57,11 @@ record PeerJournal(
         }
     }
 
-    /** 2 has protocol v2. 3 has routine audits, which older releases would replay to other blocks, forking the chain. */
-    private static final byte VERSION = 3;
-
-    /** Only in the journal of a chain with a gap, which older releases would replay to other heights. */
-    static final byte WITH_GAP = 4;
+    /**
+     * 2 has protocol v2. 3 has routine audits, and 4 gaps in the chain, which older releases would replay to other blocks. 4 also has
+     * restores, disputes and losses in the ledger, which they would skip or misread.
+     */
+    private static final byte VERSION = 4;
 
     /**
      * What the journal of a peer lacks that is to act with money of version 2. First comes an entry that keeps programs from it
@@ -73,7 +73,7 @@ record PeerJournal(
         PeerJournal parts = split(journal);
         List<byte[]> missing = new ArrayList<>();
         if (parts.versions.stream().noneMatch(version -> version[0] == VERSION)) {
-            missing.add(Part.VERSION.entry(new byte[] {VERSION}));
+            missing.add(versionEntry());
         }
         if (parts.money.isEmpty()) {
             believedMicros.forEach(
@@ -102,10 +102,19 @@ record PeerJournal(
             System.arraycopy(entry, Math.min(1, entry.length), content, 0, content.length);
             journal.of(entry.length == 0 ? 0 : entry[0]).add(content);
         }
-        if (journal.versions.stream().anyMatch(version -> version.length != 1 || version[0] > WITH_GAP)) {
+        if (journal.versions.stream().anyMatch(version -> version.length != 1 || version[0] > VERSION)) {
             throw new IllegalArgumentException("the journal was written by a later version of the program");
         }
         return journal;
+    }
+
+    /** The versions of a journal whose ledger this program has rewritten. */
+    List<byte[]> raisedVersions() {
+        return versions.isEmpty() ? versions : List.of(new byte[] {VERSION});
+    }
+
+    static byte[] versionEntry() {
+        return Part.VERSION.entry(new byte[] {VERSION});
     }
 
     private List<byte[]> of(int tag) {

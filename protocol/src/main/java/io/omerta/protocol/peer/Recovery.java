@@ -46,6 +46,10 @@ public final class Recovery {
     private final PeerId self;
     private final LockFetches fetches;
     private final Set<PeerId> neighbours = new TreeSet<>();
+
+    /** An answer costs up to 256 signature checks, so each question admits one. */
+    private final Set<PeerId> questioned = new TreeSet<>();
+
     private long retryMillis = FIRST_RETRY_MILLIS;
     private long concludesMillis;
     private int asked;
@@ -69,13 +73,11 @@ public final class Recovery {
                 .orElse(Long.MIN_VALUE);
     }
 
-    /** The blocks with which a steward's admissions agree again with its member list, if its chain has a gap. */
+    /** The blocks with which a steward's admissions agree again with its member list, if a restore has lost some. */
     public static List<Struct> readmissions(Peer peer) {
         PeerId self = peer.chain().owner();
         Membership members = peer.members();
-        if (!peer.stewardship().hasGap()
-                || members.number() == 0
-                || !members.steward().equals(Optional.of(self))) {
+        if (!members.steward().equals(Optional.of(self)) || !members.isNewerThan(peer.chain())) {
             return List.of();
         }
         Set<PeerId> others = new TreeSet<>(members.listed());
@@ -129,10 +131,11 @@ public final class Recovery {
             // After the owner's confirmation, a late answer can still prevent a conflict.
             if (account != null && (account.isAsking() || account.isConfirmedByOwner())) {
                 account.expect(Stream.of(joined.peer()));
-                turn.sendFrame(joined.peer(), Recall.question());
+                ask(joined.peer(), turn);
             }
         } else if (command instanceof PeerCommand.NeighbourLeft left) {
             neighbours.remove(left.peer());
+            questioned.remove(left.peer());
         } else if (input.name().equals(CONFIRM) && account != null) {
             account.confirm();
         }
@@ -177,10 +180,15 @@ public final class Recovery {
         List<PeerId> silent = account.silent();
         for (int i = 0; i < Math.min(ASKED_MAX, silent.size()); i++) {
             asked = (asked + 1) % silent.size();
-            turn.sendFrame(silent.get(asked), Recall.question());
+            ask(silent.get(asked), turn);
         }
         turn.startTimer(TIMER, retryMillis);
         retryMillis = Math.min(RETRY_MILLIS_MAX, 2 * retryMillis);
+    }
+
+    private void ask(PeerId peer, PeerTurn turn) {
+        questioned.add(peer);
+        turn.sendFrame(peer, Recall.question());
     }
 
     private void expectAll(RestoredAccount account) {
@@ -210,7 +218,7 @@ public final class Recovery {
             return false;
         } else if (!isRecall) {
             return fetches.receive(from, message.parcel(), account, turn);
-        } else if (account.isAsking() || account.isConfirmedByOwner()) {
+        } else if (questioned.remove(from)) {
             take(from, Recall.parse(message.payload()), account, turn);
         }
         return true;
@@ -282,7 +290,6 @@ public final class Recovery {
 
     private static void recordGap(RestoredAccount account, @Nullable Checkpoint head, PeerTurn turn) {
         account.noteGap();
-        turn.append(PeerJournal.Part.VERSION, new byte[] {PeerJournal.WITH_GAP});
         turn.command(
                 new SessionCommand.Record(ChainGap.after(turn.ownChain(), head).toBody()));
     }

@@ -39,9 +39,9 @@ public final class RestoredJournal {
             ChainGap gap = ChainGap.after(chain, highest == null ? null : highest.checkpoint(self.hasher()));
             blocks.add(chain.append(gap.toBody(), nowMillis, self.signer(), self.hasher())
                     .head());
-            notes.add(PeerJournal.Part.VERSION.entry(new byte[] {PeerJournal.WITH_GAP}));
         }
         if (setup.money().isPresent()) {
+            notes.add(PeerJournal.versionEntry());
             long formerMillis =
                     Math.max(nowMillis, highest == null ? 0 : highest.header().timeMillis());
             RestoredAccount.journal(nowMillis, formerMillis, hasGap, done.met())
@@ -93,7 +93,7 @@ public final class RestoredJournal {
                         SeenHead.withoutTheMiddle(parts.heads()),
                         KeptBeacons.latest(parts.beacons()),
                         restored.money().map(MoneyNode::lazyCheckpoint).orElse(parts.money()),
-                        parts.versions(),
+                        parts.raisedVersions(),
                         parts.members())
                 .joined();
     }

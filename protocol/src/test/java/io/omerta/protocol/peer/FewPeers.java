@@ -11,6 +11,7 @@ import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.TransactionSpec;
@@ -162,13 +163,31 @@ final class FewPeers {
         /** Returns once the peer acts. */
         void restore(List<byte[]> backup, Member inviter) {
             List<byte[]> found = RestoredJournal.trusting(setup, nowNanos, backup, inviter.id);
-            ChainRecovery recovery = ChainRecovery.ofBackup(setup, nowNanos, found);
+            recover(found, ChainRecovery.ofBackup(setup, nowNanos, found));
+        }
+
+        /** Starts from a disk that shows no sign of having been put back; returns whether the neighbours have revealed it. */
+        boolean startFromSnapshot(List<byte[]> snapshot) {
+            Peer past = new Peer(setup, PeerObserver.none());
+            past.on(nowNanos, new Input.Start(snapshot), new NoEffects());
+            ChainRecovery recovery = new ChainRecovery(ChainRecovery.Setup.of(
+                    setup,
+                    past,
+                    nowNanos / 1_000_000,
+                    false,
+                    asker -> Recall.of(past, asker),
+                    ChainRecovery.Patience.USUAL));
+            recover(snapshot, recovery);
+            return recovery.isCopy();
+        }
+
+        private void recover(List<byte[]> found, ChainRecovery recovery) {
             run(recovery, List.of());
             for (int seconds = 0; !recovery.state().isFinal(); seconds++) {
                 assertTrue(seconds < 700, recovery.state().meaning());
                 pass(Duration.ofSeconds(1));
             }
-            startFrom(RestoredJournal.of(setup, nowNanos, found, recovery));
+            startFrom(recovery.isCopy() ? RestoredJournal.of(setup, nowNanos, found, recovery) : found);
             pass(Duration.ofSeconds(5));
         }
 

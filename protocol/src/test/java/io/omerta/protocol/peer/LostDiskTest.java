@@ -5,13 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.chain.ChainGap;
+import io.omerta.protocol.host.Input;
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.steward.SupplyBlocks;
 import io.omerta.protocol.supply.SupplyPolicy;
 import io.omerta.protocol.wire.ByteString;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -64,6 +68,7 @@ class LostDiskTest {
         powerCut(daysLater);
 
         founder.restore(hasBackup ? backup : List.of(), server);
+
         hours(daysLater == 0 ? 0 : 2);
 
         assertTrue(founder.pay(server, 900));
@@ -74,6 +79,35 @@ class LostDiskTest {
         founder.start();
         assertTrue(founder.pay(server, 1));
         assertSettled(956);
+    }
+
+    @Test
+    void aForgottenPaymentRevealsADiskSnapshotOnce() {
+        List<byte[]> snapshot = trade();
+        powerCut(0);
+
+        assertTrue(founder.startFromSnapshot(snapshot));
+        assertTrue(founder.pay(server, 1));
+        assertFalse(founder.startFromSnapshot(founder.backup()));
+        assertSettled(51);
+    }
+
+    @Test
+    void damagedAnswersOfOnePeerNeitherStopNorReleaseIt() {
+        restoreBesideAStaleLaptop();
+        byte[] answer = Recall.of(laptop.peer, founder.id).toFrame();
+        MoneyLock last = founder.account().lastLock().orElseThrow();
+        SplittableRandom random = new SplittableRandom(5);
+
+        for (int i = 0; i < 500; i++) {
+            byte[] damaged = Arrays.copyOf(answer, i % 5 == 0 ? random.nextInt(2, answer.length) : answer.length);
+            damaged[random.nextInt(1, damaged.length)] = (byte) random.nextInt();
+            founder.take(new PeerCommand.NeighbourJoined(laptop.id).toInput());
+            founder.take(new Input.MessageReceived(2, damaged));
+        }
+
+        assertFalse(founder.hasMetTwin || founder.account().maySign());
+        assertEquals(last, founder.account().lastLock().orElseThrow());
     }
 
     /** Leaves the founder restored beside a laptop that has missed its last payment. */

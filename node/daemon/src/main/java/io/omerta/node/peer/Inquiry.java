@@ -63,7 +63,8 @@ final class Inquiry implements AutoCloseable {
                 asker -> new Recall.Answer(null, List.of()),
                 patience,
                 false,
-                formerMillis));
+                formerMillis,
+                statement -> false));
         this.host = LiveHost.start(
                 new LiveHost.Setup(
                         "inquiry",

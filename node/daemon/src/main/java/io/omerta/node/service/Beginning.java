@@ -57,6 +57,7 @@ final class Beginning {
             return peer;
         }
         if (isCopy) {
+            origin.doubt();
             log.warn("this folder was copied or restored: the node listens before it signs anything");
         }
         return LivePeer.start(

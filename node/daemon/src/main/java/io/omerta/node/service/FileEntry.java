@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
  * @param born null if the file system or the computer does not tell. An inode is often used again at once, so it is not enough
  */
 record FileEntry(String inode, @Nullable Instant born) {
-    private static final String BORN = "born";
+    static final String BORN = "born";
 
     static FileEntry of(Path file) throws IOException {
         return file.getFileSystem().supportedFileAttributeViews().contains("unix")

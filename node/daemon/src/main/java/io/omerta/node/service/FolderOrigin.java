@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
 
 /**
  * Whether a folder is the one in which its node last ran, or a copy of it, such as a backup that was put back. A file says which
@@ -19,6 +21,11 @@ final class FolderOrigin {
     private static final String RESTORING = "restoring";
     private static final String MAKING = "making";
 
+    /** From the creation of the mark to its content, at most. */
+    private static final Duration WRITING = Duration.ofSeconds(10);
+
+    private static final Duration RENEWAL = Duration.ofMinutes(1);
+
     private final Path mark;
     private final Path marked;
 
@@ -30,12 +37,33 @@ final class FolderOrigin {
 
     /** Folders of earlier versions have no mark, and are taken for originals. */
     boolean isCopy() throws IOException {
-        return Files.exists(mark) && !FileEntry.of(marked).matches(read());
+        return Files.exists(mark) && (!FileEntry.of(marked).matches(read()) || isOverwritten());
+    }
+
+    /** Copying a backup over the folder keeps all inodes. But the node only ever creates the mark anew, so its two times then differ. */
+    private boolean isOverwritten() throws IOException {
+        Instant born = read().contains(FileEntry.BORN) ? FileEntry.of(mark).born() : null;
+        return born != null
+                && Duration.between(born, Files.getLastModifiedTime(mark).toInstant())
+                                .abs()
+                                .compareTo(WRITING)
+                        > 0;
     }
 
     /** This is the original from now on. */
     void settle() {
         write(mark, () -> FileEntry.of(marked).text());
+    }
+
+    /** Creates the mark anew every minute, so that copies made during this run are told from it too. A copy is {@linkplain #doubt doubted} first. */
+    Recurring keepFresh() {
+        return new Recurring("origin", RENEWAL, RENEWAL, () -> {
+            try {
+                write(mark, this::read);
+            } catch (NodeRefusedException e) {
+                // The old mark stays valid, and the journal reports a failing disk.
+            }
+        });
     }
 
     /** The folder counts as a copy at the next start. */

@@ -42,6 +42,10 @@ final class NodeRestore {
                 .flatMap(money -> RestoreText.obstacle(money, node.names()::text)));
     }
 
+    private Optional<String> conflict() {
+        return node.look(peer -> peer.money().flatMap(RestoreText::conflict));
+    }
+
     private static boolean hasAccounts(MoneyNode money) {
         return money.books().accounts().findAny().isPresent();
     }
@@ -50,7 +54,7 @@ final class NodeRestore {
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
         if (node.peer().listening().isEmpty()) {
-            obstacle().ifPresent(warnings::add);
+            obstacle().or(this::conflict).ifPresent(warnings::add);
         }
         if (node.look(peer -> peer.gossip().isAccused(node.peerId()))) {
             warnings.add(
@@ -94,6 +98,7 @@ final class NodeRestore {
                 .map(state ->
                         "this node signs nothing yet: " + node.wrongClock().orElse(state.meaning()))
                 .or(this::obstacle)
+                .or(this::conflict)
                 .ifPresent(why -> answer.put("waiting", why));
         return answer;
     }
@@ -156,6 +161,7 @@ final class NodeRestore {
                 .past(FileJournal.read(folder.journal(), folder.synced()))
                 .money()
                 .filter(NodeRestore::hasAccounts)
-                .flatMap(money -> RestoreText.obstacle(money, folder.names()::text));
+                .flatMap(money ->
+                        RestoreText.obstacle(money, folder.names()::text).or(() -> RestoreText.conflict(money)));
     }
 }

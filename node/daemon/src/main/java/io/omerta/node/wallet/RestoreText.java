@@ -19,11 +19,7 @@ public final class RestoreText {
     /** Empty if no restore keeps the node from paying. */
     public static Optional<String> obstacle(MoneyNode money, Function<PeerId, String> names) {
         RestoredAccount account = RestoredAccount.of(money);
-        if (account.hasConflict()) {
-            return Optional.of(
-                    "this node has signed two conflicting payments, one of them before its restore, so its peers no longer"
-                            + " trust it; join the network with a new identity");
-        } else if (!account.silent().isEmpty()) {
+        if (!account.silent().isEmpty()) {
             return Optional.of("this node was restored, and has not heard from " + list(account.silent(), names)
                     + ". The last payment that it knows of: " + lastPayment(account, names)
                     + ". If there was a later one, paying now is a double spend, which can block the account for good. Wait until"
@@ -39,6 +35,14 @@ public final class RestoreText {
                 ? Optional.of(
                         "this node was restored, and is still learning which peers to ask for its last payment; try again in"
                                 + " four minutes")
+                : Optional.empty();
+    }
+
+    /** Empty unless the node has paid in the place of a payment that it had forgotten. */
+    public static Optional<String> conflict(MoneyNode money) {
+        return RestoredAccount.of(money).hasConflict()
+                ? Optional.of(
+                        "this restored node has signed two conflicting payments, so its peers no longer trust it and may confirm no further one; join the network with a new identity")
                 : Optional.empty();
     }
 

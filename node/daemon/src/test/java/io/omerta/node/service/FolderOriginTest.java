@@ -10,6 +10,7 @@ import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Instant;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -51,6 +52,17 @@ class FolderOriginTest {
     @Test
     void aCopyWithAllAttributesIsOne() throws IOException {
         Files.copy(Files.move(key, folder.resolve("original")), key, StandardCopyOption.COPY_ATTRIBUTES);
+
+        assertTrue(origin.isCopy());
+    }
+
+    @Test
+    void anOlderBackupThatIsCopiedOverTheFolderIsOne() throws IOException {
+        Assumptions.assumeTrue(FileEntry.of(key).born() != null, "the file system has no birth times");
+        Path mark = folder.resolve(FolderOrigin.FILE);
+
+        Files.write(mark, Files.readAllBytes(mark));
+        Files.setLastModifiedTime(mark, FileTime.from(Instant.now().minusSeconds(3_600)));
 
         assertTrue(origin.isCopy());
     }

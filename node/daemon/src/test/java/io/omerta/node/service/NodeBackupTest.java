@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.host.SetClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.identity.Invite;
@@ -14,6 +15,7 @@ import io.omerta.node.identity.InviteLink;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.PeerHead;
+import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.wire.PeerId;
@@ -22,11 +24,14 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -119,6 +124,30 @@ class NodeBackupTest {
                 assertTrue(node.look(Peer::chain).height() >= height);
             }
             assertEquals(0, witness.peer().book().proofs());
+        }
+    }
+
+    @Test
+    @Timeout(120)
+    void aRestoredNodeWhoseClockIsBehindSignsNothingUntilItIsSet() throws Exception {
+        Path backup = temporary.resolve("backup");
+        NodeFolder restored = new NodeFolder(temporary.resolve("restored"));
+        NodeBackup.write(made("node"), backup, null, null);
+        SetClock clock = new SetClock();
+        try (RunningNode member = TestNodes.start(made("member"), new SetClock().move(Duration.ofHours(3)))) {
+            NodeBackup.restore(backup, restored, List.of(TestNodes.address(member)), null, null, null);
+            TestNodes.configure(restored, "10 ms");
+            try (RunningNode node = TestNodes.start(restored, clock)) {
+                TestNodes.await(() -> node.wrongClock().isPresent()
+                        && node.peer().listening().equals(Optional.of(ChainRecovery.State.CLOCK_IN_DOUBT)));
+                String why = assertThrows(NodeRefusedException.class, () -> NodeRestore.requireSigning(restored, null))
+                        .getMessage();
+                assertTrue(why.contains("behind"), why);
+
+                clock.move(Duration.ofHours(3));
+
+                TestNodes.await(() -> node.peer().listening().isEmpty());
+            }
         }
     }
 

@@ -8,6 +8,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.Base64;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.bouncycastle.crypto.params.Ed25519PrivateKeyParameters;
 import org.bouncycastle.crypto.util.OpenSSHPrivateKeyUtil;
 import org.bouncycastle.crypto.util.OpenSSHPublicKeyUtil;
@@ -24,12 +26,17 @@ import org.jspecify.annotations.Nullable;
 public record SshKey(Path file, String publicKey) {
     private static final String PUBLIC = ".pub";
     private static final int LINE = 70;
+    private static final Pattern PUBLIC_KEY = Pattern.compile("\\S+ (\\S+)");
 
     /** Opens the key of a folder. A missing or damaged private key is replaced, and the public one is derived from it. */
     public static SshKey in(Path folder) throws IOException {
         Path file = Files.createDirectories(folder).resolve("id_ed25519");
         Path publicFile = folder.resolve("id_ed25519" + PUBLIC);
         Ed25519PrivateKeyParameters key = parse(read(file));
+        Matcher shown = PUBLIC_KEY.matcher(read(publicFile));
+        if (key == null && read(file).contains("-----END ") && shown.lookingAt()) {
+            return new SshKey(file, shown.group(1)); // its owner has encrypted it
+        }
         if (key == null) {
             key = create(file);
         }

@@ -31,6 +31,16 @@ class SshKeyTest {
     }
 
     @Test
+    void aCompleteKeyThatOnlyItsOwnerCanOpenStays() throws IOException {
+        SshKey key = SshKey.in(folder);
+        String encrypted = "-----BEGIN OPENSSH PRIVATE KEY-----\nAAAA\n-----END OPENSSH PRIVATE KEY-----\n";
+        Files.writeString(key.file(), encrypted);
+
+        assertEquals(key, SshKey.in(folder));
+        assertEquals(encrypted, Files.readString(key.file()));
+    }
+
+    @Test
     void aLostPublicKeyIsDerivedSoThatRunningVmsStayReachable() throws IOException {
         SshKey key = SshKey.in(folder);
         Path publicFile = Files.writeString(folder.resolve("id_ed25519.pub"), "");

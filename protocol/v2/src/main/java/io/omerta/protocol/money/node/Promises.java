@@ -387,7 +387,9 @@ final class Promises {
             return false;
         }
         MoneyLock lock = signed.get().lock();
-        if (signed.get().signers().contains(self) && lock.before() != null) {
+        if (signed.get().signers().contains(self)
+                && lock.before() != null
+                && !Objects.equals(witnessed.get(lock.before()), lock.id())) {
             promise(lock.before(), lock.id());
         }
         if (lock.account().equals(self) && !isPast(lock)) {

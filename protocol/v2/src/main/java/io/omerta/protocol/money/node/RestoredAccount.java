@@ -5,6 +5,7 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import io.omerta.protocol.money.statement.Statement;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -138,6 +139,13 @@ public final class RestoredAccount {
         return hasTwin;
     }
 
+    /** Whether a statement is a later lock of the account than the node knows, and no earlier restore explains it. */
+    public boolean isForgottenLock(byte[] statement) {
+        long laterMillis =
+                lastLock().map(last -> 1_000 * (last.startSeconds() + 1)).orElse(0L);
+        return node.isOfAnotherSelf(statement, Math.max(laterMillis, formerMillis));
+    }
+
     /** The newest lock of the account that the node has learnt of. */
     public Optional<MoneyLock> lastLock() {
         return missing.newest().or(() -> node.books().lastLock(self()));
@@ -254,7 +262,9 @@ public final class RestoredAccount {
     /** A peer has sent a closing that cannot be verified without its lock. */
     void noteClosing(Hash lock) {
         if (isAsking && closed.size() < CLOSINGS_MAX) {
-            closed.add(lock);
+            if (closed.add(lock)) {
+                node.write(closedEntry(lock));
+            }
         } else if (isAsking) {
             noteGap();
         }
@@ -297,7 +307,13 @@ public final class RestoredAccount {
                 silent.clear();
                 answered.clear();
             }
-            case GAP -> gapSeconds = Math.max(gapSeconds, entry.seconds());
+            case GAP -> {
+                if (entry.statement().length() == Hash.BYTES) {
+                    closed.add(Hash.of(entry.statement().toByteArray()));
+                } else {
+                    gapSeconds = Math.max(gapSeconds, entry.seconds());
+                }
+            }
             case MISSING -> node.parse(entry.statement()).ifPresent(missing::add);
             default -> {}
         }
@@ -314,10 +330,16 @@ public final class RestoredAccount {
                 entries.add(entry(Kind.RELEASED, restoredSeconds, isConfirmedByOwner ? 1 : 0, List.of()));
             }
         }
+        closed.forEach(lock -> entries.add(closedEntry(lock)));
         if (gapSeconds != NEVER) {
             entries.add(entry(Kind.GAP, gapSeconds, 0, List.of()));
         }
         return entries;
+    }
+
+    /** A gap that concerns one lock. */
+    private MoneyEntry closedEntry(Hash lock) {
+        return MoneyEntry.of(Kind.GAP, restoredSeconds, ByteString.of(lock.toByteArray()));
     }
 
     private static MoneyEntry entry(Kind kind, long seconds, long number, List<PeerId> peers) {

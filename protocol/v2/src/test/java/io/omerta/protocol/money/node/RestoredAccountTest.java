@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -58,6 +59,27 @@ class RestoredAccountTest {
         assertEquals(!hasGap, witness.promises().witness(next).isPresent());
         witness.advance(mesh.nowMillis + 1_000L * (MoneyTerms.DAY + 1));
         assertTrue(witness.promises().witness(next).isPresent());
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aClosingThatArrivesBeforeItsLockPreventsASecondOneAcrossARestart(boolean isRecalled) {
+        Struct lock = appointing(null);
+        mesh.runMinutes(5);
+        MoneyMesh.Node lost = mesh.nodes.get(7);
+        MoneyNode provider = restarted(
+                lost.money, RestoredAccount.journal(mesh.nowMillis, mesh.nowMillis, false, List.of(mesh.peer(0))));
+        if (isRecalled) {
+            RestoredAccount.of(provider)
+                    .recall(StatementReader.encode(lost.writer().closing(mesh.id(lock), 0, null)));
+        }
+        RestoredAccount.of(provider).answered(mesh.peer(0));
+        RestoredAccount.of(provider).conclude();
+
+        provider = restarted(provider, provider.checkpoint());
+        provider.hear(lock);
+
+        assertEquals(!isRecalled, provider.promises().close(mesh.id(lock)).isPresent());
     }
 
     private MoneyNode restarted(MoneyNode node, List<byte[]> journal) {
