@@ -130,6 +130,7 @@ public final class RunningNode implements AutoCloseable {
                 Steward.requireConfirmation(folder.supply());
             }
             this.beginning = new Beginning(folder.origin(), config.get(ConfigKey.LISTENING_MILLIS), log);
+            opened(folder.origin().keepFresh());
             CompletableFuture<Void> acting = new CompletableFuture<>();
             CompletableFuture<NeighbourClocks> asking = new CompletableFuture<>();
             this.peer = opened(beginning.start(
