@@ -6,6 +6,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.rent.socket.DeskClient;
@@ -16,7 +17,6 @@ import java.io.Writer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -63,7 +63,7 @@ record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal termi
     private Process spawn(Path log) throws IOException {
         char[] passphrase = node.passphrase();
         if (Files.exists(log)) {
-            Files.move(log, log.resolveSibling("node.log.earlier"), StandardCopyOption.REPLACE_EXISTING);
+            DurableFile.rename(log, log.resolveSibling("node.log.earlier"));
         }
         List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", IN_OWN_SESSION, "omerta"));
         command.addAll(ThisProgram.words());

@@ -12,7 +12,7 @@ enum NodeQuestion {
     CHAIN("Show the last blocks of a node's chain.", "blocks", "how many"),
     WALLET("Show the balance, debts, earnings and trust limits.", "", ""),
     TRUST(
-            "Set the trust limit for a member, and clear what it has left unpaid. One trusted or listed peer keeps this node online. A dishonest member can cost you its limit.",
+            "Set the trust limit for a member. This clears what it has left unpaid. One trusted or listed peer keeps this node online. A dishonest member can cost you its limit.",
             "peer",
             "PEER=AMOUNT, such as anna=20; PEER=0 trusts it no longer"),
     INVITE(
@@ -20,12 +20,12 @@ enum NodeQuestion {
             "address",
             "public HOST:PORT of this node; its LAN, IPv6 and mapped addresses are added"),
     CONNECT(
-            "Call a member at an address, now and after each start. Two homes connect if each calls the other.",
+            "Call a member at an address. The node repeats this after each start. Two homes connect if each calls the other.",
             "address",
             "the member's public HOST or HOST:PORT"),
     NAME("Give a peer a name to use in other commands.", "peer", "PEER=NAME; PEER= takes the name away"),
     REKEY(
-            "Rotate the network's key; the node that creates it becomes the steward. Members that do not get the new key are excluded.",
+            "Rotate the network's key. The node that creates it becomes the steward. Members that do not get the new key are excluded.",
             "key",
             "nothing for a new key, an invite that has it, or \"done\" to forget the former one"),
     RELOAD("Reload the configuration of a running node.", "", ""),

@@ -1,0 +1,78 @@
+package io.omerta.node.service;
+
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.host.HostClock;
+import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.ops.EventLog;
+import io.omerta.node.peer.NetworkTerms;
+import java.io.ByteArrayOutputStream;
+import java.io.PrintStream;
+import java.net.DatagramSocket;
+import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a node on loopback says about its connections. */
+class ConnectivityIT {
+    @TempDir
+    private Path temporary;
+
+    @Test
+    @Timeout(120)
+    void aBusyTcpPortASilentAddressAndALocalInviteAreExplained() throws Exception {
+        InetAddress loopback = InetAddress.getLoopbackAddress();
+        NodeFolder folder = new NodeFolder(temporary.resolve("node"));
+        folder.make(new NetworkKey(new byte[32]), null, List.of(), self -> NetworkTerms.founded(new TreeMap<>()));
+        ByteArrayOutputStream output = new ByteArrayOutputStream();
+        EventLog log = new EventLog(
+                new PrintStream(output, true, StandardCharsets.UTF_8),
+                ConfigKey.LogLevel.INFO,
+                ConfigKey.LogFormat.TEXT);
+        try (ServerSocket busy = new ServerSocket(0, 1, loopback);
+                ServerSocket other = new ServerSocket(0, 8, loopback);
+                DatagramSocket silent = new DatagramSocket(other.getLocalPort(), loopback)) {
+            Files.writeString(
+                    folder.config(),
+                    "listen: {address: 127.0.0.1, port: " + busy.getLocalPort() + "}\nadmin: {http: 'off'}\n");
+            try (RunningNode node = RunningNode.start(
+                    new RunningNode.Start(folder, NodeConfig.read(folder.config()), null, HostClock.system(), log))) {
+                String status = new NodeAdmin(node).status().path("connection").toString();
+                assertTrue(
+                        status.contains("no member has reached")
+                                && status.contains("cannot listen on TCP port " + node.port()),
+                        status);
+                JsonNode invite = new NodeAdmin(node)
+                        .answer(JsonNodeFactory.instance.objectNode().put("command", "invite"));
+                assertTrue(invite.path("warning").asText().contains("--open-port"));
+                assertThrows(
+                        NodeRefusedException.class, () -> node.connectivity().connect("http://bob/"));
+
+                String address = "127.0.0.1:" + silent.getLocalPort();
+                assertFalse(
+                        node.connectivity().connect(address).path("connected").asBoolean());
+                while (!output.toString(StandardCharsets.UTF_8).contains("Something accepts TCP there")) {
+                    Thread.sleep(100);
+                }
+                assertTrue(NodeExamination.connections(folder).stream()
+                        .anyMatch(finding ->
+                                finding.isProblem() && finding.detail().contains(address + " for ")));
+            }
+            assertTrue(
+                    NodeExamination.connections(folder).get(0).detail().contains("stopped; it will call 127.0.0.1:"));
+        }
+    }
+}
