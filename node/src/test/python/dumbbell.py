@@ -1,9 +1,10 @@
 #!/usr/bin/env python3
 """Measures Linux Reno on the dumbbell that DumbbellTest simulates.
 
-A bulk flow fills a link of 10 Mbit/s with a round trip of 20 ms. From 10 s on,
+A bulk flow fills each of several links for about 200 s. From 10 s on,
 a new connection sends 100 kB every 5 s. The script needs root, cc and iproute2,
 takes four minutes, and runs in two network namespaces without a way out.
+Run it on an idle computer: a stalled emulator adds delay and overflows short queues.
 """
 
 import ctypes
@@ -16,7 +17,8 @@ import time
 from concurrent.futures import ThreadPoolExecutor
 from pathlib import Path
 
-BUFFERS_MS = (30, 120, 1200)
+# Mbit/s, round trip in ms, buffer in ms
+LINKS = ((10, 20, 30), (10, 20, 120), (10, 20, 1200), (2, 100, 150))
 PROBES = 40
 PROBE_BYTES = 100_000
 CLONE_NEWNET = 0x40000000
@@ -62,20 +64,19 @@ def measure(left, right, link):
     alone = statistics.median(transfer(left, right, link, PROBE_BYTES, 0) for _ in range(9))
     start = time.monotonic()
     with ThreadPoolExecutor(8) as pool:
-        bulk = pool.submit(transfer, left, right, link, 250_000_000, start)
+        bulk = pool.submit(transfer, left, right, link, LINKS[link][0] * 25_000_000, start)
         times = [start + 10 + 5 * i for i in range(PROBES)]
         probes = list(pool.map(lambda at: transfer(left, right, link, PROBE_BYTES, at), times))
     low, median, high = statistics.quantiles(probes)
     return (
-        f"buffer {BUFFERS_MS[link]} ms: alone {alone:.3f} s, bulk {bulk.result():.1f} s,"
+        f"{LINKS[link]}: alone {alone:.3f} s, bulk {bulk.result():.1f} s,"
         f" beside it {median:.3f} s (quartiles {low:.3f}, {high:.3f})"
     )
 
 
 def main():
     right, left = new_namespace(), new_namespace()
-    os.nice(-15)  # on a busy computer the emulator would otherwise add delay
-    links = range(len(BUFFERS_MS))
+    links = range(len(LINKS))
     with tempfile.TemporaryDirectory() as folder:
         program = f"{folder}/link"
         source = Path(__file__).resolve().parents[1] / "c/link.c"
@@ -83,7 +84,7 @@ def main():
         pipes = {"stdin": subprocess.PIPE, "stdout": subprocess.PIPE, "text": True}
         with subprocess.Popen([program, str(len(links))], **pipes) as emulator:
             for link in links:
-                print(f"set {link} 10 20 {BUFFERS_MS[link]} 0 0 0", file=emulator.stdin, flush=True)
+                print("set", link, *LINKS[link], 0, 0, 0, file=emulator.stdin, flush=True)
                 emulator.stdout.readline()
                 enter(left)
                 ip(f"link set b{link} netns /proc/{os.getpid()}/fd/{right}")

@@ -25,6 +25,16 @@ class NetworkKeysIT {
             network: {preset: omerta, nodes: 12}
             """;
 
+    /** Nodes that pass a message on, to a node that depends on all they were told. */
+    private static final String RELAY =
+            """
+            while read -r event; do case $event in
+            *reset*) n=0; echo "[{\\"do\\":\\"declare\\",\\"messages\\":[\\"m\\"]}]";;
+            *start*|*message*) n=$(((n * 31 + ${#event}) % 10007)); echo "[{\\"do\\":\\"send\\",\\"to\\":$((n % 12)),\\"type\\":\\"m\\",\\"body\\":0}]";;
+            *) echo [];;
+            esac; done
+            """;
+
     /** What makes a workload act within the duration. */
     private static final Map<String, String> WORKLOADS = Map.of(
             "block-propagation",
@@ -39,6 +49,8 @@ class NetworkKeysIT {
             "days: 1",
             "plan",
             "challenge: {name: idle, title: Idle, world: {nodes: 11}, means: {accounts: [{name: thief}], moves: [wait]}, bound: {}}",
+            "program",
+            "command: [sh, -c, '" + RELAY.replace('\n', ' ') + "']",
             "sessions",
             "sessions: 3, session_duration: 10 s",
             "protocol",
@@ -51,6 +63,7 @@ class NetworkKeysIT {
             Map.entry("regions", "{asia: 1}"),
             Map.entry("connections", "{dsl: 1}"),
             Map.entry("contention", "queues"),
+            Map.entry("buffer", "10 ms"),
             Map.entry("loss", "off"),
             Map.entry("transport", "reliable"),
             Map.entry("delay_law", "{law: constant}"),

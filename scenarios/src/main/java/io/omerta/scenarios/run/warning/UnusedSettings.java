@@ -8,6 +8,7 @@ import io.omerta.scenarios.run.MeshNetwork;
 import io.omerta.scenarios.run.model.MeshModel;
 import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.network.fault.Link;
 import io.omerta.sim.network.fault.NodeSelection;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.RecordedChurn;
@@ -123,6 +124,9 @@ public final class UnusedSettings {
         for (int i = 0; i < mesh.faults().size(); i++) {
             Fault fault = mesh.faults().get(i);
             addIfNobody("faults[" + i + "]", fault.nodes(), scenario, idle);
+            if (fault instanceof Link link) {
+                addIfNobody("faults[" + i + "].to", link.to(), scenario, idle);
+            }
             if (fault instanceof RecordedChurn churn) {
                 UnusedTraceHosts.add(i, churn, scenario, idle);
             }

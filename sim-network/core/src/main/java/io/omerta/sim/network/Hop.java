@@ -33,9 +33,14 @@ final class Hop {
     @Nullable
     Hop next;
 
-    /** Next in the same queue. */
+    // Its neighbours in the queue, and its number in the order of booking.
+    @Nullable
+    Hop ahead;
+
     @Nullable
     Hop behind;
+
+    long ticket;
 
     /** Propagation from the link before. */
     long delay;

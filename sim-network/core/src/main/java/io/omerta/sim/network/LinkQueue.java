@@ -1,11 +1,16 @@
 package io.omerta.sim.network;
 
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import org.jspecify.annotations.Nullable;
 
 /** One direction of a link: its rate, and the turns that are booked on it, first in, first out. */
 final class LinkQueue {
+    /** The ticket of the first turn ever. */
+    static final long ALL = 0;
+
+    private static final long NONE = Long.MAX_VALUE;
+
     private double nanosPerByte;
     private double rateFactor = 1;
     private @Nullable Hop first;
@@ -13,8 +18,10 @@ final class LinkQueue {
     private long freeNanos;
     private long bookedNanos;
 
-    /** Whether its turns have to be booked again. */
-    boolean stale;
+    private long tickets;
+
+    /** The first turn that has to be booked again. Changes mostly affect the last few turns of a long queue. */
+    private long staleTicket = NONE;
 
     LinkQueue(double nanosPerByte) {
         this.nanosPerByte = nanosPerByte;
@@ -64,6 +71,8 @@ final class LinkQueue {
         hop.end = Math.max(hop.start + hop.duration(), hop.tail);
         freeNanos = hop.end;
         bookedNanos += hop.end - hop.start;
+        hop.ticket = tickets++;
+        hop.ahead = last;
         if (last == null) {
             first = hop;
         } else {
@@ -75,23 +84,9 @@ final class LinkQueue {
     /** Forgets the turns that have ended. */
     void release(long now) {
         while (first != null && first.end <= now && first.state != Hop.State.WAITING) {
-            Hop ended = first;
-            ended.state = Hop.State.OVER;
-            first = ended.behind;
-            ended.behind = null;
+            first.state = Hop.State.OVER;
+            unlink(first);
         }
-        if (first == null) {
-            last = null;
-        }
-    }
-
-    /** The turns that have not ended, in order. */
-    List<Hop> turns(long now) {
-        List<Hop> turns = new ArrayList<>();
-        for (Hop hop = current(now); hop != null; hop = hop.behind) {
-            turns.add(hop);
-        }
-        return turns;
     }
 
     /** The first turn that has not ended. */
@@ -101,14 +96,45 @@ final class LinkQueue {
         return first;
     }
 
-    /** Empties the queue and returns its turns. */
-    List<Hop> clear(long now) {
-        List<Hop> turns = turns(now);
-        turns.forEach(hop -> hop.behind = null);
-        bookedNanos = busyNanos(now);
-        freeNanos = Math.min(freeNanos, now);
-        first = null;
-        last = null;
-        return turns;
+    /** Notes that the turns from this one on have to be booked again, and returns whether none had to before. */
+    boolean markStale(long ticket) {
+        boolean wasSound = staleTicket == NONE;
+        staleTicket = Math.min(staleTicket, ticket);
+        return wasSound;
+    }
+
+    Deque<Hop> removeStale(long now) {
+        long ticket = staleTicket;
+        staleTicket = NONE;
+        return removeFrom(ticket, now);
+    }
+
+    /** Removes the turns from this one on that have not ended, and returns them in order. */
+    Deque<Hop> removeFrom(long ticket, long now) {
+        release(now);
+        long busyNanos = busyNanos(now);
+        Deque<Hop> removed = new ArrayDeque<>();
+        while (last != null && last.ticket >= ticket) {
+            removed.addFirst(last);
+            unlink(last);
+        }
+        freeNanos = last == null ? Math.min(freeNanos, now) : last.end;
+        bookedNanos = busyNanos + Math.max(0, freeNanos - now);
+        return removed;
+    }
+
+    private void unlink(Hop hop) {
+        if (hop.ahead == null) {
+            first = hop.behind;
+        } else {
+            hop.ahead.behind = hop.behind;
+        }
+        if (hop.behind == null) {
+            last = hop.ahead;
+        } else {
+            hop.behind.ahead = hop.ahead;
+        }
+        hop.ahead = null;
+        hop.behind = null;
     }
 }

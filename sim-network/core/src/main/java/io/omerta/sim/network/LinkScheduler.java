@@ -159,7 +159,7 @@ final class LinkScheduler {
         if (hop.state != State.BOOKED) {
             expect(hop, since + hop.delay);
         } else if (shortened || hop.end < hop.earliestEnd()) {
-            markStale(hop.link);
+            markStale(hop.link, hop.ticket);
         }
     }
 
@@ -229,17 +229,15 @@ final class LinkScheduler {
         }
     }
 
-    private void markStale(LinkQueue link) {
-        if (!link.stale) {
-            link.stale = true;
+    private void markStale(LinkQueue link, long ticket) {
+        if (link.markStale(ticket)) {
             stale.add(link);
         }
     }
 
     private void rebookStale() {
         for (LinkQueue link = stale.poll(); link != null; link = stale.poll()) {
-            link.stale = false;
-            for (Hop hop : link.clear(kernel.now())) {
+            for (Hop hop : link.removeStale(kernel.now())) {
                 if (hop.isQueued()) {
                     rebook(hop);
                 }
@@ -281,15 +279,15 @@ final class LinkScheduler {
                 expect(hop, now);
             }
         }
-        markStale(queues.uplink(node));
-        markStale(queues.downlink(node));
+        markStale(queues.uplink(node), LinkQueue.ALL);
+        markStale(queues.downlink(node), LinkQueue.ALL);
         rebookStale();
     }
 
     /** Drops what has not left a node in full. */
     void emptyUplink(int node) {
         List<Transit> lost = new ArrayList<>();
-        queues.uplink(node).clear(kernel.now()).forEach(hop -> addWithDuplicate(hop.transit, lost));
+        queues.uplink(node).removeFrom(LinkQueue.ALL, kernel.now()).forEach(hop -> addWithDuplicate(hop.transit, lost));
         drop(lost, DropReason.SENDER_DOWN);
     }
 
@@ -337,7 +335,7 @@ final class LinkScheduler {
     private void abandon(@Nullable Hop first) {
         for (Hop hop = first; hop != null; hop = hop.next) {
             if (hop.state == State.BOOKED && hop.end > kernel.now()) {
-                markStale(hop.link);
+                markStale(hop.link, hop.ticket);
             }
             cancel(hop);
             hop.state = State.OVER;

@@ -91,17 +91,6 @@ public final class FaultSchema implements FaultKinds {
             new ProbabilitySchema("a fraction", new Range(0, false, 1, true)),
             "Fraction of their rate at which links run; overlapping throttles multiply.");
 
-    private static final Key<NodeSelector> FROM =
-            Key.required("from", SelectorSchema.END, "The sender, or a set of nodes.");
-    private static final Key<NodeSelector> TO =
-            Key.required("to", SelectorSchema.END, "The receiver, or a set of nodes.");
-    private static final Key<Long> ADDED_DELAY =
-            Key.withDefault("delay", QuantitySchema.durationAtLeast(0), "0 s", "Added to the delay of each message.");
-    private static final Key<Double> ADDED_LOSS =
-            Key.withDefault("loss", ProbabilitySchema.probability(), "0", "Loss probability, on top of other loss.");
-    private static final Key<Boolean> SYMMETRIC = Key.withDefault(
-            "symmetric", new BooleanSchema(), "true", "Whether it also applies in the reverse direction.");
-
     private static final List<Kind<? extends Fault>> KINDS = List.of(
             new Kind<>(
                     "partition",
@@ -190,22 +179,7 @@ public final class FaultSchema implements FaultKinds {
                     "clog",
                     "Messages to nodes are held and arrive in order when it ends.",
                     List.of(),
-                    fields -> new Fault.Clog(fields.get(AT), fields.get(DURATION), fields.get(NODES))),
-            new Kind<>(
-                    "link",
-                    "The path between two nodes, or two sets of nodes, is slow or lossy.",
-                    ObjectSchema.<Fault>of(
-                                    "a fault",
-                                    List.of(AT, DURATION, FROM, TO, ADDED_DELAY, ADDED_LOSS, SYMMETRIC),
-                                    fields -> new Link(
-                                            fields.get(AT),
-                                            fields.get(DURATION),
-                                            fields.get(FROM),
-                                            fields.get(TO),
-                                            fields.get(ADDED_DELAY),
-                                            fields.get(ADDED_LOSS),
-                                            fields.get(SYMMETRIC)))
-                            .checking(FaultSchema::checkLink)));
+                    fields -> new Fault.Clog(fields.get(AT), fields.get(DURATION), fields.get(NODES))));
 
     @Override
     public List<Kind<? extends Fault>> kinds() {
@@ -217,17 +191,6 @@ public final class FaultSchema implements FaultKinds {
         List<Key<?>> all = Stream.concat(Stream.<Key<?>>of(AT, DURATION, NODES), keys.stream())
                 .toList();
         return new Kind<>(name, prose, ObjectSchema.of("a fault", all, binder));
-    }
-
-    private static void checkLink(Fields fields) {
-        if (!fields.isGiven(ADDED_DELAY) && !fields.isGiven(ADDED_LOSS)) {
-            fields.problem(FROM, fields.reading().label() + " changes nothing", "add delay or loss");
-        }
-        if (fields.find(FROM) instanceof NodeSelector.Ids from
-                && from.ids().size() == 1
-                && from.equals(fields.find(TO))) {
-            fields.problem(TO, "a path needs two different nodes", "");
-        }
     }
 
     private static void checkGroups(Fields fields) {
