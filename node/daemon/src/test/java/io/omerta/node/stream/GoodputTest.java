@@ -54,10 +54,11 @@ class GoodputTest {
         assertTrue(result.mbit().get(1) > 4, result.toString());
     }
 
-    @Test
-    void aLongQueueIsNotFilled() {
-        Result result = clean(20, 20, 1_000).withStream().measure(5, 10);
-        assertTrue(result.queueMillis() < 250, result.toString());
+    @ParameterizedTest
+    @CsvSource({"20, 20, 250", "40, 200, 100"})
+    void aLongQueueIsNotFilled(int mbit, int roundTrip, int delayMax) {
+        Result result = clean(mbit, roundTrip, 1_000).withStream().measure(5, 10);
+        assertTrue(result.queueMillis() < delayMax, result.toString());
     }
 
     @Test

@@ -6,7 +6,7 @@ package io.omerta.node.transfer;
  * where a queue is full; without such a queue when a fifth is, or when {@link LossRate} finds congestion over several rounds.
  * It also shrinks while a queue holds a second or more, as those of some modems do without dropping anything; a queue
  * that stays when the window is at its smallest is somebody else's, and counts as part of the path. Otherwise it grows.
- * It never falls below the ten that RFC 6928 lets everybody begin with, nor grows beyond twice the bandwidth-delay product.
+ * It never falls below the ten that RFC 6928 lets everybody begin with, nor grows far beyond the bandwidth-delay product.
  */
 final class CongestionControl {
     static final int WINDOW_MIN = 10;
@@ -15,6 +15,11 @@ final class CongestionControl {
     private static final int CAP_MIN = 512;
 
     private static final int CAP_MAX = 4_096;
+
+    /** What the cap allows beyond one round trip finds a higher rate, and otherwise stands in the queue. */
+    private static final double CAP_ROUND_TRIPS = 1.25;
+
+    private static final long JITTER_NANOS = 20_000_000;
 
     /** The share of the highest measured rate that is remembered a round later. */
     private static final double RATE_MEMORY = 0.95;
@@ -132,7 +137,7 @@ final class CongestionControl {
     }
 
     private double cap() {
-        return Math.max(CAP_MIN, Math.min(CAP_MAX, 2 * piecesPerNano * shortest));
+        return Math.max(CAP_MIN, Math.min(CAP_MAX, piecesPerNano * (CAP_ROUND_TRIPS * shortest + JITTER_NANOS)));
     }
 
     /**
