@@ -8,6 +8,7 @@ import pandas as pd
 import pytest
 
 from omerta import sim
+from omerta.sim._serve import Host
 
 MODEL = """
 import helper
@@ -20,6 +21,7 @@ class Node(sim.Node):
     metrics = {"degree": "", "delay": "ms"}
 
     def start(self):
+        open("data.txt").close()
         print("hello from", self.id)
         self.sample("degree", len(self.neighbours) * self.settings["scale"])
         for peer in self.neighbours:
@@ -38,6 +40,7 @@ def scenario(tmp_path, monkeypatch):
     monkeypatch.delenv("PYTHONUNBUFFERED", raising=False)
     Path("model.py").write_text(MODEL)
     Path("helper.py").touch()
+    Path("data.txt").touch()
     workload = {"type": "program", "command": ["python3", Path("model.py")], "settings": {"scale": 1}}
     return {"replications": 1, "duration": "1 s", "workload": workload}
 
@@ -49,7 +52,7 @@ def test_a_graph_and_a_data_frame_define_the_network(scenario, capsys, monkeypat
     preset = {"delays": delays, "measured": "one-way"}
     scenario["network"] = {"preset": preset, "nodes": 4, "overlay": {"type": "file", "path": graph}}
 
-    with pytest.warns(UserWarning, match="scael|helper.py|disconnected"):
+    with pytest.warns(UserWarning, match="scael|workload.files|disconnected"):
         result = sim.run(scenario, set={"workload.settings.scael": 2})
 
     assert result.outcome == "held"
@@ -57,6 +60,7 @@ def test_a_graph_and_a_data_frame_define_the_network(scenario, capsys, monkeypat
     assert result.estimates.set_index("name")["value"]["program.delay"] == 20
     assert result.estimates.set_index("name")["value"]["network.sent"] == 4
     assert "scael has no effect" in str(result.warnings)
+    assert "add data.txt" in str(result.warnings)
     assert "add helper.py" in str(result.warnings)
     assert capsys.readouterr().err.count("hello from 3") == 1
     assert not list(result.folder.glob("charts/*.png"))
@@ -65,10 +69,11 @@ def test_a_graph_and_a_data_frame_define_the_network(scenario, capsys, monkeypat
     assert [row["value"] for row in result.table("samples-degree")] == [1, 0, 1, 2]
 
 
+@pytest.mark.filterwarnings("error::UserWarning")
 def test_a_sweep_on_a_topology_has_a_column_for_its_axis(scenario):
     line = nx.Graph([("a & b", "c", {"latency": "10 ms"}), ("c", "é", {"latency": "30 ms"})])
     scenario["network"] = {"preset": {"topology": line}, "nodes": "measured"}
-    scenario["workload"]["files"] = ["helper.py"]
+    scenario["workload"]["files"] = ["helper.py", "data.txt"]
     axis = {"key": "workload.settings.scale", "values": range(1, 3)}
     scenario["sweep"] = {"axes": [axis], "metrics": ["program.degree", "program.delay.max"]}
 
@@ -88,10 +93,22 @@ def test_errors_name_their_cause(scenario, monkeypatch):
         sim.run(scenario)
 
 
-def test_a_generator_is_refused_since_it_would_never_run():
-    class Process(sim.Node):
-        def start(self):
-            yield
+def process(*arguments):
+    yield
 
-    with pytest.raises(TypeError, match="cannot be async or yield"):
-        sim.serve(Process)
+
+@pytest.mark.parametrize(
+    ("start", "message"),
+    [
+        (process, "process cannot be async or yield"),
+        (lambda node: node.after(1, process), "process cannot be async or yield"),
+        (lambda node: setattr(node, "id", 7), "'id' .* has no setter"),
+        (lambda node: node.nodes[1].send(0, "hi"), "node 1 can act only in its own"),
+    ],
+)
+def test_a_mistake_that_would_give_a_wrong_result_is_refused(start, message):
+    host = Host(type("Model", (sim.Node,), {"start": start}))
+    fields = {"version": 1, "seed": 1, "nodes": 2, "settings": {}, "node": 0, "name": "a", "now": 0, "id": 0}
+
+    with pytest.raises((TypeError, AttributeError, RuntimeError), match=message):
+        [host.answer({"event": event, **fields}) for event in ("reset", "start", "wake")]

@@ -55,24 +55,21 @@ class Node:
     checks: ClassVar[Mapping[str, str]] = {}
     """Id to statement, for `check`."""
 
-    id: int
-    """Its number, from 0."""
     name: str
     """Its name in the scenario."""
-    nodes: Sequence[Self]
-    """All nodes by id. Read them in checks and metrics; the protocol itself should use messages."""
     settings: Mapping[str, Any]
     """`workload.settings` of the scenario."""
     random: Random
     """Seeded by the replication and the node."""
     disk: dict[Any, Any]
     """Survives a crash, unless the disk is lost."""
-    up: bool
-    """False while it is crashed."""
     now_ns: int
     """Its own clock in nanoseconds."""
 
     _sim: Replication
+    _sim_id: int
+    _sim_up: bool
+    _sim_nodes: Sequence[Self]
     _sim_timers: Callbacks
 
     def start(self) -> None:
@@ -84,6 +81,21 @@ class Node:
 
     def end(self) -> None:
         """Called for every node, crashed or not, when the run ends. It may `sample` and `check`."""
+
+    @property
+    def id(self) -> int:
+        """Its number, from 0."""
+        return self._sim_id
+
+    @property
+    def up(self) -> bool:
+        """False while it is crashed."""
+        return self._sim_up
+
+    @property
+    def nodes(self) -> Sequence[Self]:
+        """All nodes by id. Read them in checks and metrics; the protocol itself should use messages."""
+        return self._sim_nodes
 
     @property
     def now(self) -> float:
@@ -112,7 +124,7 @@ class Node:
         return Timer(self, timer)
 
     def busy(self, seconds: float) -> None:
-        """Charges processing time: later messages and timers, and the node's next events, wait that long."""
+        """Charges processing time: later messages, timers, samples and states, and the node's next events, wait."""
         nanoseconds = round(seconds * 1e9)
         self._sim_act(f'{{"do":"busy","for":{nanoseconds}}}')
         self.now_ns += nanoseconds

@@ -1,15 +1,14 @@
 """The program's side of the protocol in scenarios/docs/programs.md."""
 
-import inspect
 import json
 import os
 import random
 import signal
 import sys
-from collections.abc import Iterator, Mapping
-from pathlib import Path
+from collections.abc import Callable, Coroutine, Generator, Iterator, Mapping
 from typing import Any
 
+from omerta.sim._inputs import INPUTS
 from omerta.sim._node import Node, Replication, encode
 
 VERSION = 1
@@ -39,12 +38,21 @@ class Settings(Mapping[str, Any]):
         return repr(self._values)
 
 
+def require_finished(result: object) -> None:
+    """The body of a generator or coroutine would never run."""
+    if isinstance(result, Generator | Coroutine):
+        raise TypeError(f"{getattr(result, '__qualname__', result)} cannot be async or yield; wait with self.after")
+
+
+def call(method: Callable[[], object]) -> None:
+    require_finished(method())
+
+
 class Host:
     """Holds the nodes, and turns each event into a line of effects."""
 
-    def __init__(self, node_class: type[Node], unlisted: list[str]) -> None:
+    def __init__(self, node_class: type[Node]) -> None:
         self.node_class = node_class
-        self.unlisted = unlisted
         self.replication = Replication()
         self.settings = Settings({})
         self.nodes: list[Node] = []
@@ -55,10 +63,12 @@ class Host:
             node = self.replication.acting = self.nodes[event["node"]]
             node.now_ns = event["now"]
             if kind == "message":
-                node.receive(event["from"], event["type"], event["body"])
+                result: object = node.receive(event["from"], event["type"], event["body"])
             else:
                 callback, arguments = node._sim_timers.pop(event["id"])
-                callback(*arguments)
+                result = callback(*arguments)
+            if result is not None:
+                require_finished(result)
         else:
             {"reset": self.reset, "start": self.start, "crash": self.crash, "end": self.end}[kind](event)
         effects = self.replication.effects
@@ -81,25 +91,25 @@ class Host:
     def create(self, id: int, stream: random.Random, disk: dict[Any, Any]) -> Node:
         """`__init__` runs at the start, so that it can use all attributes and methods."""
         node = self.node_class.__new__(self.node_class)
-        node.id, node.random, node.disk, node.up = id, stream, disk, True
-        node.nodes, node.settings = self.nodes, self.settings
+        node._sim_id, node.random, node.disk, node._sim_up = id, stream, disk, True
+        node._sim_nodes, node.settings = self.nodes, self.settings
         node._sim, node._sim_timers = self.replication, {}
         return node
 
     def start(self, event: dict[str, Any]) -> None:
         node = self.nodes[event["node"]]
-        if not node.up:
-            node = self.nodes[node.id] = self.create(node.id, node.random, node.disk)
+        if not node._sim_up:
+            node = self.nodes[event["node"]] = self.create(event["node"], node.random, node.disk)
         node.name, node.now_ns = event["name"], event["now"]
         if "neighbours" in event:
             node.neighbours = event["neighbours"]
         self.replication.acting = node
         self.node_class.__init__(node)
-        node.start()
+        call(node.start)
 
     def crash(self, event: dict[str, Any]) -> None:
         node = self.nodes[event["node"]]
-        node.up = False
+        node._sim_up = False
         node._sim_timers.clear()
         if event["disk_lost"]:
             node.disk = {}
@@ -108,36 +118,24 @@ class Host:
         self.replication.acting = None
         for node in self.nodes:
             node.now_ns = event["now"]
-            node.end()
+            call(node.end)
         for name in sorted(self.settings.unread):
             self.emit(do="warn", text=f"workload.settings.{name} has no effect: no node read it", unanimous=True)
-        if self.unlisted:
-            names = ", ".join(self.unlisted)
-            self.emit(do="warn", text=f"replays and sweeps miss modules that are not in workload.files; add {names}")
+        for name in INPUTS.unlisted() if INPUTS else ():
+            self.emit(
+                do="warn", text=f"replays and sweeps miss a file that the model reads; add {name} to workload.files"
+            )
 
     def emit(self, **effect: object) -> None:
         self.replication.effects.append(encode(effect))
 
 
-def unlisted_modules() -> list[str]:
-    """The imported files of the working directory that Omerta has not recorded."""
-    here = Path.cwd()
-    known = [(here / name).resolve() for name in os.environ.get("OMERTA_PROGRAM_FILES", "").splitlines()]
-    known += [Path(__file__).parents[1], Path(os.__file__).parent]
-    names = {str(getattr(module, "__dict__", {}).get("__file__")) for module in list(sys.modules.values())}
-    files = [Path(name) for name in names if name.startswith(os.path.join(here, "")) and "-packages/" not in name]
-    return sorted(str(file.relative_to(here)) for file in files if not any(map(file.resolve().is_relative_to, known)))
-
-
 def serve(node_class: type[Node]) -> None:
     """Answers Omerta's events until it closes standard input. From here on, `print` goes to standard error."""
-    for method in (node_class.start, node_class.receive, node_class.end):
-        if inspect.isgeneratorfunction(method) or inspect.iscoroutinefunction(method):
-            raise TypeError(f"{method.__qualname__} cannot be async or yield; wait with self.after")
     if sys.stdin.isatty():
         sys.exit("this is a model; name it in a scenario's workload.command, then: omerta run SCENARIO")
     signal.signal(signal.SIGINT, signal.SIG_DFL)
-    answer = Host(node_class, unlisted_modules()).answer
+    answer = Host(node_class).answer
     decode = json.JSONDecoder().raw_decode
     with open(os.dup(1), "wb") as answers:
         os.dup2(2, 1)  # also for native libraries and child processes

@@ -9,11 +9,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.cli.process.ThisProgram;
 import io.omerta.scenarios.load.yaml.Confinement;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -123,6 +126,27 @@ class ProgramIT {
         assertEquals(started, user.read("pids"));
     }
 
+    @ParameterizedTest
+    @CsvSource({"pause, 1500 ms, '1,0,1 3,0,2'", "crash, 1500 ms, '1,0,1 3.5,0,1 4.5,0,2'", "pause, 4 s, '1,0,1 2,0,2'"
+    })
+    void aSampleAfterWorkCountsOnlyOnceThatIsDone(String fault, String at, String rows) throws IOException {
+        String work = "{\"do\":\"busy\",\"for\":%de9},{\"do\":\"sample\",\"name\":\"x\",\"value\":%d}";
+        program(
+                "start\",\"node\":0,\"now",
+                "echo '[" + String.join(",", work.formatted(1, 1), work.formatted(1, 2), work.formatted(9, 3)) + "]'");
+        user.omerta(0, "run ~/m/s.yaml", "faults=[{type: " + fault + ", at: " + at + ", duration: 1 s, nodes: all}]");
+        try (InputStream table =
+                new GZIPInputStream(Files.newInputStream(user.folder().resolve("out/latest/samples-x.csv.gz")))) {
+            assertEquals(
+                    List.of(rows.split(" ")),
+                    new String(table.readAllBytes(), StandardCharsets.UTF_8)
+                            .lines()
+                            .skip(1)
+                            .map(row -> row.split(",", 5)[4])
+                            .toList());
+        }
+    }
+
     @Test
     void nondeterminismIsShownAtItsFirstEvent() throws IOException {
         program("node\":1,\"now", "x=$$; " + SAMPLE);
@@ -139,6 +163,7 @@ class ProgramIT {
                 "start",
                 "x=$(cat ../lib/deep/x $1); echo '[{\"do\":\"send\",\"to\":0,\"type\":\"ping\",\"body\":\"'$x'\"}]'");
         user.write("lib/deep/x", "1");
+        user.write("lib/.env", "secret");
         user.write("m/more.txt", "2");
         user.write(
                 "m/s.yaml",
@@ -157,6 +182,7 @@ class ProgramIT {
 
         assertSays(user.omerta(0, "replay ~/out/latest"), "identical");
         assertSays(user.read("out/latest/scenario.resolved.yaml"), "f: more.txt");
+        assertFalse(user.read("out/latest/manifest.json").contains(".env"));
         try (DirectoryStream<Path> parts =
                 Files.newDirectoryStream(user.folder().resolve("out/s"), "parts-*")) {
             user.omerta(0, "merge --out ~/merged " + parts.iterator().next());

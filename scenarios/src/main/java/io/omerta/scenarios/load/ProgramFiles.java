@@ -159,7 +159,7 @@ final class ProgramFiles {
                 : PluginFolder.walk(
                                 root, below -> below.endsWith("__pycache__") || below.equals(results), FILES_MAX + 1)
                         .stream()
-                        .filter(file -> !String.valueOf(file.getFileName()).startsWith(".omerta-"))
+                        .filter(file -> !String.valueOf(file.getFileName()).startsWith("."))
                         .map(root::relativize)
                         .sorted()
                         .toList();

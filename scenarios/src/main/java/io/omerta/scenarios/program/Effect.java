@@ -102,20 +102,20 @@ final class Effect {
         }
     }
 
-    /** Whether two answers differ only in layout and in the order of an effect's fields. */
+    /** Whether two answers differ only in layout, warnings and the order of an effect's fields. */
     static boolean areAlike(byte[] one, byte[] other) {
         try {
-            return parse(one).stream()
-                    .map(Effect::content)
-                    .toList()
-                    .equals(parse(other).stream().map(Effect::content).toList());
+            return content(one).equals(content(other));
         } catch (InvalidAnswer wrong) {
             return false;
         }
     }
 
-    private List<Object> content() {
-        return List.of(kind, fields);
+    private static List<List<Object>> content(byte[] answer) {
+        return parse(answer).stream()
+                .filter(effect -> effect.kind != Kind.WARN)
+                .map(effect -> List.<Object>of(effect.kind, effect.fields))
+                .toList();
     }
 
     private static InvalidAnswer notEffects(String reason) {

@@ -47,6 +47,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     private final WorkloadContext context;
     private final Network network;
     private final ProgramTimers timers;
+    private final AfterWork work;
     private final Map<String, Integer> messageKinds = new LinkedHashMap<>();
     private final Map<String, Samples> metrics = new LinkedHashMap<>();
     private final Map<String, Invariant> invariants = new LinkedHashMap<>();
@@ -60,6 +61,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         this.declaration = declaration;
         this.context = context;
         this.network = context.network();
+        this.work = new AfterWork(network);
         this.timers = new ProgramTimers(network, this::onWake);
         for (String type : declaration.messages()) {
             String fields = ",\"type\":" + quoted(type) + ",\"body\":";
@@ -145,6 +147,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         if (finished()) {
             return;
         }
+        work.advance(node);
         byte[] head = event.toString().getBytes(StandardCharsets.UTF_8);
         byte[] line = Arrays.copyOf(head, head.length + body.length + 2);
         System.arraycopy(body, 0, line, head.length, body.length);
@@ -175,13 +178,17 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
             case SEND -> send(running(node, effect), effect);
             case WAKE -> timers.start(running(node, effect), effect);
             case CANCEL -> timers.cancel(running(node, effect), effect);
-            case BUSY -> network.busy(running(node, effect), effect.nanos("for"));
+            case BUSY -> work.busy(running(node, effect), effect.nanos("for"));
             case STATE -> {
                 String detail = effect.detail();
-                network.reportState(present(node, effect), effect.text("name"), () -> detail);
+                String name = effect.text("name");
+                work.then(present(node, effect), () -> network.reportState(node, name, () -> detail));
             }
-            case SAMPLE -> Declaration.find(metrics, effect.text("name"), "metrics")
-                    .add(network.kernel().now(), node, effect.number("value"));
+            case SAMPLE -> {
+                Samples samples = Declaration.find(metrics, effect.text("name"), "metrics");
+                double value = effect.number("value");
+                work.then(node, () -> samples.add(network.kernel().now(), node, value));
+            }
             case CHECK -> {
                 String detail = effect.detail();
                 Declaration.find(invariants, effect.text("id"), "checks")

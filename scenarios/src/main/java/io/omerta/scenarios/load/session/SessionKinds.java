@@ -5,10 +5,10 @@ import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.schema.UnionSchema;
 import java.util.List;
 
-/** Declares the workloads that run sessions of the protocol. */
+/** Declares sessions of the protocol as a workload. */
 public final class SessionKinds implements WorkloadKinds {
     @Override
     public List<UnionSchema.Kind<? extends WorkloadSpec>> kinds() {
-        return List.of(SessionsSchema.KIND, ClubSchema.KIND);
+        return List.of(SessionsSchema.KIND);
     }
 }

@@ -7,7 +7,7 @@ network: {preset: omerta, nodes: 7, loss: off}
 workload:
   type: program
   command: [python3, model.py]
-  files: []    # add the modules and data that model.py reads
+  # files: [lib/, data.csv]    # other modules and data that model.py reads
   settings: {quorum: 4}
 sweep:
   axes:
