@@ -123,7 +123,7 @@ final class LinkQueueTest {
     @Test
     void lostMessagesCannotFillTheUplinkBeyondItsLimit() {
         TestNetwork network = TestNetwork.of(TestNetworks.fast(3), Contention.QUEUES, TURN);
-        network.faults(new Fault.Loss(0, MILLIS, TestNetwork.nodes(1), 1, null));
+        network.faults(new Fault.Loss(0, 2 * MILLIS, TestNetwork.nodes(1), 1, null));
         for (int i = 0; i < 5; i++) {
             network.sendAt(1, 0, 1, 1000, i);
         }
@@ -131,10 +131,10 @@ final class LinkQueueTest {
         assertEquals(
                 List.of(
                         DropReason.LOSS,
-                        DropReason.LOSS,
                         DropReason.QUEUE_FULL,
                         DropReason.QUEUE_FULL,
-                        DropReason.QUEUE_FULL),
+                        DropReason.QUEUE_FULL,
+                        DropReason.LOSS),
                 network.dropReasons());
         assertEquals(List.of(1 + NEAR_NANOS + 3 * TURN), network.arrivalTimes());
     }
