@@ -49,4 +49,4 @@ workload:
 variants:
   - {name: all-rules}
   - {name: after-twenty-minutes, set: {workload.without: [hour]}}
-  - {name: mixed-grace, set: {workload.grace: 14 d, workload.attack.graces: [0 d, 7 d, 14 d]}}
+  - {name: mixed-grace, set: {workload.grace: 14 d, workload.attack.graces: [0 d, 1 d, 7 d, 14 d]}}

@@ -43,4 +43,4 @@ workload:
 variants:
   - {name: divided-for-20-minutes}
   - {name: divided-for-two-hours, set: {workload.news.split_for: 2 h}}
-  - {name: mixed-grace, set: {workload.grace: 14 d, workload.attack.graces: [0 d, 7 d, 14 d]}}
+  - {name: mixed-grace, set: {workload.grace: 14 d, workload.attack.graces: [0 d, 1 d, 7 d, 14 d]}}

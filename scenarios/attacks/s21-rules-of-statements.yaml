@@ -64,4 +64,4 @@ variants:
         - {type: lock, at: 5 h, lock: sale-1, by: mule-1, to: [node_0], amount: 98 cr}
         - {type: lock, at: 5 h, lock: sale-2, by: mule-2, to: [node_1], amount: 98 cr}
   - {name: late-signatures, set: {workload.without: [whole]}}
-  - {name: mixed-grace, set: {workload.grace: 14 d, workload.attack.graces: [0 d, 7 d, 14 d]}}
+  - {name: mixed-grace, set: {workload.grace: 14 d, workload.attack.graces: [0 d, 1 d, 7 d, 14 d]}}

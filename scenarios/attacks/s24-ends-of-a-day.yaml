@@ -42,4 +42,4 @@ workload:
 variants:
   - {name: by-its-fields}
   - {name: judged-on-arrival, set: {workload.judged_on_arrival: true}}
-  - {name: mixed-grace, set: {workload.grace: 14 d, workload.attack.graces: [0 d, 7 d, 14 d]}}
+  - {name: mixed-grace, set: {workload.grace: 14 d, workload.attack.graces: [0 d, 1 d, 7 d, 14 d]}}

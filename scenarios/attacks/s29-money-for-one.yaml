@@ -46,4 +46,4 @@ variants:
     set:
       workload.attack.moves[3]: {type: lock, at: 5 h, times: 12, every: 7 h, lock: "sale-{n}", by: mule, after: "sale-{n-1}", to: [node_0], amount: 3.9 cr, for: 3 h}
   - {name: serve-on, set: {workload.without: [rely]}}
-  - {name: mixed-grace, set: {workload.grace: 14 d, workload.attack.graces: [0 d, 7 d, 14 d]}}
+  - {name: mixed-grace, set: {workload.grace: 14 d, workload.attack.graces: [0 d, 1 d, 7 d, 14 d]}}

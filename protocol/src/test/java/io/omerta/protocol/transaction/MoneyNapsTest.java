@@ -401,7 +401,7 @@ class MoneyNapsTest {
         sleep(session, 2 * HOUR, 7);
         harness.runSeconds(5 * MINUTE);
         Question question = sleeper.money.question().orElseThrow();
-        assertEquals(List.of(lock), question.locks());
+        assertEquals(List.of(lock, Hash.ofWords(0, 0, 0, 0)), question.locks(), "the second asks for abstentions");
         assertEquals(List.of(harness.peer(7)), question.accounts());
         assertEquals(7, question.witnesses().size());
         assertTrue(!sleeper.money.mine(1).counts(lock));

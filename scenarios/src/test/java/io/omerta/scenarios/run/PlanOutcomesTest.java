@@ -8,6 +8,7 @@ import io.omerta.scenarios.load.ChallengeLoader;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.run.PlanExecutor;
+import io.omerta.sim.study.Notice;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -67,6 +68,7 @@ class PlanOutcomesTest {
                 .warnings()
                 .toString();
         assertTrue(warnings.contains("add \"grace: true\""), warnings);
+        assertTrue(Notice.saysNeverActed(warnings), warnings);
     }
 
     @ParameterizedTest

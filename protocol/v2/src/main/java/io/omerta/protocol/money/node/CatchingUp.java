@@ -65,9 +65,9 @@ final class CatchingUp {
     CatchingUp(MoneyNode node, Hearing hearing) {
         this.node = node;
         this.hearing = hearing;
-        this.standIns = new StandIns(node);
         this.inquiry = new Inquiry(node.books());
         this.freshness = new Freshness(node);
+        this.standIns = new StandIns(node, freshness);
         this.balances = new ToldBalances(node, hearing, freshness);
         this.comparedSeconds = node.setup().fromMillis() / 1000;
     }
@@ -148,6 +148,7 @@ final class CatchingUp {
             backSeconds = now;
         }
         tickedSeconds = now;
+        freshness.tick();
         if (asked != null && now - askedSeconds >= ANSWER_SECONDS) {
             asked = null;
             countVotes();
@@ -263,6 +264,9 @@ final class CatchingUp {
             }
         }
         votes.put(witness, vote);
+        if (!told.isEmpty()) {
+            freshness.told();
+        }
         told.forEach((account, balance) -> balances.hear(witness, account, balance));
     }
 

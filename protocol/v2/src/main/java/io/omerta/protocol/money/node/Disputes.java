@@ -105,7 +105,7 @@ final class Disputes {
         conflicts.forEach((id, others) -> node.books().lock(id).ifPresent(lock -> {
             Payment before = disputed.get(id);
             Set<PeerId> jurors = new TreeSet<>(before == null ? List.of() : before.jurors());
-            others.forEach(other -> jurors.addAll(confirming.getOrDefault(other, Set.of())));
+            others.forEach(other -> jurors.addAll(confirming.getOrDefault(other, Collections.emptySet())));
             Payment now = new Payment(
                     id,
                     lock.account(),

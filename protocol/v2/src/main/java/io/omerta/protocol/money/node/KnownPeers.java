@@ -3,9 +3,11 @@ package io.omerta.protocol.money.node;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * The neighbours that keep a node online: peers that it trusts, and members on the network's list. Any other identity may be a Sybil
@@ -13,14 +15,14 @@ import java.util.Set;
  */
 final class KnownPeers {
     private final MoneyNode node;
-    private Set<PeerId> listed = Set.of();
+    private Set<PeerId> listed = Collections.emptySet();
 
     KnownPeers(MoneyNode node) {
         this.node = node;
     }
 
     void list(Set<PeerId> members) {
-        listed = node.terms().has(MoneyRule.KNOWN_NEIGHBOUR) ? members : Set.of();
+        listed = node.terms().has(MoneyRule.KNOWN_NEIGHBOUR) ? members : Collections.emptySet();
     }
 
     /** The weight of a neighbour's clock in the median; 0 if the neighbour does not keep this node online. */
@@ -68,8 +70,19 @@ final class KnownPeers {
                 == needed;
     }
 
+    /** Whether every juror and every other listed member is a neighbour now. */
+    boolean areAllPresent() {
+        return Stream.concat(node.jurors().stream(), listed.stream())
+                .allMatch(peer ->
+                        peer.equals(node.identity().peerId()) || node.presence().isThere(peer, node.nowSeconds()));
+    }
+
+    boolean areThere() {
+        return node.presence().isAwake(node.nowSeconds(), confirmsAlone() ? 0 : needed(), this::weightMicros);
+    }
+
     Optional<OfflineReason> whyOffline() {
-        if (node.presence().isAwake(node.nowSeconds(), confirmsAlone() ? 0 : needed(), this::weightMicros)) {
+        if (areThere()) {
             return Optional.empty();
         }
         List<PeerId> present = node.presence().present(node.nowSeconds());

@@ -89,7 +89,7 @@ record MoneyEntry(Kind kind, long seconds, ByteString statement, long micros, Li
         SIDED,
         /** Too few jurors have answered since then: 1; or enough have answered again: 0. */
         UNANSWERED,
-        /** The ledger is stale until the second that the amount names, unless the jury agrees with it sooner. */
+        /** The node returned then with a stale ledger, and reports no balances before the second that the amount names. */
         STALE,
         /** The node was restored at that time; its earlier blocks are no later than the amount, in milliseconds. */
         RESTORED,

@@ -26,7 +26,7 @@ final class Wakefulness {
     /** Checks whether a known neighbour is there. */
     void tick() {
         long now = node.nowSeconds();
-        if (node.known().whyOffline().isEmpty()) {
+        if (node.known().areThere()) {
             if (!isAwake) {
                 node.write(MoneyEntry.of(Kind.AWAKE, now, MoneyEntry.NOTHING));
                 wake(now);

@@ -6,6 +6,10 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.money.statement.MoneyForms;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
@@ -126,5 +130,24 @@ class KnownPeersTest {
             laptop.isAsleep = true;
             mesh.runMinutes(21 * 60);
         }
+    }
+
+    /** The lie names a lock behind a gap, which makes a ledger incomplete. The second case is the limit of the guarantees. */
+    @ParameterizedTest
+    @CsvSource({"0, false", "3, true"})
+    void listedLiarsChangeALedgerOnlyAfterAnAbsenceBeyondTheGracePeriod(int absentDays, boolean isChanged) {
+        mesh.listed().runMinutes(5);
+        mesh.nodes.forEach(node -> node.isAsleep = true);
+        mesh.runMinutes(absentDays * 24 * 60L);
+        Struct invented = member.lock(MoneyMesh.OFFER, 2, CREDIT, 48);
+        ValueList lie = ValueList.of(
+                Struct.of(MoneyForms.BALANCE.shape(), mesh.peer(1), mesh.id(invented), new Value.Int(50 * CREDIT)));
+        mesh.nodes.subList(0, 3).forEach(node -> node.isAsleep = false);
+        mesh.nodes.subList(1, 3).forEach(liar -> liar.falseBalances = lie);
+        for (int hour = 0; hour < 30; hour++) {
+            founder.receive(mesh.peer(1), StatementMessages.telling(mesh.nowMillis, List.of(invented)));
+            mesh.runMinutes(60);
+        }
+        assertEquals(isChanged, founder.money.books().own().freeMicros(mesh.peer(1)) > 0);
     }
 }

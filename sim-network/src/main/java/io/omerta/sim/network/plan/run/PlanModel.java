@@ -2,6 +2,7 @@ package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.session.SessionListener;
@@ -93,11 +94,15 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
     @Override
     public List<Notice> notices() {
         List<Notice> all = new ArrayList<>(notices);
-        for (String rental : run.refusedForGrace()) {
-            all.add(Notice.warning(
-                    "short-grace",
-                    "the provider refused the rental \"" + rental
-                            + "\", because its lock has no grace period; add \"grace: true\" to that move"));
+        for (Move move : run.refusedForGrace()) {
+            String rental = "the rental \"" + move.text("name") + "\"";
+            String reason =
+                    "the provider refused its lock, which has no grace period; add \"grace: true\" to that move";
+            // With "grace: false" written out, the missing grace is the attack.
+            all.add(
+                    move.values().containsKey("grace")
+                            ? Notice.warning(rental, rental + " failed: " + reason)
+                            : Notice.neverActed(rental, reason));
         }
         run.notGuaranteed().ifPresent(loss -> all.add(Notice.warning("not-guaranteed", loss.text())));
         return all;

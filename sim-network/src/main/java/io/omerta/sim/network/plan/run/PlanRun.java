@@ -96,11 +96,13 @@ final class PlanRun {
         return Optional.ofNullable(result);
     }
 
-    /** The names of the rentals that providers have refused for their grace period. */
-    List<String> refusedForGrace() {
-        return rentals.entrySet().stream()
-                .filter(rental -> rental.getValue().lacksGrace())
-                .map(Map.Entry::getKey)
+    /** The rent moves that providers have refused for their grace period. */
+    List<Move> refusedForGrace() {
+        return plan.moves().stream()
+                .filter(move -> move.kind() == MoveKind.RENT)
+                .filter(move -> Optional.ofNullable(rentals.get(move.text("name")))
+                        .filter(Rental::lacksGrace)
+                        .isPresent())
                 .toList();
     }
 
@@ -241,15 +243,16 @@ final class PlanRun {
 
     private Supplier<MoveOutcome> claim(Move move) {
         MoneyLock lock = named(move.text("lock")).lock;
-        shifts.claimed(lock, arena.seconds());
         long total = move.number("total", lock.amountMicros());
+        Claim claim = new Claim(lock.id(), total, move.flag("last"));
+        shifts.claimed(lock, claim, arena.seconds());
         Struct receipt = members.writer(lock.account()).receipt(lock.id(), total);
         publish(
                 move.flag("last")
                         ? members.writer(lock.provider()).closing(lock.id(), total, total == 0 ? null : receipt)
                         : receipt,
                 move);
-        return () -> audit.ofClaim(lock, new Claim(lock.id(), total, move.flag("last")));
+        return () -> audit.ofClaim(lock, claim);
     }
 
     private Supplier<MoveOutcome> withhold(Move move) {

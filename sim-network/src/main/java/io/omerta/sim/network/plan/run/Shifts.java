@@ -1,18 +1,17 @@
 package io.omerta.sim.network.plan.run;
 
+import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.plan.Challenge;
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Predicate;
 
 /**
  * Finds double spends across a partition that a world's offline periods make. If everybody who knows a statement goes offline before
@@ -24,11 +23,12 @@ final class Shifts {
     /** Nodes compare their statements once a minute. */
     private static final long OVERLAP_SECONDS = 60;
 
-    /** Statements with the same slot can conflict: locks after the same lock, or claims on the same lock. */
-    private record Slot(PeerId account, boolean isClaim, @Nullable Hash lock) {}
+    /** A statement of the attacker, and when it was made. */
+    private record Shown<T>(T statement, long seconds) {}
 
     private final Challenge.World world;
-    private final Map<Slot, List<Long>> shownSeconds = new LinkedHashMap<>();
+    private final List<Shown<MoneyLock>> locks = new ArrayList<>();
+    private final List<Shown<Claim>> claims = new ArrayList<>();
     private final Set<PeerId> spentTwice = new TreeSet<>();
 
     Shifts(Challenge.World world) {
@@ -36,22 +36,34 @@ final class Shifts {
     }
 
     void locked(MoneyLock lock, long seconds) {
-        add(new Slot(lock.account(), false, lock.before()), seconds);
+        add(
+                locks,
+                new Shown<>(lock, seconds),
+                lock.account(),
+                other -> other.account().equals(lock.account()) && Objects.equals(other.before(), lock.before()));
     }
 
-    void claimed(MoneyLock lock, long seconds) {
-        add(new Slot(lock.account(), true, lock.id()), seconds);
+    void claimed(MoneyLock lock, Claim claim, long seconds) {
+        add(
+                claims,
+                new Shown<>(claim, seconds),
+                lock.account(),
+                other -> other.lock().equals(lock.id()) && (closesBelow(claim, other) || closesBelow(other, claim)));
     }
 
-    private void add(Slot slot, long seconds) {
-        List<Long> earlier = shownSeconds.computeIfAbsent(slot, first -> new ArrayList<>());
-        if (earlier.stream().anyMatch(first -> areApart(first, seconds))) {
-            spentTwice.add(slot.account());
+    private static boolean closesBelow(Claim closing, Claim other) {
+        return closing.isLast() && closing.totalMicros() < other.totalMicros();
+    }
+
+    private <T> void add(List<Shown<T>> earlier, Shown<T> next, PeerId account, Predicate<T> conflicts) {
+        if (earlier.stream()
+                .anyMatch(first -> conflicts.test(first.statement()) && areApart(first.seconds(), next.seconds()))) {
+            spentTwice.add(account);
         }
-        earlier.add(seconds);
+        earlier.add(next);
     }
 
-    /** Whether an account has shown different shifts statements for the same slot. */
+    /** Whether an account has shown conflicting statements to different shifts. */
     boolean hasSpentTwice(PeerId account) {
         return spentTwice.contains(account);
     }
