@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 class PlanAttacksTest {
     static List<Path> plans() throws IOException {
         try (Stream<Path> files = Files.list(Path.of("attacks"))) {
-            return files.filter(file -> file.getFileName().toString().matches("p0[1-8]-.*\\.yaml"))
+            return files.filter(file -> file.getFileName().toString().matches("p[0-9]+-.*\\.yaml"))
                     .sorted()
                     .toList();
         }
