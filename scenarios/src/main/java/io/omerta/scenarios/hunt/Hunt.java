@@ -191,7 +191,8 @@ public final class Hunt implements Experiment {
         }
         for (int i = 0; aimed != null && i < AIMED && !isOver(); i++) {
             aimed.next(this::attempt);
-            if (!isOver()) {
+            // Only for programs: in other workloads a seed and --runs must go on finding what they have found.
+            if (ProgramSpec.of(scenario) != null && !isOver()) {
                 aimed.nextRestart(this::attempt);
             }
         }
