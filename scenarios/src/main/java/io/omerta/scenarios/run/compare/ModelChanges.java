@@ -9,6 +9,7 @@ import io.omerta.sim.network.fault.NodeFault;
 import io.omerta.sim.network.gossipsub.GossipSubSpec;
 import io.omerta.sim.network.mining.MiningSpec;
 import io.omerta.sim.network.payment.PaymentsSpec;
+import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.record.Metric;
@@ -49,7 +50,7 @@ public final class ModelChanges {
                     ModelChanges::hasQueuesOrThrottles,
                     "the link model has changed: queues are served at departure, edges keep to their rate, and crashes, partitions and throttles act on what is queued"),
             Change.ofWorkload(
-                    workload -> workload instanceof PaymentsSpec
+                    workload -> workload instanceof PaymentsSpec || (workload instanceof ModelledWorkload modelled && modelled.type().equals("plan"))
                             || (workload instanceof SessionsSpec sessions && sessions.isMetered()),
                     "protocol v2 has new money rules for when a payment is confirmed and how a dispute ends"));
 

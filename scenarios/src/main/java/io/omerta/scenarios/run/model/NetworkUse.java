@@ -2,9 +2,11 @@ package io.omerta.scenarios.run.model;
 
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.DropReason;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NetworkObserver;
 import io.omerta.sim.network.SkippedQueueing;
+import io.omerta.sim.network.Traffic;
 import io.omerta.sim.network.fault.Churn;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.gossipsub.GossipSubSpec;
@@ -103,9 +105,30 @@ final class NetworkUse {
         observed.stream()
                 .filter(each -> each.name().equals("network.delay_mean"))
                 .forEach(delay -> addQueueing(delay.value(), notices));
-        addBuffer(notices);
+        if (network.transport() == null) {
+addUnstoppedUpload(notices);
+addOverflow(notices);
+}
+addBuffer(notices);
         addChurn(notices);
         return notices;
+    }
+
+    private void addUnstoppedUpload(List<Notice> notices) {
+        long nanos = network.longestUnstoppedUploadNanos();
+        if (nanos > VirtualTime.SECOND) {
+            notices.add(Notice.warning("unstopped upload", "a node crashed or was cut off with about " + RunSetup.rounded(nanos / 1e9)
+                    + " s of uploading left, but its messages still arrive; set network.contention: queues"));
+        }
+    }
+
+    private void addOverflow(List<Notice> notices) {
+        long sent = network.traffic().stream().mapToLong(Traffic::sent).sum();
+        long dropped = network.traffic().stream().mapToLong(traffic -> traffic.dropped(DropReason.QUEUE_FULL)).sum();
+        if (mesh.network().bufferNanos() != null && 20 * dropped > sent) {
+            notices.add(Notice.warning("overflow", "full queues dropped " + 100 * dropped / sent
+                    + " % of the datagrams, which a node's own burst can cause; if that is not intended, raise network.buffer or set network.transport: reliable"));
+        }
     }
 
     private void addBuffer(List<Notice> notices) {

@@ -45,6 +45,9 @@ sealed interface Carrier permits UnsharedCarrier, QueuedCarrier {
     /** A node has crashed. */
     void onCrash(int node);
 
+    /** A node that was down is up again. */
+    void onRestart(int node);
+
     /** A partition has begun. */
     void onCut(PathTest cut);
 

@@ -75,6 +75,11 @@ final class Hop {
         return state == State.WAITING || state == State.BOOKED;
     }
 
+    /** Whether some of its bytes have crossed the link. */
+    boolean hasBegun(long now) {
+        return bytesLeft < transit.sizeBytes || (state == State.BOOKED && start < now) || (state == State.EXPECTED && firstByte < now);
+    }
+
     long duration() {
         return link.nanos(bytesLeft);
     }

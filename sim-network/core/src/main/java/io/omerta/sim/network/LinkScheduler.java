@@ -291,6 +291,16 @@ final class LinkScheduler {
         drop(lost, DropReason.SENDER_DOWN);
     }
 
+    /** Drops the messages whose first bytes a restarted node has missed or forgotten. */
+    void dropPartlyReceived(int node) {
+        List<Transit> lost = live.boundFor(node);
+        lost.removeIf(transit -> {
+            Hop downlink = transit.downlink();
+            return downlink == null || !downlink.hasBegun(kernel.now());
+        });
+        drop(lost, DropReason.RECEIVER_DOWN);
+    }
+
     /** Drops what is leaving its sender on a path that was cut. What still waits is judged when it departs. */
     void cut(PathTest cut) {
         List<Transit> lost = new ArrayList<>();

@@ -1,6 +1,7 @@
 package io.omerta.sim.network;
 
 import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.network.fault.NodeControl.PathTest;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.region.Routes;
 import java.util.Objects;
@@ -31,6 +32,10 @@ final class Links {
     private long longestSkippedNanos;
     private int longestFrom;
     private int longestTo;
+private long longestInterruptedNanos;
+
+/** By watched node: the receiver of the last message that took time on its uplink. */
+private final int[] lastReceiver;
 
     Links(NodePopulation population) {
         int nodes = population.nodes();
@@ -39,6 +44,7 @@ final class Links {
         this.downloadNanosPerByte = new double[nodes];
         this.uplinkFree = new long[nodes];
         this.downlinkFree = new long[nodes];
+this.lastReceiver = new int[Math.min(nodes, MOST_WATCHED_NODES)];
         Routes all = population.preset().routes();
         this.routes = all != null && all.hasCapacities() ? all : null;
         this.arcFree = new long[routes == null ? 0 : routes.arcs()];
@@ -122,6 +128,9 @@ final class Links {
         }
         if (from < MOST_WATCHED_NODES) {
             messages++;
+if (up > 0) {
+lastReceiver[from] = to;
+}
             begin = Math.max(begin, book(uplinkFree, from, now, up));
         }
         if (to < MOST_WATCHED_NODES) {
@@ -145,6 +154,23 @@ final class Links {
 
     SkippedQueueing skippedQueueing() {
         return new SkippedQueueing(skippedNanos / Math.max(1, messages), longestSkippedNanos, longestFrom, longestTo);
+    }
+
+    /** A fault would have stopped what the node still had to upload. */
+    void noteInterruption(int node, long now) {
+        longestInterruptedNanos = Math.max(longestInterruptedNanos, uplinkFree[node] - now);
+    }
+
+    void noteCut(PathTest cut, long now) {
+        for (int node = 0; node < lastReceiver.length; node++) {
+            if (cut.covers(node, lastReceiver[node])) {
+                noteInterruption(node, now);
+            }
+        }
+    }
+
+    long longestInterruptedNanos() {
+        return longestInterruptedNanos;
     }
 
     /** Forgets the backlog at both links of a node. */

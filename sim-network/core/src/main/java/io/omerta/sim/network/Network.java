@@ -304,6 +304,12 @@ public final class Network {
         return carrier.longestWaitNanos();
     }
 
+    /** Without contention: an estimate of the longest upload that a crash or partition would have stopped. */
+    @API(status = API.Status.INTERNAL)
+    public long longestUnstoppedUploadNanos() {
+        return links.longestInterruptedNanos();
+    }
+
     /** The queueing that was left out because links are not shared. */
     public SkippedQueueing skippedQueueing() {
         return links.skippedQueueing();

@@ -292,6 +292,11 @@ final class QueuedCarrier implements Carrier {
     }
 
     @Override
+    public void onRestart(int node) {
+scheduler.dropPartlyReceived(node);
+}
+
+@Override
     public void onCut(PathTest cut) {
         scheduler.cut(cut);
     }

@@ -210,10 +210,17 @@ final class UnsharedCarrier implements Carrier {
     }
 
     @Override
-    public void onCrash(int node) {}
+    public void onCrash(int node) {
+links.noteInterruption(node, kernel.now());
+}
+
+@Override
+public void onRestart(int node) {}
 
     @Override
-    public void onCut(PathTest cut) {}
+    public void onCut(PathTest cut) {
+links.noteCut(cut, kernel.now());
+}
 
     @Override
     public void dropInFlight(PathTest test, DropReason reason, @Nullable PacketEvents packets) {

@@ -12,6 +12,7 @@ import io.omerta.sim.network.TestNetwork;
 import io.omerta.sim.network.TestNetworks;
 import io.omerta.sim.network.fault.Fault.InFlight;
 import io.omerta.sim.network.transport.TransportOptions;
+import io.omerta.sim.random.law.Weibull;
 import java.util.Collections;
 import java.util.List;
 import java.util.stream.LongStream;
@@ -51,6 +52,21 @@ final class FaultsOnQueuesTest {
                 burst(Contention.QUEUES, new Fault.Crash(105 * MILLIS, MILLIS, nodes(0), false, InFlight.DELIVER));
         assertEquals(List.of(110L, 131L), millis(network.sendAt(120 * MILLIS, 2, 1, 1000, 9)));
         assertEquals(Collections.nCopies(3, DropReason.SENDER_DOWN), network.dropReasons());
+    }
+
+    @Test
+    void aRestartedReceiverGetsNoMessageOfWhichItMissedAPart() {
+        Fault crash = new Fault.Crash(120 * MILLIS, 30 * MILLIS, nodes(1), false, InFlight.DELIVER);
+        assertEquals(List.of(110L, 310L, 410L), millis(burst(Contention.QUEUES, crash)));
+        TestNetwork trickling = TestNetwork.queued(TestNetworks.near("slow-up", "fast")).faults(crash);
+        assertEquals(List.of(DropReason.RECEIVER_DOWN), trickling.sendAt(0, 0, 1, 100_000, 0).run().dropReasons());
+    }
+
+    @Test
+    void aNodeThatStationaryChurnStartsOfflineHasSentNothing() {
+        TestNetwork network = TestNetwork.plain(TestNetworks.fast(2)).faults(new Churn(0, 50 * MILLIS, nodes(0), new Weibull(1, 1), new Weibull(1e12, 1), false, Churn.Start.STATIONARY));
+        network.send(0, 1, 0, 0);
+        assertEquals(List.of(), millis(network));
     }
 
     @Test
