@@ -32,7 +32,7 @@ class NetworkSettingsTest {
                 "workload={type: ping, interval: 25 ms, size: 5 kB, arrivals: periodic}");
         assertEquals(300 + 50 + 10, value(result, "network.delay_mean"), 3);
         assertEquals(0.5, value(result, "network.drop_rate"), 0.01);
-assertSays("full queues dropped", result.warnings());
+        assertSays("full queues dropped", result.warnings());
         assertSays(
                 "network.buffer has no effect",
                 data.run(GRAPH + ", buffer: 1 s").warnings());
@@ -52,8 +52,12 @@ assertSays("full queues dropped", result.warnings());
         String uploads = "workload={type: ping, interval: 20 s, size: 200 kB, arrivals: periodic}";
         for (String fault : List.of("crash, nodes: all", "partition, groups: [[a], [b]]")) {
             String faults = "faults=[{at: 50 s, duration: 1 s, type: " + fault;
-            assertSays("uploading left ... contention: queues", data.run(network, uploads, faults + "}]").warnings());
-            assertEquals(List.of(), data.run(network, uploads, faults + ", in_flight: drop}]").warnings());
+            assertSays(
+                    "uploading left ... contention: queues",
+                    data.run(network, uploads, faults + "}]").warnings());
+            assertEquals(
+                    List.of(),
+                    data.run(network, uploads, faults + ", in_flight: drop}]").warnings());
         }
     }
 

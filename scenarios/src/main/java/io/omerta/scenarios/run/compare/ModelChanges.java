@@ -50,7 +50,9 @@ public final class ModelChanges {
                     ModelChanges::hasQueuesOrThrottles,
                     "the link model has changed: queues are served at departure, edges keep to their rate, and crashes, partitions and throttles act on what is queued"),
             Change.ofWorkload(
-                    workload -> workload instanceof PaymentsSpec || (workload instanceof ModelledWorkload modelled && modelled.type().equals("plan"))
+                    workload -> workload instanceof PaymentsSpec
+                            || (workload instanceof ModelledWorkload modelled
+                                    && modelled.type().equals("plan"))
                             || (workload instanceof SessionsSpec sessions && sessions.isMetered()),
                     "protocol v2 has new money rules for when a payment is confirmed and how a dispute ends"));
 

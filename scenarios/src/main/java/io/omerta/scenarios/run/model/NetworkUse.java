@@ -106,10 +106,10 @@ final class NetworkUse {
                 .filter(each -> each.name().equals("network.delay_mean"))
                 .forEach(delay -> addQueueing(delay.value(), notices));
         if (network.transport() == null) {
-addUnstoppedUpload(notices);
-addOverflow(notices);
-}
-addBuffer(notices);
+            addUnstoppedUpload(notices);
+            addOverflow(notices);
+        }
+        addBuffer(notices);
         addChurn(notices);
         return notices;
     }
@@ -117,17 +117,24 @@ addBuffer(notices);
     private void addUnstoppedUpload(List<Notice> notices) {
         long nanos = network.longestUnstoppedUploadNanos();
         if (nanos > VirtualTime.SECOND) {
-            notices.add(Notice.warning("unstopped upload", "a node crashed or was cut off with about " + RunSetup.rounded(nanos / 1e9)
-                    + " s of uploading left, but its messages still arrive; set network.contention: queues"));
+            notices.add(Notice.warning(
+                    "unstopped upload",
+                    "a node crashed or was cut off with about " + RunSetup.rounded(nanos / 1e9)
+                            + " s of uploading left, but its messages still arrive; set network.contention: queues"));
         }
     }
 
     private void addOverflow(List<Notice> notices) {
         long sent = network.traffic().stream().mapToLong(Traffic::sent).sum();
-        long dropped = network.traffic().stream().mapToLong(traffic -> traffic.dropped(DropReason.QUEUE_FULL)).sum();
+        long dropped = network.traffic().stream()
+                .mapToLong(traffic -> traffic.dropped(DropReason.QUEUE_FULL))
+                .sum();
         if (mesh.network().bufferNanos() != null && 20 * dropped > sent) {
-            notices.add(Notice.warning("overflow", "full queues dropped " + 100 * dropped / sent
-                    + " % of the datagrams, which a node's own burst can cause; if that is not intended, raise network.buffer or set network.transport: reliable"));
+            notices.add(
+                    Notice.warning(
+                            "overflow",
+                            "full queues dropped " + 100 * dropped / sent
+                                    + " % of the datagrams, which a node's own burst can cause; if that is not intended, raise network.buffer or set network.transport: reliable"));
         }
     }
 

@@ -30,8 +30,8 @@ sealed interface Carrier permits UnsharedCarrier, QueuedCarrier {
     /** The types of the events that carry packets. */
     record PacketEvents(int arrival, int downlink) {}
 
-    /** The handler of the events at which something reaches a downlink. */
-    EventHandler atDownlink();
+    /** The handler of the events at which a kind of datagram, or a packet if null, reaches a downlink. */
+    EventHandler atDownlink(@Nullable MessageKind kind);
 
     /** The handler of the events at which something arrives, given one that expects the sender's body. */
     EventHandler atReceiver(EventHandler receiver);
@@ -41,6 +41,9 @@ sealed interface Carrier permits UnsharedCarrier, QueuedCarrier {
 
     /** Lets a node's links run at a fraction of their rate, also for what they are transmitting. */
     void setRates(int node, double factor);
+
+    /** See {@link Network#promiseNoOwnFaults}. */
+    default void promiseNoOwnFaults() {}
 
     /** A node has crashed. */
     void onCrash(int node);

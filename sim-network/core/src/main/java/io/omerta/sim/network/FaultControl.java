@@ -46,9 +46,9 @@ final class FaultControl implements NodeControl {
     @Override
     public void restart(int node) {
         states.restart(node);
-if (states.isUp(node)) {
-carrier.onRestart(node);
-}
+        if (states.isUp(node)) {
+            carrier.onRestart(node);
+        }
     }
 
     @Override

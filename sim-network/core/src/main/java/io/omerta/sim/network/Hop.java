@@ -77,7 +77,9 @@ final class Hop {
 
     /** Whether some of its bytes have crossed the link. */
     boolean hasBegun(long now) {
-        return bytesLeft < transit.sizeBytes || (state == State.BOOKED && start < now) || (state == State.EXPECTED && firstByte < now);
+        return bytesLeft < transit.sizeBytes
+                || (state == State.BOOKED && start < now)
+                || (state == State.EXPECTED && firstByte < now);
     }
 
     long duration() {

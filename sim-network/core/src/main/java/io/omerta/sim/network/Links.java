@@ -32,10 +32,10 @@ final class Links {
     private long longestSkippedNanos;
     private int longestFrom;
     private int longestTo;
-private long longestInterruptedNanos;
+    private long longestInterruptedNanos;
 
-/** By watched node: the receiver of the last message that took time on its uplink. */
-private final int[] lastReceiver;
+    /** By watched node: the receiver of the last message that took time on its uplink. */
+    private final int[] lastReceiver;
 
     Links(NodePopulation population) {
         int nodes = population.nodes();
@@ -44,7 +44,7 @@ private final int[] lastReceiver;
         this.downloadNanosPerByte = new double[nodes];
         this.uplinkFree = new long[nodes];
         this.downlinkFree = new long[nodes];
-this.lastReceiver = new int[Math.min(nodes, MOST_WATCHED_NODES)];
+        this.lastReceiver = new int[Math.min(nodes, MOST_WATCHED_NODES)];
         Routes all = population.preset().routes();
         this.routes = all != null && all.hasCapacities() ? all : null;
         this.arcFree = new long[routes == null ? 0 : routes.arcs()];
@@ -128,9 +128,9 @@ this.lastReceiver = new int[Math.min(nodes, MOST_WATCHED_NODES)];
         }
         if (from < MOST_WATCHED_NODES) {
             messages++;
-if (up > 0) {
-lastReceiver[from] = to;
-}
+            if (up > 0) {
+                lastReceiver[from] = to;
+            }
             begin = Math.max(begin, book(uplinkFree, from, now, up));
         }
         if (to < MOST_WATCHED_NODES) {

@@ -58,13 +58,7 @@ public final class Network {
         this.endpoints = new Endpoints(kernel, conditions, states, options.heldLimit());
         this.carrier = options.contention() == Contention.NONE
                 ? new UnsharedCarrier(kernel, conditions, states, links, draws, endpoints)
-                : new QueuedCarrier(
-                        kernel,
-                        conditions,
-                        states,
-                        new LinkScheduler(kernel, conditions, links, options.queueLimitNanos()),
-                        draws,
-                        endpoints);
+                : new QueuedCarrier(kernel, conditions, states, links, options.queueLimitNanos(), draws, endpoints);
     }
 
     /** Who is where. */
@@ -97,7 +91,7 @@ public final class Network {
                 name,
                 carrier.atReceiver((to, source, payload, envelope, sentAt, body) ->
                         endpoints.arrive(kind, to, payload, envelope, sentAt, body)));
-        kind.downlink = kernel.eventType(name + " at downlink", carrier.atDownlink());
+        kind.downlink = kernel.eventType(name + " at downlink", carrier.atDownlink(kind));
         states.declareMessage(
                 kind.delivery,
                 (to, payload, envelope) -> endpoints.drop(kind, to, payload, envelope, DropReason.RECEIVER_DOWN));
@@ -299,7 +293,8 @@ public final class Network {
         draws.holdDelays(nanos);
     }
 
-    /** The longest time that a message or packet had to wait for one link; 0 without contention. */
+    /** The longest time that a packet of the reliable transport had to wait for one link; 0 without contention. */
+    @API(status = API.Status.INTERNAL)
     public long longestLinkWaitNanos() {
         return carrier.longestWaitNanos();
     }
@@ -342,6 +337,12 @@ public final class Network {
         MessageKind k = endpoints.kind(kind);
         return endpoints.pending(k)
                 + (packets == null ? carrier.queued(k) : packets.transport().undelivered(kind));
+    }
+
+    /** Promises that the model never uses {@link #control}, and that all faults are scheduled before its first message. That makes queues faster. */
+    @API(status = API.Status.INTERNAL)
+    public void promiseNoOwnFaults() {
+        carrier.promiseNoOwnFaults();
     }
 
     /** What faults do to nodes, for a {@link io.omerta.sim.network.fault.FaultInjector}. */

@@ -35,7 +35,7 @@ final class PacketWire implements Wire, NodeLifecycle {
                 (to, source, number, from, size, action) -> ((Runnable) Objects.requireNonNull(action)).run();
         this.events = new Carrier.PacketEvents(
                 kernel.eventType("packet", carrier.atReceiver(arrival)),
-                kernel.eventType("packet at downlink", carrier.atDownlink()));
+                kernel.eventType("packet at downlink", carrier.atDownlink(null)));
         this.transport = new ReliableTransport(kernel, options, this);
         states.addLifecycle(this);
     }

@@ -22,20 +22,35 @@ final class QueuedCarrier implements Carrier {
     private final PathDraws draws;
     private final Endpoints endpoints;
     private final LinkScheduler scheduler;
+    private final CalmQueues calm;
+    private final boolean hasEdges;
+    private boolean mayBeCalm;
 
     QueuedCarrier(
             EventKernel kernel,
             Conditions conditions,
             NodeStates states,
-            LinkScheduler scheduler,
+            Links links,
+            long bufferNanos,
             PathDraws draws,
             Endpoints endpoints) {
         this.kernel = kernel;
         this.conditions = conditions;
         this.states = states;
-        this.scheduler = scheduler;
+        this.scheduler = new LinkScheduler(kernel, conditions, links, bufferNanos);
+        this.calm = new CalmQueues(kernel, links, draws, endpoints, bufferNanos);
+        this.hasEdges = links.routes() != null;
         this.draws = draws;
         this.endpoints = endpoints;
+    }
+
+    @Override
+    public void promiseNoOwnFaults() {
+        mayBeCalm = !hasEdges;
+    }
+
+    private boolean isCalm() {
+        return mayBeCalm && !conditions.expectsFaults();
     }
 
     @Override
@@ -49,6 +64,9 @@ final class QueuedCarrier implements Carrier {
             long sentAt,
             long readyAt) {
         long envelope = Envelope.of(from, sizeBytes, false);
+        if (isCalm()) {
+            return calm.send(kind, to, payload, envelope, body, sentAt, readyAt);
+        }
         boolean clear = conditions.clear(from, from);
         if (!clear && !states.isUp(from)) {
             return endpoints.drop(kind, to, payload, envelope, DropReason.SENDER_DOWN);
@@ -257,8 +275,14 @@ final class QueuedCarrier implements Carrier {
     }
 
     @Override
-    public EventHandler atDownlink() {
-        return (to, source, a, b, c, hop) -> scheduler.enter((Hop) Objects.requireNonNull(hop));
+    public EventHandler atDownlink(@Nullable MessageKind kind) {
+        return (to, source, a, b, c, body) -> {
+            if (body instanceof Hop hop) {
+                scheduler.enter(hop);
+            } else {
+                calm.enterDownlink(Objects.requireNonNull(kind), to, a, b, c, body);
+            }
+        };
     }
 
     @Override
@@ -275,6 +299,9 @@ final class QueuedCarrier implements Carrier {
 
     @Override
     public long queued(MessageKind kind) {
+        if (isCalm()) {
+            return calm.queued(kind);
+        }
         return scheduler
                 .live(transit ->
                         transit instanceof Datagram datagram && datagram.kind.equals(kind) && transit.isMoving())
@@ -293,10 +320,10 @@ final class QueuedCarrier implements Carrier {
 
     @Override
     public void onRestart(int node) {
-scheduler.dropPartlyReceived(node);
-}
+        scheduler.dropPartlyReceived(node);
+    }
 
-@Override
+    @Override
     public void onCut(PathTest cut) {
         scheduler.cut(cut);
     }

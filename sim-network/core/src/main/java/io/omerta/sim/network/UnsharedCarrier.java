@@ -187,7 +187,7 @@ final class UnsharedCarrier implements Carrier {
     }
 
     @Override
-    public EventHandler atDownlink() {
+    public EventHandler atDownlink(@Nullable MessageKind kind) {
         return (to, source, a, b, c, body) -> {
             throw new IllegalStateException("nothing waits for a downlink without contention");
         };
@@ -211,16 +211,16 @@ final class UnsharedCarrier implements Carrier {
 
     @Override
     public void onCrash(int node) {
-links.noteInterruption(node, kernel.now());
-}
+        links.noteInterruption(node, kernel.now());
+    }
 
-@Override
-public void onRestart(int node) {}
+    @Override
+    public void onRestart(int node) {}
 
     @Override
     public void onCut(PathTest cut) {
-links.noteCut(cut, kernel.now());
-}
+        links.noteCut(cut, kernel.now());
+    }
 
     @Override
     public void dropInFlight(PathTest test, DropReason reason, @Nullable PacketEvents packets) {

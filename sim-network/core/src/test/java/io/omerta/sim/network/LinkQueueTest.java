@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.random.RandomStream;
+import io.omerta.sim.random.RandomStreams;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -19,6 +21,29 @@ final class LinkQueueTest {
 
     private static TestNetwork network(String... access) {
         return TestNetwork.queued(TestNetworks.near(access));
+    }
+
+    @Test
+    void theFasterQueuesOfARunWithoutFaultsGiveTheSameTrace() {
+        assertEquals(traceOfRandomTraffic(false), traceOfRandomTraffic(true));
+    }
+
+    private static String traceOfRandomTraffic(boolean calm) {
+        TestNetwork network = TestNetwork.of(
+                TestNetworks.population(TestNetworks.PARETO, "fast", "slow-up", "far:slow-down", "lossy"),
+                new NetworkOptions(Contention.QUEUES, true, 20 * MILLIS, 0, List.of()));
+        if (calm) {
+            network.network().promiseNoOwnFaults();
+        }
+        RandomStream random = new RandomStreams(1).stream("traffic");
+        for (int i = 0; i < 2000; i++) {
+            network.sendAt(
+                    random.nextInt(3000) * MILLIS, random.nextInt(4), random.nextInt(4), random.nextInt(3000), i);
+        }
+        network.at(
+                1000 * MILLIS, () -> assertTrue(network.network().accounting().balances()));
+        assertTrue(network.run().dropReasons().containsAll(List.of(DropReason.LOSS, DropReason.QUEUE_FULL)));
+        return network.kernel().trace().sha256();
     }
 
     @Test

@@ -47,10 +47,10 @@ public record Churn(
                 leave(node, absences.sampleResidual(stream), away, stream, schedule, control);
             }
         });
-if (at == 0 && !away.isEmpty()) {
-// The workload has started at this instant, but these nodes were never there to send anything.
-control.dropCrashedInFlight(away);
-}
+        if (at == 0 && !away.isEmpty()) {
+            // The workload has started at this instant, but these nodes were never there to send anything.
+            control.dropCrashedInFlight(away);
+        }
         schedule.atEnd(() -> away.stream().forEach(control::restart));
     }
 

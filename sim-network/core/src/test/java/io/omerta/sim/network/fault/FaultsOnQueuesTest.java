@@ -58,13 +58,24 @@ final class FaultsOnQueuesTest {
     void aRestartedReceiverGetsNoMessageOfWhichItMissedAPart() {
         Fault crash = new Fault.Crash(120 * MILLIS, 30 * MILLIS, nodes(1), false, InFlight.DELIVER);
         assertEquals(List.of(110L, 310L, 410L), millis(burst(Contention.QUEUES, crash)));
-        TestNetwork trickling = TestNetwork.queued(TestNetworks.near("slow-up", "fast")).faults(crash);
-        assertEquals(List.of(DropReason.RECEIVER_DOWN), trickling.sendAt(0, 0, 1, 100_000, 0).run().dropReasons());
+        TestNetwork trickling =
+                TestNetwork.queued(TestNetworks.near("slow-up", "fast")).faults(crash);
+        assertEquals(
+                List.of(DropReason.RECEIVER_DOWN),
+                trickling.sendAt(0, 0, 1, 100_000, 0).run().dropReasons());
     }
 
     @Test
     void aNodeThatStationaryChurnStartsOfflineHasSentNothing() {
-        TestNetwork network = TestNetwork.plain(TestNetworks.fast(2)).faults(new Churn(0, 50 * MILLIS, nodes(0), new Weibull(1, 1), new Weibull(1e12, 1), false, Churn.Start.STATIONARY));
+        TestNetwork network = TestNetwork.plain(TestNetworks.fast(2))
+                .faults(new Churn(
+                        0,
+                        50 * MILLIS,
+                        nodes(0),
+                        new Weibull(1, 1),
+                        new Weibull(1e12, 1),
+                        false,
+                        Churn.Start.STATIONARY));
         network.send(0, 1, 0, 0);
         assertEquals(List.of(), millis(network));
     }

@@ -163,8 +163,13 @@ final class LinkCapacityTest {
                         random.nextInt(nodes),
                         random.nextInt(random.nextInt(4) == 0 ? 60_000 : 3_000)));
             }
-Send interrupted = sends.get(random.nextInt(sends.size()));
-faults.add(new Fault.Crash(interrupted.at() + MILLIS, 50 * MILLIS, TestNetwork.nodes(interrupted.from()), false, InFlight.DELIVER));
+            Send interrupted = sends.get(random.nextInt(sends.size()));
+            faults.add(new Fault.Crash(
+                    interrupted.at() + MILLIS,
+                    50 * MILLIS,
+                    TestNetwork.nodes(interrupted.from()),
+                    false,
+                    InFlight.DELIVER));
             for (int i = random.nextInt(12); i > 0; i--) {
                 faults.add(fault(
                         random.nextInt(2500) * MILLIS,

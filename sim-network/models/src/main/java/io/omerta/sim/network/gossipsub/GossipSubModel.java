@@ -63,6 +63,7 @@ final class GossipSubModel implements ReplicationModel, NodeLifecycle {
         int nodes = network.nodes();
         this.spec = spec;
         this.network = network;
+        network.promiseNoOwnFaults();
         this.overlay = overlay;
         this.deliveries = new Deliveries(network);
         this.streams = streams.streams("gossipsub.node", nodes);

@@ -65,6 +65,7 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
         int nodes = network.nodes();
         this.spec = spec;
         this.network = network;
+        network.promiseNoOwnFaults();
         this.overlay = overlay;
         this.finds = streams.streams("mining.find", nodes);
         this.ties = streams.streams("mining.tie", nodes);

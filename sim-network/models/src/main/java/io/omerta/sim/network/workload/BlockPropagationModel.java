@@ -71,6 +71,7 @@ final class BlockPropagationModel implements Workload, NodeLifecycle {
         int nodes = network.nodes();
         this.spec = spec;
         this.network = network;
+        network.promiseNoOwnFaults();
         this.kernel = network.kernel();
         this.overlay = overlay;
         this.ledger = new BlockLedger(nodes, spec.blocks());

@@ -52,6 +52,7 @@ final class GossipModel implements Workload, NodeLifecycle {
         int nodes = network.nodes();
         this.spec = spec;
         this.network = network;
+        network.promiseNoOwnFaults();
         this.kernel = network.kernel();
         this.peers = new PeerChoice(spec.targets(), overlay, nodes);
         this.rumours = new Rumours(nodes, spec.messages());

@@ -42,6 +42,7 @@ final class PingModel implements Workload, NodeLifecycle, MessageHandler {
     PingModel(WorkloadSpec.Ping spec, Network network, Overlay overlay, RandomStreams streams) {
         this.spec = spec;
         this.network = network;
+        network.promiseNoOwnFaults();
         this.peers = new PeerChoice(spec.targets(), overlay, network.nodes());
         this.streams = streams.streams("ping", network.nodes());
         this.ping = network.messageKind("ping", this);
