@@ -128,6 +128,6 @@ class JournalThinningTest {
                 new JournalThinning(MoneyOfPeersTest.mesh().nodes.get(0).setup());
 
         assertThrows(
-                IllegalArgumentException.class, () -> thinning.add(PeerJournal.Part.VERSION.entry(new byte[] {4})));
+                IllegalArgumentException.class, () -> thinning.add(PeerJournal.Part.VERSION.entry(new byte[] {5})));
     }
 }
