@@ -74,7 +74,19 @@ final class AcceleratorChoice implements AutoCloseable {
         }
     }
 
-    /** For a VM that starts now; waits a while for a trial that is running. */
+    /** For a VM that starts now; waits only while there is no result at all. */
+    Accelerator forVm() {
+        return current().orElseGet(this::await);
+    }
+
+    /** A better trial has become possible. */
+    synchronized void forget() {
+        if (candidate != Accelerator.TCG && trying == null) {
+            chosen = Optional.empty();
+        }
+    }
+
+    /** Waits a while for a trial that is due or running. */
     Accelerator await() {
         var unused = current();
         join(WAIT_MILLIS);

@@ -37,9 +37,10 @@ public final class GuestTrial {
     }
 
     /** The accelerator if it boots the provider's small image, or else emulation. Without a usable image, a few instructions decide. */
-    static Accelerator working(QemuCheck check, Scopes scopes, Accelerator quick, ImageStore images) {
+    static Accelerator working(
+            QemuCheck check, Scopes scopes, Accelerator quick, ImageStore images, Optional<Image> image) {
         try {
-            Image small = DefaultImage.obtain(images, check.architecture(), step -> {});
+            Image small = image.orElseThrow(() -> new IOException("there is no small image"));
             return boot(check, scopes, quick, images, small).accelerator().equals(quick.word())
                     ? quick
                     : Accelerator.TCG;

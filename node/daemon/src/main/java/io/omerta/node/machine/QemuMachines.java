@@ -48,6 +48,8 @@ public final class QemuMachines implements Machines {
     private final DiskStock stock = new DiskStock();
     private final Map<Hash, Machine> machines = new ConcurrentHashMap<>();
     private final Set<Hash> awaitingTrial = ConcurrentHashMap.newKeySet();
+    private volatile boolean triedWithoutImage;
+    private volatile boolean bootHasFailed;
     private volatile long bootMillis;
 
     /**
@@ -69,7 +71,7 @@ public final class QemuMachines implements Machines {
         this.orders = orders;
         this.accelerators = new AcceleratorChoice(
                 () -> Accelerator.presentFor(check.architecture()),
-                quick -> GuestTrial.working(check, scopes, quick, images),
+                quick -> GuestTrial.working(check, scopes, quick, images, trialImage()),
                 System::nanoTime);
         this.command = new QemuCommand(check.program(), check.confined(), check.sandboxed(), check.architecture());
     }
@@ -227,17 +229,38 @@ public final class QemuMachines implements Machines {
 
     @Override
     public Running create(Hash session, Path folder) throws IOException {
+        if (triedWithoutImage
+                && DefaultImage.find(images, command.architecture()).isPresent()) {
+            accelerators.forget();
+        }
         awaitingTrial.add(session);
-        Accelerator accelerator = accelerators.await();
+        Accelerator accelerator = accelerators.forVm();
         if (!awaitingTrial.remove(session)) {
             throw new IOException("nobody wants it any more");
         }
         try {
             return boot(session, folder, accelerator, BOOT_NANOS, true);
         } catch (IOException e) {
-            accelerators.doubt();
+            if (accelerator != Accelerator.TCG) {
+                bootHasFailed = true;
+                accelerators.doubt();
+            }
             throw e;
         }
+    }
+
+    /** Only a failed boot is reason enough to download packages for a trial. */
+    private Optional<Image> trialImage() {
+        Optional<Image> image;
+        try {
+            image = bootHasFailed
+                    ? Optional.of(DefaultImage.obtain(images, command.architecture(), step -> {}))
+                    : DefaultImage.find(images, command.architecture());
+        } catch (IOException unavailable) {
+            image = Optional.empty();
+        }
+        triedWithoutImage = image.isEmpty();
+        return image;
     }
 
     /** Boots a VM that has no consumer. */

@@ -68,8 +68,8 @@ final class MappedPort {
                 failure = e.state.compareTo(failure.state) > 0 ? e : failure;
             }
         }
-        // One renewal without an answer is no reason to withdraw an address.
-        if (failures > 0 || status.state() != State.MAPPED || failure.state != State.NO_ANSWER) {
+        // One failed renewal is no reason to withdraw an address.
+        if (failures > 0 || status.state() != State.MAPPED) {
             status = failed(failure.state, String.valueOf(failure.getMessage()));
         }
         failures = Math.min(failures + 1, Byte.SIZE);

@@ -57,6 +57,19 @@ class AcceleratorChoiceTest {
     }
 
     @Test
+    void aVmWaitsForTheFirstTrialButNotForALaterOne() {
+        assertEquals(KVM, choice.forVm());
+        works = false;
+        minute = 1;
+        choice.doubt();
+        assertEquals(KVM, choice.forVm());
+        assertEquals(TCG, choice.await());
+        works = true;
+        choice.forget();
+        assertEquals(KVM, choice.forVm());
+    }
+
+    @Test
     void theDeviceMayComeAndGo() {
         for (Accelerator each : List.of(TCG, KVM, TCG)) {
             present = each;
