@@ -53,7 +53,9 @@ public record ConnectionFinding(String what, String detail, String remedy) {
                 .collect(Collectors.joining(", "));
         String start = "no answer from " + member + (tried.isEmpty() ? "" : " at " + tried) + ". ";
         return switch (obstacle.cause()) {
-            case STOPPED -> member(member + " has closed the connection", "it reconnects when its node runs again");
+            case STOPPED -> member(
+                    start + "Its node closed the last connection, so it is stopped or has returned at another address",
+                    reach());
             case RELAY_QUOTA -> member(
                     start + "The relay's hourly quota is spent",
                     "wait, or ask the relay's owner to raise relay.per_hour");

@@ -176,6 +176,9 @@ final class Connectivity implements AutoCloseable {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        answer.put(
+                "next",
+                "the node keeps calling; if the address is wrong, delete it from that file and run \"omerta node reload\"");
         lines().forEach(answer.put("connected", false).putArray("connection")::add);
         return answer;
     }
@@ -294,7 +297,7 @@ final class Connectivity implements AutoCloseable {
         Set<String> present = new HashSet<>();
         for (Obstacle obstacle : lasting(mesh.obstacles().join())) {
             String key = obstacle.peer() + " " + obstacle.cause();
-            if (obstacle.cause() != Obstacle.Cause.STOPPED
+            if ((isAlone || obstacle.cause() != Obstacle.Cause.STOPPED)
                     && present.size() < MEMBERS_NAMED_MAX
                     && present.add(key)
                     && !logged.contains(key)) {

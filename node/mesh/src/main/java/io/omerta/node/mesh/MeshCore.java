@@ -71,9 +71,9 @@ public final class MeshCore {
         agenda.wakeNow();
     }
 
-    /** Stops looking at an address that was given to {@link #bootstrap}. */
-    public void forget(InetSocketAddress address) {
-        neighbourhood.removeSeeds(seed -> seed.address().equals(address));
+    /** Stops looking at an address that was given to {@link #bootstrap} with an equal predicate. */
+    public void forget(InetSocketAddress address, Predicate<PeerId> expected) {
+        neighbourhood.removeSeeds(seed -> seed.is(address, expected));
     }
 
     /** Announces the public addresses that a router claims to forward. The node keeps its relays, since a router may be wrong. */

@@ -98,7 +98,7 @@ final class Reachability {
                 .toList();
     }
 
-    /** TCP paths to the peer. Only public addresses count, so that no member can make this node connect into its own LAN. */
+    /** TCP paths to the peer. Private addresses are left out, which keeps members from directing connections at them. */
     List<InetSocketAddress> overTcp() {
         return Stream.concat(Stream.ofNullable(path), announced().stream())
                 .filter(Addresses::isGlobal)

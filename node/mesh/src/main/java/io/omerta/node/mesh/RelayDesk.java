@@ -77,7 +77,7 @@ final class RelayDesk {
         InetSocketAddress first = path(route.first());
         InetSocketAddress second = path(route.second());
         InetSocketAddress to = from.equals(first) ? second : from.equals(second) ? first : null;
-        if (to != null && relay.admits(route, length, now) && context.uploadLimit.admitRelayed(length, now)) {
+        if (to != null && relay.admits(route, length, now, () -> context.uploadLimit.admitRelayed(length, now))) {
             context.send(to, datagram, length);
         }
         return true;

@@ -43,8 +43,12 @@ final class Seed {
     }
 
     /** Members of different homes may have the same private address. */
+    boolean is(InetSocketAddress at, Predicate<PeerId> member) {
+        return address.equals(at) && expected.equals(member);
+    }
+
     boolean repeats(Seed other) {
-        return address.equals(other.address) && expected.equals(other.expected);
+        return is(other.address, other.expected);
     }
 
     long silentSince() {

@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -211,13 +212,19 @@ public final class Relay {
 
     /** Whether a datagram on a route is within the limits of both ends; counts it if so. */
     public boolean admits(Route route, int length, long now) {
+        return admits(route, length, now, () -> true);
+    }
+
+    /** The same with a last condition, so that a datagram for which the uplink has no room costs no quota. */
+    public boolean admits(Route route, int length, long now, BooleanSupplier uplink) {
         Account first = accounts.get(route.first);
         Account second = accounts.get(route.second);
         if (first == null
                 || second == null
                 || Math.min(first.bytesLeft(limits, now), second.bytesLeft(limits, now)) <= 0
                 || !first.hasCredit(length, limits.bytesPerSecond(), now)
-                || !second.hasCredit(length, limits.bytesPerSecond(), now)) {
+                || !second.hasCredit(length, limits.bytesPerSecond(), now)
+                || !uplink.getAsBoolean()) {
             dropped++;
             return false;
         }

@@ -45,7 +45,7 @@ final class Seeds {
         InetAddress[] resolve(String host) throws UnknownHostException;
     }
 
-    /** Equal for equal entries, so that an address that returns replaces itself. */
+    /** Equal for equal entries, so that the core can forget one. */
     private record Expected(BootstrapPeer entry) implements Predicate<PeerId> {
         @Override
         public boolean test(PeerId peer) {
@@ -137,15 +137,15 @@ final class Seeds {
                 .filter(peer -> peer.peer().isEmpty() || !peer.admits(self))
                 .toList();
         unknownHosts.retainAll(others.stream().map(BootstrapPeer::host).toList());
-        List<InetSocketAddress> outdated = new ArrayList<>();
-        known.values().forEach(outdated::addAll);
+        Map<BootstrapPeer, List<InetSocketAddress>> before = Map.copyOf(known);
         known.keySet().retainAll(others);
         // Literal addresses first, so that they do not wait for a name server.
         others.stream()
                 .sorted(Comparator.comparing(peer -> peer.literal().isEmpty()))
                 .forEach(peer -> lookUp(core, now, peer, rank(peer, others)));
-        known.values().forEach(outdated::removeAll);
-        onMesh.accept(() -> outdated.forEach(core::forget));
+        before.forEach((peer, addresses) -> addresses.stream()
+                .filter(address -> !known.getOrDefault(peer, List.of()).contains(address))
+                .forEach(address -> onMesh.accept(() -> core.forget(address, new Expected(peer)))));
         if (nextLookUp != null) {
             nextLookUp.cancel(false);
         }

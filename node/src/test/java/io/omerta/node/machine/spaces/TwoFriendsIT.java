@@ -207,7 +207,8 @@ class TwoFriendsIT {
                                 "sh",
                                 "-c",
                                 "exec tcpdump -i any -nn -l 'not ((port 9999 and host " + BOB_PUBLIC
-                                        + ") or (udp port 5351 and host " + ANNS_ROUTER + ") or arp)' 2>&1"))
+                                        + ") or (udp port 5351 and host " + ANNS_ROUTER + ") or (src host "
+                                        + ANNS_ROUTER + " and dst net 224.0.0.0/4) or arp)' 2>&1"))
                 .inputReader();
         assertTrue(capture.lines().anyMatch(line -> line.startsWith("listening on")));
 
