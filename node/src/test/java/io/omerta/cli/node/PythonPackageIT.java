@@ -22,8 +22,25 @@ class PythonPackageIT {
 
     @Test
     void ruffAndMypyFindNothing() throws Exception {
-        run(PYTHON_SOURCE, python("ruff"), "check", "--no-cache", "--config=pyproject.toml", ".", TEMPLATE);
-        run(PYTHON_SOURCE, python("ruff"), "format", "--check", "--no-cache", "--config=pyproject.toml", ".", TEMPLATE);
+        run(
+                PYTHON_SOURCE,
+                python("ruff"),
+                "check",
+                "--no-cache",
+                "--config=pyproject.toml",
+                ".",
+                TEMPLATE,
+                "../src/test/python");
+        run(
+                PYTHON_SOURCE,
+                python("ruff"),
+                "format",
+                "--check",
+                "--no-cache",
+                "--config=pyproject.toml",
+                ".",
+                TEMPLATE,
+                "../src/test/python");
         run(PYTHON_SOURCE, python("mypy"), "--cache-dir", "../target/mypy");
     }
 
