@@ -76,6 +76,17 @@ class EndOfRunVerdictsIT {
     }
 
     @Test
+    void aRequiredPropertyMustBeJudgedInEveryReplication() {
+        String[] someWithWrongClocks = {
+            "duration=7 h", "workload.sessions=0", "replications=6", "swarm={omit: [faults]}"
+        };
+        RunOutcome run = run("founder-clock", someWithWrongClocks);
+
+        assertEquals(0, Runs.metrics(run).get("books.lost"), "some replication is judged");
+        assertVerdict(run, "books-converge", Outcome.INCONCLUSIVE, "the clock of node_0");
+    }
+
+    @Test
     void balancesFromAJuryConfirmPaymentsWhoseLocksAreForgotten() {
         Map<String, Double> metrics = held(run("three-week-holiday"));
 

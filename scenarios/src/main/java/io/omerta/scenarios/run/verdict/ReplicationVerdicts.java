@@ -3,6 +3,7 @@ package io.omerta.scenarios.run.verdict;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.network.club.ClubSpec;
+import io.omerta.sim.network.session.ledger.LedgerAudit;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Table;
@@ -28,7 +29,9 @@ public final class ReplicationVerdicts {
         }
         for (ReplicationFindings found : findings) {
             for (Check check : found.checks()) {
-                if (check.id().equals(verdict.id()) && !check.exercised()) {
+                if (check.id().equals(verdict.id())
+                        && !check.exercised()
+                        && !check.measured().endsWith(LedgerAudit.ALL_DISPUTED)) {
                     long seed = found.trace().seed();
                     return new Verdict(
                             verdict.id(),

@@ -52,15 +52,19 @@ final class BooksConverge implements SessionCheck {
         if (applies()) {
             return "";
         }
-        String unstable = connectivity.instability();
-        String reason = !unstable.isEmpty()
-                ? unstable
-                : truth.active().isEmpty()
-                        ? "no lock was made; the sessions table has the reasons"
-                        : leftOut().equals(truth.active())
-                                ? "every account that traded is disputed"
-                                : "that takes three hours after an account's last payment; increase \"duration\"";
-        return "no account was judged at the end of the run: " + reason;
+        return "no account was judged at the end of the run: " + whyNotJudged();
+    }
+
+    private String whyNotJudged() {
+        if (!truth.active().isEmpty() && leftOut().equals(truth.active())) {
+            return LedgerAudit.ALL_DISPUTED;
+        }
+        if (!connectivity.instability().isEmpty()) {
+            return connectivity.instability();
+        }
+        return truth.active().isEmpty()
+                ? "no lock was made; the sessions table has the reasons"
+                : "that takes three hours after an account's last payment; increase \"duration\"";
     }
 
     /** An early check can show a violation, but not that the property holds. */

@@ -22,6 +22,9 @@ import java.util.stream.IntStream;
 
 /** Audits the ledgers of one replication as it runs, and supplies their properties, metrics and charts. */
 public final class LedgerAudit {
+    /** Why {@code books-converge} judged nothing in a replication that had nothing to judge. */
+    public static final String ALL_DISPUTED = "every account that traded is disputed";
+
     private static final long READ_EVERY_NANOS = TimeUnit.MINUTES.toNanos(10);
 
     /** Younger payments are not in {@code books.accepted}: a laptop may have been suspended ever since. */
