@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.wallet.RestoreText;
@@ -153,7 +154,19 @@ final class NodeRestore {
                 folder.socket(), JsonNodeFactory.instance.objectNode().put("command", command));
     }
 
+    private static boolean isCopy(NodeFolder folder) {
+        try {
+            return folder.origin().isCopy();
+        } catch (IOException e) {
+            throw new NodeRefusedException(FileTrouble.describe(e, folder.root()), e);
+        }
+    }
+
     private static Optional<String> ofStopped(NodeFolder folder, char @Nullable [] passphrase) {
+        if (isCopy(folder)) {
+            return Optional.of(
+                    "this folder was restored or copied, and signs nothing until it has asked its peers; make sure that the original is stopped, then run \"omerta node start\"");
+        }
         if (!Files.exists(folder.journal())) {
             return Optional.empty();
         }

@@ -167,6 +167,9 @@ class NodeBackupTest {
         assertTrue(refusal.endsWith("run it again"), refusal);
         restored.requireNode();
         assertTrue(Files.exists(restored.journal()) && restored.origin().isCopy());
+        String doctor = assertThrows(NodeRefusedException.class, () -> NodeRestore.requireSigning(restored, null))
+                .getMessage();
+        assertTrue(doctor.contains("signs nothing until it has asked its peers"), doctor);
     }
 
     @Test
