@@ -76,6 +76,12 @@ class DataLayoutsTest {
     }
 
     @Test
+    void aNumberedTableOfClientsAndServersIsWarnedOf() {
+        data.write("f", "no,client,server / 11,p,x / 12,q,x / 13,q,y");
+        assertSays("row number ... columns", data.load(OVERLAY).notes().warnings());
+    }
+
+    @Test
     void jsonIsNamedWithTheTableToWrite() {
         data.write("f", "[ / {\"source\": 1, \"target\": 2}]");
         data.assertRefused("JSON ... from,to", OVERLAY);

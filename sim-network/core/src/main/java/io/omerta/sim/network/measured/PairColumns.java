@@ -74,7 +74,7 @@ public record PairColumns(boolean headed, int from, int to, int value) {
         int from = end(sheet, "from", "from|source|src", PairColumns::isFrom);
         int to = end(sheet, "to", "to|target|destination|dst", PairColumns::isTo);
         if (from < 0 && to < 0) {
-            int[] ends = UnnamedEnds.of(sheet);
+            int[] ends = UnnamedEnds.of(sheet, notes);
             from = sheet.use(ends[0]);
             to = sheet.use(ends[1]);
         }

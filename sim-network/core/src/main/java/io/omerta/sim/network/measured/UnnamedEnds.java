@@ -1,5 +1,6 @@
 package io.omerta.sim.network.measured;
 
+import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
@@ -20,7 +21,7 @@ final class UnnamedEnds {
      *
      * @throws DataError if the values contradict the first two
      */
-    static int[] of(Sheet sheet) {
+    static int[] of(Sheet sheet, FileNotes notes) {
         int[] first = called(sheet, "(node|host)[1a]" + KEY);
         int[] second = called(sheet, "(node|host)[2b]" + KEY);
         if (first.length == 1 && second.length == 1) {
@@ -31,6 +32,7 @@ final class UnnamedEnds {
         if (from + 2 < sheet.headings().size()
                 && values(sheet, from).size() == sheet.rows().size()) {
             refuseBetterPair(sheet, from);
+            warnOfStar(sheet, from, notes);
         }
         return new int[] {from, from + 1};
     }
@@ -47,6 +49,18 @@ final class UnnamedEnds {
                         "choose them, such as columns: {from: " + FileNotes.quote(names.get(column)) + ", to: "
                                 + FileNotes.quote(names.get(column + 1)) + "}");
             }
+        }
+    }
+
+    /** The ends of a star or a bipartite graph share no values, so the values cannot tell them from a row number. */
+    private static void warnOfStar(Sheet sheet, int from, FileNotes notes) {
+        if (sheet.rows().size() > 1
+                && mayBeEnd(sheet, from + 2)
+                && (sheet.header() != null || !sheet.hasNumbers(from + 2))
+                && Collections.disjoint(values(sheet, from), values(sheet, from + 1))) {
+            notes.warn(
+                    FileNotes.quote(sheet.headings().get(from).text())
+                            + " was taken for one end of each pair, but may be a row number; choose the ends with columns: {from: NAME, to: NAME}");
         }
     }
 
