@@ -106,6 +106,7 @@ class ProgramIT {
     void aProgramThatCannotStartIsInvalidInput() throws IOException {
         program("reset", "echo SyntaxError: line 3 >&2; exit 1");
         assertSays(user.omerta(3, "run ~/m/s.yaml"), "status 1: SyntaxError: line 3");
+        assertSays(user.omerta(3, "run ~/m/s.yaml", "workload.command=[echo, hello]"), "line:  hello");
         assertSays(user.omerta(3, "run ~/m/s.yaml", "workload.command=[pythno]"), "cannot start \"pythno\"", "PATH");
         assertSays(user.omerta(3, "validate ~/m/s.yaml", "workload.command=[./other]"), "build it first");
         assertSays(user.omerta(3, "validate ~/m/s.yaml", "workload.files=[lib]"), "~/m/lib");

@@ -58,8 +58,7 @@ final class ProgramProcess {
         filled = 0;
         leftNanos.set(allowedNanos);
         try {
-            process.getOutputStream().write(event);
-            process.getOutputStream().flush();
+            write(event);
             readLine();
         } catch (IOException closed) {
             throw noAnswer(allowedNanos);
@@ -71,6 +70,16 @@ final class ProgramProcess {
             tree.discover();
         }
         return Arrays.copyOf(buffer, lineEnd);
+    }
+
+    private void write(byte[] event) throws IOException {
+        try {
+            process.getOutputStream().write(event);
+            process.getOutputStream().flush();
+        } catch (IOException closed) {
+            readLine(); // what it printed before it exited belongs in the message
+            throw closed;
+        }
     }
 
     private void readLine() throws IOException {
