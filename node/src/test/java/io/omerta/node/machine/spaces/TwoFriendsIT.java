@@ -42,6 +42,17 @@ class TwoFriendsIT {
     private static final String BOB_PUBLIC = Miniupnpd.PUBLIC_PREFIX + "2.2";
     private static final String ANN = "192.168.1.2";
     private static final String ANNS_ROUTER = "192.168.1.1";
+
+    /** The mesh, port mapping, and what routers send to the provider: multicasts, and errors for Bob's LAN address. */
+    private static final String EXPECTED_PACKETS = String.join(
+            " or ",
+            "arp",
+            "(udp port 9999)",
+            "(tcp port 9999 and host " + BOB_PUBLIC + ")",
+            "(udp port 5351 and host " + ANNS_ROUTER + ")",
+            "(src host " + ANNS_ROUTER + " and dst net 224.0.0.0/4)",
+            "(dst host " + ANN + " and icmp[icmptype] = icmp-unreach)");
+
     private static final Pattern BLOCK = Pattern.compile("(?s)```console\n(.*?)```");
     private static final Pattern COMMAND = Pattern.compile("(ann|bob|)\\$ (.*)");
 
@@ -202,13 +213,7 @@ class TwoFriendsIT {
 
     private void assertNoPacketLeavesAtTheProvider() throws Exception {
         BufferedReader capture = spaces.start(
-                        'p',
-                        List.of(
-                                "sh",
-                                "-c",
-                                "exec tcpdump -i any -nn -l 'not ((port 9999 and host " + BOB_PUBLIC
-                                        + ") or (udp port 5351 and host " + ANNS_ROUTER + ") or (src host "
-                                        + ANNS_ROUTER + " and dst net 224.0.0.0/4) or arp)' 2>&1"))
+                        'p', List.of("sh", "-c", "exec tcpdump -i any -nn -l 'not (" + EXPECTED_PACKETS + ")' 2>&1"))
                 .inputReader();
         assertTrue(capture.lines().anyMatch(line -> line.startsWith("listening on")));
 
