@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.Inquiry;
 import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
@@ -162,18 +163,25 @@ final class CatchingUp {
                 dueSeconds = 0;
             }
         }
-        if (now - sweptSeconds >= MoneyTerms.HOUR) {
+        boolean sweeps = now - sweptSeconds >= MoneyTerms.HOUR;
+        if (sweeps) {
             sweptSeconds = now;
             hearing.lines().waitingAccounts().forEach(this::doubt);
             doubt(node.identity().peerId());
             survey(Stream.concat(node.books().accounts(), node.presence().neighbours().stream()));
         }
-        if (now - comparedSeconds >= MoneyTerms.DAY
+        if ((now - comparedSeconds >= MoneyTerms.DAY || (sweeps && hasJurorReturned()))
                 && node.terms().has(MoneyRule.VOUCH)
                 && node.terms().has(MoneyRule.KNOWN_NEIGHBOUR)) {
             comparedSeconds = now;
             balances.compareAll();
         }
+    }
+
+    /** A juror that was silent beyond the grace period may have been on the other side of a partition. */
+    private boolean hasJurorReturned() {
+        long grace = Grace.leastSeconds(node.terms(), node.nowSeconds());
+        return node.jurors().stream().anyMatch(juror -> node.presence().hasReturned(juror, grace, comparedSeconds));
     }
 
     /** What to ask now, if anything. */

@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -50,6 +51,10 @@ final class Presence {
         boolean isForgotten;
         long lastSeconds;
         long aheadSeconds;
+
+        // Its last silence of over a day, and when that ended.
+        long awaySeconds;
+        long backSeconds;
 
         // These go by listenedSeconds.
         long firstListenedSeconds;
@@ -140,6 +145,10 @@ final class Presence {
         heardSeconds = nowSeconds;
         contact.silentSeconds = contact.silentSeconds(listenedSeconds);
         contact.lastListenedSeconds = listenedSeconds;
+        if (nowSeconds - contact.lastSeconds > MoneyTerms.DAY && contact.lastSeconds > 0) {
+            contact.awaySeconds = nowSeconds - contact.lastSeconds;
+            contact.backSeconds = nowSeconds;
+        }
         contact.lastSeconds = nowSeconds;
         contact.aheadSeconds = itsSeconds - nowSeconds;
     }
@@ -203,6 +212,12 @@ final class Presence {
     boolean isThere(PeerId peer, long nowSeconds) {
         Contact contact = contacts.get(peer);
         return contact != null && nowSeconds - contact.lastSeconds <= SILENCE_SECONDS;
+    }
+
+    /** Whether a peer has ended a silence of over a day, and of over so many seconds, after a time. */
+    boolean hasReturned(PeerId peer, long awaySeconds, long afterSeconds) {
+        Contact contact = contacts.get(peer);
+        return contact != null && contact.awaySeconds > awaySeconds && contact.backSeconds > afterSeconds;
     }
 
     /** The peers that {@link #isThere are there}. */

@@ -87,7 +87,7 @@ class KnownPeersTest {
         assertEquals(List.of(mesh.peer(0)), member.money.jury().anchors());
     }
 
-    /** Both count as online all the time, so only the daily comparison tells them. */
+    /** Both count as online all the time, so only a comparison of all accounts tells them. */
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void twoMembersThatWereCutOffBeyondTheGracePeriodCatchUp(boolean missALock) {
@@ -107,7 +107,7 @@ class KnownPeersTest {
         assertNotEquals(List.of(), payments.errors());
 
         mesh.nodes.forEach(node -> node.side = 0);
-        mesh.runMinutes(28 * 60);
+        mesh.runMinutes(5 * 60);
         assertEquals(List.of(), payments.errors());
     }
 
