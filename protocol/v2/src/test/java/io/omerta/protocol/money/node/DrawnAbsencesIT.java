@@ -37,8 +37,11 @@ class DrawnAbsencesIT {
             mesh.nodes.get(size - 1).isAsleep = round <= joins;
             trade(mesh, members, payments, random);
             mesh.nodes.get(size - 1).isAsleep = round < joins;
-            // Members that were cut off together have spent their income again; the others confirm one step an hour.
-            mesh.runMinutes(240);
+            mesh.runMinutes(115);
+            int waiting =
+                    members.stream().mapToInt(node -> node.money.waiting()).sum();
+            // A lock that still waits for its money is the third step of a chain, which takes another hour.
+            mesh.runMinutes(waiting == 0 ? 65 : 125);
             assertEquals(List.of(), payments.errors(), "round " + round);
         }
         assertTrue(payments.count() >= 5, payments.count() + " payments");
