@@ -53,6 +53,7 @@ final class Connectivity implements AutoCloseable {
     private final List<InetSocketAddress> advertised;
     private final Recurring logging;
     private volatile @Nullable PortMapper mapper;
+    private volatile List<BootstrapPeer> invitedAt = List.of();
     private Set<String> logged = Set.of();
 
     Connectivity(UdpMesh mesh, PeerId self, NodeFolder folder, NodeConfig config, PeerNames names, EventLog log) {
@@ -124,6 +125,7 @@ final class Connectivity implements AutoCloseable {
             throw new NodeRefusedException(
                     "this computer has no network address; connect it, or give one: \"omerta node invite HOST:PORT\"");
         }
+        invitedAt = all;
         notes.put("addresses", all.stream().map(BootstrapPeer::address).collect(Collectors.joining(", ")));
         mapping.ifPresent(state -> notes.put("router", state.describe()));
         if (given.isEmpty()
@@ -143,7 +145,15 @@ final class Connectivity implements AutoCloseable {
 
     private static BootstrapPeer parse(String address, int defaultPort) {
         try {
-            return BootstrapPeer.parse(address, defaultPort);
+            BootstrapPeer peer = BootstrapPeer.parse(address, defaultPort);
+            if (peer.literal()
+                    .map(InetSocketAddress::getAddress)
+                    .filter(ip -> ip.isAnyLocalAddress() || ip.isMulticastAddress())
+                    .isPresent()) {
+                throw new NodeRefusedException(
+                        peer.host() + " is not the address of one computer; give the one that others call");
+            }
+            return peer;
         } catch (IllegalArgumentException e) {
             throw new NodeRefusedException(
                     "no node can be reached at \"" + address + "\": an address is written HOST:PORT or HOST", e);
@@ -153,6 +163,10 @@ final class Connectivity implements AutoCloseable {
     /** Calls a member at an address, now and after each start, and waits a few seconds for its answer. */
     ObjectNode connect(String address) {
         BootstrapPeer peer = parse(address, Integer.parseInt(ConfigKey.LISTEN_PORT.initial()));
+        if (invitedAt.contains(new BootstrapPeer(self.toHex(), peer.host(), peer.port()))) {
+            throw new NodeRefusedException(
+                    peer.address() + " is this node's own address in its last invite; give the other member's");
+        }
         synchronized (this) {
             ConfigFile.addBootstrap(folder.config(), peer);
             mesh.ask(NodeSettings.bootstrap(NodeConfig.read(folder.config()), folder));

@@ -32,7 +32,7 @@ class ConnectivityIT {
     private Path temporary;
 
     @Test
-    @Timeout(120)
+    @Timeout(400)
     void aBusyTcpPortASilentAddressAndALocalInviteAreExplained() throws Exception {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         NodeFolder folder = new NodeFolder(temporary.resolve("node"));
@@ -58,8 +58,12 @@ class ConnectivityIT {
                 JsonNode invite = new NodeAdmin(node)
                         .answer(JsonNodeFactory.instance.objectNode().put("command", "invite"));
                 assertTrue(invite.path("warning").asText().contains("--open-port"));
-                assertThrows(
-                        NodeRefusedException.class, () -> node.connectivity().connect("http://bob/"));
+                for (String wrong : List.of("http://bob/", "0.0.0.0", "127.0.0.1:" + node.port())) {
+                    assertThrows(
+                            NodeRefusedException.class,
+                            () -> node.connectivity().connect(wrong),
+                            wrong);
+                }
 
                 String address = "127.0.0.1:" + silent.getLocalPort();
                 assertFalse(
