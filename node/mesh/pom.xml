@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>io.omerta.mesh</module.name>
+    <tests.compilers>${tests.both-compilers}</tests.compilers>
   </properties>
 
   <dependencies>

@@ -56,6 +56,7 @@ final class Connection {
     private long latestHello = -1;
     private boolean up;
     private boolean answeredUs;
+    private int timeoutsAtHandshake;
     private long wantedUntil;
     private long lookAfterAt;
 
@@ -214,6 +215,7 @@ final class Connection {
         }
         sessions.add(session);
         session.connection = this;
+        timeoutsAtHandshake = outbox.timeouts();
         machineKey = session.machineKey;
         attempts.restart(now);
         if (session.answeredTo == null || session.answeredTo.equals(from)) {
@@ -274,6 +276,7 @@ final class Connection {
         // In whichever session: when both sides began at once, each goes on with another one.
         path.consider(from, latest, now);
         reader.read(content, from, now);
+        timeoutsAtHandshake = Math.min(timeoutsAtHandshake, outbox.timeouts());
         flush(now);
     }
 
@@ -403,12 +406,17 @@ final class Connection {
         }
     }
 
+    /** Timeouts before the last handshake do not count. Otherwise each would cause the next, and retire the keys of packets in flight. */
+    private boolean isStalled() {
+        return outbox.timeouts() - timeoutsAtHandshake >= TIMEOUTS_SUSPICIOUS;
+    }
+
     private boolean needsSession(long now) {
-        return sessions.needsAnother(now) || isDoubtful(now) || outbox.timeouts() >= TIMEOUTS_SUSPICIOUS;
+        return sessions.needsAnother(now) || isDoubtful(now) || isStalled();
     }
 
     private boolean needsRelay(long now) {
-        return !isDirect() || isDoubtful(now) || outbox.timeouts() >= TIMEOUTS_SUSPICIOUS;
+        return !isDirect() || isDoubtful(now) || isStalled();
     }
 
     /** Ends the connection; the peer is told if it can be. */

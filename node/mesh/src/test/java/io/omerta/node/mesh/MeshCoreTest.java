@@ -387,4 +387,20 @@ class MeshCoreTest {
         network.runFor(SECOND);
         assertEquals(1 - taken, b.core.drops(Drop.UNKNOWN_SESSION) - dropped);
     }
+
+    @Test
+    void unacknowledgedMessagesCauseNoStormOfHandshakes() {
+        SimulatedNode a = SimulatedNode.at(network, 1);
+        SimulatedNode b = SimulatedNode.at(network, 2);
+        connect(a, b);
+        network.runFor(5 * SECOND);
+        network.swallow(datagram -> datagram.content().length > 1000);
+        network.capture(true);
+        a.send(b, new byte[1100]);
+        network.runFor(100 * SECOND);
+        long hellos = network.captured().stream()
+                .filter(datagram -> datagram.content()[Datagram.TYPE_AT] == Datagram.HELLO)
+                .count();
+        assertTrue(hellos > 0 && hellos < 15, hellos + " hellos");
+    }
 }
