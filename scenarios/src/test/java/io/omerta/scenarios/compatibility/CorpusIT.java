@@ -69,7 +69,7 @@ class CorpusIT {
             Row expected = new Row(changes.getOrDefault(id, before).outcome(), before.text());
             Row actual = today.getOrDefault(id, new Row(ABSENT, before.text()));
             // The statement of an attack's precondition depends on its outcome.
-if (changes.containsKey(id) ? !actual.outcome().equals(expected.outcome()) : !actual.equals(expected)) {
+            if (changes.containsKey(id) ? !actual.outcome().equals(expected.outcome()) : !actual.equals(expected)) {
                 differences.append("\n%s: %s, not %s".formatted(id, actual, expected));
             }
         });
