@@ -10,14 +10,18 @@ import io.omerta.scenarios.run.model.ScenarioModel;
 import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import io.omerta.sim.stats.Observation;
 import java.lang.management.ManagementFactory;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import javax.management.ObjectName;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.Isolated;
 
 /** The heap that simulated full nodes retain. */
@@ -102,8 +106,33 @@ class FullNodeHeapIT {
                         + " s, amount: 0.1 cr," + " balance: 1000 cr, session_duration: 30 s, metered: {grace: 1 d}}");
     }
 
+    /** In a JVM of its own: 200 kB that other tests take or release meanwhile would exceed the margin. */
     @Test
-    void expiredSessionsAreFreedButStillCounted() throws Exception {
+    void expiredSessionsAreFreedButStillCounted(@TempDir Path folder) throws Exception {
+        Path output = folder.resolve("output.txt");
+        Process child = new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-ea",
+                        "-Xss4m",
+                        "-Xmx1g",
+                        "-XX:+UseSerialGC",
+                        "-XX:TieredStopAtLevel=1",
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        FullNodeHeapIT.class.getName())
+                .redirectErrorStream(true)
+                .redirectOutput(output.toFile())
+                .start();
+        try {
+            assertTrue(child.waitFor(10, TimeUnit.MINUTES), "the measurement did not end");
+            assertEquals(0, child.exitValue(), Files.readString(output));
+        } finally {
+            child.destroyForcibly();
+        }
+    }
+
+    /** Measures what expired sessions leave on the heap. A failed assertion gives exit status 1. */
+    public static void main(String[] arguments) throws Exception {
         run(trading(1)); // fills static caches
         Cost early = run(trading(3));
         Cost late = run(trading(7));
@@ -120,16 +149,7 @@ class FullNodeHeapIT {
         }
         // So short a run is still filling the statement cache and the bounded tables against replay.
         double bytesEach = (late.heapBytes - early.heapBytes) / sessions;
-        if (bytesEach >= 5_000) {
-            // The JVM is shared, and 200 kB that earlier tests release meanwhile exceed the margin. A leak repeats.
-            bytesEach = Math.max(growthBytes(), growthBytes()) / sessions;
-        }
         assertTrue(bytesEach < 5_000, bytesEach + " bytes for each session");
-    }
-
-    private static double growthBytes() throws Exception {
-        double early = run(trading(3)).heapBytes;
-        return run(trading(7)).heapBytes - early;
     }
 
     /** After 34 such days the caches and replay tables are full, and deposits are refunded as fast as they are made. */
