@@ -14,7 +14,7 @@ class OverrideErrorsTest {
                 command line: error: unknown key "nodez" in network
                   argument | network.nodez=4
                            |         ^^^^^ did you mean "nodes"? allowed: preset, nodes, assignment, regions, connections,\
-                 contention, loss, transport, delay_law, pairs, overlay, links, groups""",
+                 contention, buffer, loss, transport, delay_law, pairs, overlay, links, groups""",
                 Examples.messageOf(Examples.MINIMAL, "network.nodez=4"));
     }
 
