@@ -17,7 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(120)
 class PoolIT {
-    private static final String SERVE = "while [ -d \"$OMERTA_TASK_DIR\" ]; do sleep 1; done";
+    private static final String SERVE = "touch \"$HOME/serving\"; while [ -d \"$OMERTA_TASK_DIR\" ]; do sleep 1; done";
 
     @TempDir
     Path folder;
@@ -45,6 +45,13 @@ class PoolIT {
         pool.scale(size, Set.of());
     }
 
+    /** A command that started after the test would create its folder again while JUnit deletes it. */
+    private void awaitCommands() throws Exception {
+        for (String vm : pool.poll().workers().values()) {
+            await(() -> Files.exists(folder.resolve("vms").resolve(vm).resolve("serving")));
+        }
+    }
+
     @AfterEach
     void close() throws Exception {
         pool.close();
@@ -57,8 +64,10 @@ class PoolIT {
     void aLostVmIsReplacedWithinTheLimitAndScalingDownKeepsTheNamedOne() throws Exception {
         start(SERVE, 3_000_000, 2);
         await(() -> pool.poll().workers().size() == 2);
+        awaitCommands();
         fleet.kill(1);
         await(() -> pool.poll().workers().containsKey(2));
+        awaitCommands();
         pool.scale(3, Set.of());
         await(() -> pool.poll().waitingFor().contains("may cost more"));
         assertEquals(3_000_000, pool.poll().micros());
@@ -79,6 +88,7 @@ class PoolIT {
     void aRestartedNodeReleasesThePoolForGood() throws Exception {
         start(SERVE, 9_000_000, 1);
         await(() -> pool.poll().workers().size() == 1);
+        awaitCommands();
         jobs.close();
         jobs = Jobs.open(folder.resolve("jobs"), order -> fleet, System.err::println);
         assertEquals(0, fleet.rented());
