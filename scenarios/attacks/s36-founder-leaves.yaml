@@ -28,7 +28,7 @@ workload:
   session_duration: 20 min
   metered: {lock_duration: 3 h, founders: [node_0]}
   locks:
-    - {at: 10 min, consumer: node_0, provider: node_1, amount: 2 cr}
+    - {at: 30 s, consumer: node_0, provider: node_1, amount: 2 cr}
     - {at: 5 h, consumer: node_1, provider: node_2, amount: 1.5 cr}
     - {at: 8 h, consumer: node_2, provider: node_1, amount: 1 cr}
 variants:
