@@ -133,7 +133,8 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
         options.addAll(List.of("-initrd", Objects.requireNonNull(parts.get(Image.Role.INITRAMFS))));
         options.addAll(List.of(
                 "-append",
-                (architecture == Architecture.AMD64 ? "console=ttyS0" : "console=ttyAMA0")
+                // On a busy host the emulated timer ticks late, and the kernel's test of it would panic.
+                (architecture == Architecture.AMD64 ? "no_timer_check console=ttyS0" : "console=ttyAMA0")
                         + " quiet panic=-1 omerta.ssh=" + order.sshKey()
                         + (order.number() == Order.ALONE ? "" : " omerta.number=" + order.number())
                         + (root == null ? "" : " omerta.root=1")
