@@ -87,17 +87,17 @@ public final class ListCommand implements Callable<Integer> {
     }
 
     private Entry entry(Path file) {
+        // Validating the built-in scenarios takes seconds, and only the JSON claims that they are valid.
+        Optional<FileTitle> title = folder.toString().isEmpty() && !json ? FileTitle.of(file) : Optional.empty();
+        if (title.isPresent() && !title.get().isSuite()) {
+            return new Entry(file.toString(), title.get().text(), true);
+        }
         try {
             if (SuiteLoader.isSuite(file)) {
                 return new Entry(file.toString(), SuiteLoader.load(file).title() + " (suite)", true);
             }
-            // Validating the built-in scenarios takes ten times as long as listing them. Only the JSON claims that they
-            // are valid.
-            Optional<String> title = folder.toString().isEmpty() && !json ? FileTitle.of(file) : Optional.empty();
             return new Entry(
-                    file.toString(),
-                    title.orElseGet(() -> ScenarioLoader.load(file, List.of()).title()),
-                    true);
+                    file.toString(), ScenarioLoader.load(file, List.of()).title(), true);
         } catch (InvalidInputException e) {
             return new Entry(file.toString(), "not valid: omerta validate " + file, false);
         }

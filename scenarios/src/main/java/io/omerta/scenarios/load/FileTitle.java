@@ -9,16 +9,18 @@ import java.nio.file.Path;
 import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the title of a scenario or suite file, without checking the rest or opening the files that it names. */
-public final class FileTitle {
-    private FileTitle() {}
+/** The title of a scenario or suite file, read without checking the rest or opening the files that it names. */
+public record FileTitle(String text, boolean isSuite) {
 
     /** Empty if the file has no title, or is no YAML. */
-    public static Optional<String> of(Path file) {
+    public static Optional<FileTitle> of(Path file) {
         YamlNode.Mapping keys = keys(file);
-        YamlNode.Entry title = keys == null ? null : keys.find("title");
+        if (keys == null) {
+            return Optional.empty();
+        }
+        YamlNode.Entry title = keys.find("title");
         return title != null && title.value() instanceof YamlNode.Scalar text
-                ? Optional.of(text.text())
+                ? Optional.of(new FileTitle(text.text(), keys.find(SuiteLoader.SUITE_KEY) != null))
                 : Optional.empty();
     }
 

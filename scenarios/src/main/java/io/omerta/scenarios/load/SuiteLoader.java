@@ -23,7 +23,7 @@ import java.util.List;
 
 /** Reads suite files. */
 public final class SuiteLoader {
-    private static final String SUITE_KEY = "suite";
+    static final String SUITE_KEY = "suite";
 
     private static final Key<Long> SCHEMA_VERSION =
             Key.required("schema_version", new IntegerSchema(1, 1), "Version of the file format.");
