@@ -20,7 +20,7 @@ import org.w3c.dom.NodeList;
  */
 final class TestSummary {
     private static final int SLOWEST_SHOWN = 20;
-    private static final Pattern ABSTRACT = Pattern.compile("(?m)^(public )?abstract class ");
+    private static final Pattern CONCRETE_CLASS = Pattern.compile("(?m)^(public )?(final )?class ");
 
     private final List<String> allowedSkips;
     private final Map<String, Double> secondsByClass = new TreeMap<>();
@@ -51,7 +51,7 @@ final class TestSummary {
         try (Stream<Path> files = Files.walk(Path.of(""))) {
             for (Path file : files.filter(TestSummary::isTestClass).sorted().toList()) {
                 int runs = tiersBySource.getOrDefault(file, Set.of()).size();
-                if (runs != 1 && !ABSTRACT.matcher(Files.readString(file)).find()) {
+                if (runs != 1 && CONCRETE_CLASS.matcher(Files.readString(file)).find()) {
                     failed++;
                     System.out.println("Ran " + runs + " times instead of once: " + file);
                 }
