@@ -2,8 +2,8 @@ package io.omerta.protocol.peer;
 
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.node.Audit;
 import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.risk.Audit;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;

@@ -10,7 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.node.Question;
+import io.omerta.protocol.money.catchup.Question;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;

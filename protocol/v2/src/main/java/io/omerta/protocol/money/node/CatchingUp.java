@@ -8,6 +8,7 @@ import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Opening;
 import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.catchup.Question;
 import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;

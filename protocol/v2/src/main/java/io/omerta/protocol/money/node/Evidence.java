@@ -2,6 +2,7 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.Held.Shown;
+import io.omerta.protocol.money.risk.Audit;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.Hash;

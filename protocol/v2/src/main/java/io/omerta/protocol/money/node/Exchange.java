@@ -6,6 +6,7 @@ import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.gossip.TokenBucket;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;

@@ -5,6 +5,7 @@ import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Opening;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.statement.SignedLock;
 import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.money.statement.StatementReader;

@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.Decline;
+import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 

@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import io.omerta.protocol.money.statement.Statement;
 import java.util.Optional;

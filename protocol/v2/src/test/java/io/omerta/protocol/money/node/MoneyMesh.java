@@ -8,6 +8,8 @@ import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.catchup.Question;
+import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.money.statement.StatementWriter;

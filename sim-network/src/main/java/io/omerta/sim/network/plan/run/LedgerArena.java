@@ -2,8 +2,8 @@ package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.catchup.Question;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.Question;
 import io.omerta.protocol.money.node.StatementMessages;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;

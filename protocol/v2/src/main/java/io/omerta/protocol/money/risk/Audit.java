@@ -1,4 +1,4 @@
-package io.omerta.protocol.money.node;
+package io.omerta.protocol.money.risk;
 
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;

@@ -1,4 +1,4 @@
-package io.omerta.protocol.money.node;
+package io.omerta.protocol.money.ledger;
 
 /** Why a statement, or a message with statements, was not taken. It has changed nothing and is not kept. */
 public enum StatementRefusal {

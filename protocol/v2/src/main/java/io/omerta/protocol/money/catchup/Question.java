@@ -1,4 +1,4 @@
-package io.omerta.protocol.money.node;
+package io.omerta.protocol.money.catchup;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
