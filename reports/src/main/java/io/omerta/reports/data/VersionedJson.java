@@ -31,17 +31,9 @@ public record VersionedJson<T extends Record>(Class<T> type, String noun, String
     /**
      * Reads a file that {@link JsonFormat#text} has written.
      *
+     * @param completion adds the fields that earlier programs did not write
      * @throws IllegalArgumentException if it is missing or is not such a file; the message is one line for people
      * @throws IOException if it cannot be read
-     */
-    public T read(Path file) throws IOException {
-        return read(file, tree -> {});
-    }
-
-    /**
-     * The same for files that may lack fields which earlier programs did not write.
-     *
-     * @param completion adds what is missing
      */
     public T read(Path file, Consumer<JsonNode> completion) throws IOException {
         byte[] bytes;

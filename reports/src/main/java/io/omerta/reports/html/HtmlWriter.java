@@ -53,12 +53,6 @@ final class HtmlWriter {
         return this;
     }
 
-    /** An element without content or end tag. */
-    HtmlWriter empty(String element, String... attributes) {
-        startTag(element, attributes);
-        return this;
-    }
-
     /** Markup made by this program. */
     HtmlWriter raw(String markup) {
         html.append(markup);

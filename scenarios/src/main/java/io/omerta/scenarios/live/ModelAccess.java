@@ -66,11 +66,6 @@ public final class ModelAccess implements Conversations.Outside {
     }
 
     /** The same for the adviser of the scenario's search, if it has one. */
-    public static Conversations openForSearch(AgentsSpec agents, Function<String, @Nullable String> environment) {
-        return openForSearch(agents, environment, new CancellationToken());
-    }
-
-    /** The same for a search that can be cancelled. */
     public static Conversations openForSearch(
             AgentsSpec agents, Function<String, @Nullable String> environment, CancellationToken cancellation) {
         LlmMind adviser = agents.search() == null ? null : agents.search().adviser();

@@ -36,7 +36,8 @@ public final class AttackSuite {
     public record Attacked(Member member, AttackResult result) {}
 
     /**
-     * The results of a suite of attacks as one run: a verdict for each attack and variant, and one for each regression.
+     * The results of a suite of attacks as one run: a verdict for each attack and variant, one for each regression, and a table of the
+     * retired attacks that were not run.
      *
      * @param attacks what was run, in order; at least one
      * @param comparison with an earlier run, or with nothing
@@ -44,18 +45,6 @@ public final class AttackSuite {
      * @param arguments the command line
      * @param replayCommand command that runs the suite again
      */
-    public static RunResult of(
-            Suite suite,
-            List<Attacked> attacks,
-            Totals totals,
-            BaselineComparison comparison,
-            Path directory,
-            List<String> arguments,
-            String replayCommand) {
-        return of(suite, attacks, List.of(), totals, comparison, directory, arguments, replayCommand);
-    }
-
-    /** The same, with a table of the retired attacks that were not run. */
     public static RunResult of(
             Suite suite,
             List<Attacked> attacks,

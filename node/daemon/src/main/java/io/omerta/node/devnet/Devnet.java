@@ -62,12 +62,10 @@ public final class Devnet implements AutoCloseable {
     private static final String EAGER = CONFIG + "gossip: {keepalive: 500 ms, comparison: 2 s, request: 1 s}\n";
 
     private final List<NodeFolder> folders;
-    private final Founding founding;
     private final List<RunningNode> running = new ArrayList<>();
 
-    private Devnet(List<NodeFolder> folders, Founding founding) {
+    private Devnet(List<NodeFolder> folders) {
         this.folders = List.copyOf(folders);
-        this.founding = founding;
     }
 
     /**
@@ -124,13 +122,9 @@ public final class Devnet implements AutoCloseable {
      * @param identities private keys of the members
      * @param founding of the same members
      * @param microsPerHour price of their machines
+     * @param withWitnesses false for a node's default
      * @throws NodeRefusedException as above
      */
-    public static Devnet found(Path folder, List<byte[]> identities, Founding founding, long microsPerHour) {
-        return found(folder, identities, founding, microsPerHour, true);
-    }
-
-    /** The same with a choice between witnesses and a node's default. */
     public static Devnet found(
             Path folder, List<byte[]> identities, Founding founding, long microsPerHour, boolean withWitnesses) {
         String config = CONFIG.replace("price: 2", "price: " + Amount.text(microsPerHour));
@@ -155,7 +149,7 @@ public final class Devnet implements AutoCloseable {
             configure(node, config);
             folders.add(node);
         }
-        return new Devnet(folders, founding);
+        return new Devnet(folders);
     }
 
     static String name(int node) {
@@ -228,11 +222,6 @@ public final class Devnet implements AutoCloseable {
     /** The folders of the nodes, in their order. */
     public List<NodeFolder> folders() {
         return folders;
-    }
-
-    /** What the members began with. */
-    public Founding founding() {
-        return founding;
     }
 
     /** The running nodes. */

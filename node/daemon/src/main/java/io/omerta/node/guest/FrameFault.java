@@ -1,7 +1,5 @@
 package io.omerta.node.guest;
 
-import java.util.Locale;
-
 /** Why a frame of a machine was dropped. */
 public enum FrameFault {
     /** Shorter than what it says it is. */
@@ -17,10 +15,5 @@ public enum FrameFault {
     /** More connections than a machine may have, or more frames while it reads none. */
     TOO_MANY,
     /** A part of a connection that does not exist. */
-    NO_CONNECTION;
-
-    /** For people and metrics. */
-    public String label() {
-        return name().toLowerCase(Locale.ROOT).replace('_', ' ');
-    }
+    NO_CONNECTION
 }

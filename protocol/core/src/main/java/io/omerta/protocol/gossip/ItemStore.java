@@ -74,15 +74,6 @@ final class ItemStore {
         return marksWithoutHeads;
     }
 
-    int size() {
-        return byIdentity.size();
-    }
-
-    /** Bytes of what is kept, encoded. */
-    long bytes() {
-        return bytes;
-    }
-
     @Nullable
     Held get(Hash identity) {
         return byIdentity.get(identity);

@@ -15,8 +15,7 @@ import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What a machine is at rest: an immutable value. Made by {@link MachineSpec#initial}, {@link MachineSpec#step} and {@link
- * ConfigurationCodec#decode}.
+ * What a machine is at rest: an immutable value. Made by {@link MachineSpec#initial} and {@link MachineSpec#step}.
  *
  * <p>Equal configurations have equal fingerprints, however they came about. A fingerprint is computed when it is first
  * asked for, from that of an earlier configuration and the variables that differ. Not for use by several threads at once.

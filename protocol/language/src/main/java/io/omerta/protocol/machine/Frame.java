@@ -126,10 +126,6 @@ final class Frame extends Store {
         return (expired & 1L << timer) != 0;
     }
 
-    Value local(int index) {
-        return locals[index];
-    }
-
     Value instances(int actor) {
         return instances.get(actor);
     }

@@ -2,7 +2,6 @@ package io.omerta.protocol.machine;
 
 import io.omerta.protocol.language.source.Span;
 import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
 
 /**
  * A compiled expression. Each node has three entry points, so that numbers and truth values pass between nodes unboxed;
@@ -43,13 +42,6 @@ abstract class Node {
     static boolean asTruth(Value value, Node at) {
         if (value instanceof Value.Bool bool) {
             return bool.value();
-        }
-        throw at.isNull();
-    }
-
-    static ValueList asList(Value value, Node at) {
-        if (value instanceof ValueList list) {
-            return list;
         }
         throw at.isNull();
     }

@@ -2,38 +2,30 @@ package io.omerta.protocol.machine;
 
 import static io.omerta.protocol.machine.TestSurroundings.peer;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.protocol.language.model.Type;
-import io.omerta.protocol.wire.CanonicalDecoder;
-import io.omerta.protocol.wire.CanonicalEncoder;
-import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.SplittableRandom;
 import org.junit.jupiter.api.Test;
 
-/** Fingerprints of configurations, and their encoding. */
-@SuppressWarnings("deprecation")
+/** Fingerprints of configurations. */
 class ConfigurationTest {
     private final Sketch sketch = new Sketch("S", "A");
     private final MessageModel go = sketch.message("GO", Type.Scalar.INT);
     private final MessageModel other = sketch.message("OTHER", Type.Scalar.INT);
     private final TransactionSpec spec;
     private final MachineSpec machine;
-    private final ConfigurationCodec codec;
 
     ConfigurationTest() {
         sketch.variable("x", Type.Scalar.INT);
@@ -46,7 +38,6 @@ class ConfigurationTest {
         sketch.compose("A", "report");
         spec = sketch.compile();
         machine = spec.machine(Sketch.ROLE);
-        codec = new ConfigurationCodec(spec, Sketch.ROLE);
     }
 
     private static Value number(long value) {
@@ -151,68 +142,6 @@ class ConfigurationTest {
     @Test
     void fingerprintsAreTheSameInEveryProcess() {
         assertEquals("492a75b939676e7be84ce5d30cca43fe", sample().fingerprint().toString());
-    }
-
-    @Test
-    void decodingGivesBackWhatWasEncoded() {
-        for (Configuration configuration : List.of(
-                sample(),
-                machine.initial(),
-                configuration(1, store(number(1), Value.Absent.INSTANCE, ValueList.of()), 0, 4, 3))) {
-            byte[] bytes = CanonicalEncoder.encode(codec.encode(configuration));
-            Decoded.Accepted value = assertInstanceOf(Decoded.Accepted.class, new CanonicalDecoder().decode(bytes));
-            ConfigurationCodec.Restored.Accepted restored =
-                    assertInstanceOf(ConfigurationCodec.Restored.Accepted.class, codec.decode(value.value()));
-            assertEquals(configuration, restored.configuration());
-            assertEquals(configuration.fingerprint(), restored.configuration().fingerprint());
-        }
-    }
-
-    @Test
-    void configurationsThatTheMachineCannotBeInAreRefused() {
-        List<Configuration> impossible = new ArrayList<>(List.of(
-                configuration(0, store(new Text("1"), number(2), ValueList.of()), 1, 2, 1),
-                configuration(0, store(number(1), number(2), ValueList.of()), 4, 0, 1),
-                configuration(0, store(number(1), number(2), ValueList.of()), 0, 1L << 40, 1),
-                configuration(0, store(number(1), number(2), ValueList.of()), 1, 1, 1),
-                configuration(0, store(number(1), number(2), ValueList.of()), 1, 0, 4)));
-        Configuration.Waiting[] many = new Configuration.Waiting[17];
-        Arrays.fill(many, waiting(peer(1), go, 1, 5));
-        impossible.add(configuration(0, sample().store, 1, 2, 1, many));
-        for (Configuration configuration : impossible) {
-            assertInstanceOf(ConfigurationCodec.Restored.Refused.class, codec.decode(codec.encode(configuration)));
-        }
-    }
-
-    @Test
-    void valuesThatAreNoConfigurationAreRefused() {
-        Struct encoded = (Struct) codec.encode(sample());
-        for (Value value : List.of(Value.Absent.INSTANCE, ValueList.of(), encoded.get(2), new Text("S"))) {
-            assertInstanceOf(ConfigurationCodec.Restored.Refused.class, codec.decode(value));
-        }
-    }
-
-    /** Each field in turn is replaced by values of every kind: 7 fields, 8 values, none of which fits anywhere. */
-    @Test
-    void everyFieldOfTheWrongKindIsRefused() {
-        Struct encoded = (Struct) codec.encode(sample());
-        List<Value> wrong = List.of(
-                Value.Absent.INSTANCE,
-                Value.Bool.TRUE,
-                new Value.Fixed(1),
-                new Value.Timestamp(1),
-                new Text("S"),
-                new Value.EnumMember("NOWHERE"),
-                ValueList.of(number(1)),
-                peer(1));
-        for (int place = 0; place < encoded.values().size(); place++) {
-            for (Value value : wrong) {
-                Value[] values = encoded.values().toArray(Value[]::new);
-                values[place] = value;
-                assertInstanceOf(
-                        ConfigurationCodec.Restored.Refused.class, codec.decode(Struct.of(encoded.shape(), values)));
-            }
-        }
     }
 
     @Test

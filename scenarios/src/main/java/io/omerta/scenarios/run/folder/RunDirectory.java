@@ -78,11 +78,6 @@ public final class RunDirectory {
         return prepare(out, scenario.name(), seed(scenario), identity(scenario) + label, scenario);
     }
 
-    /** {@link #find(Path, Scenario, String)} for runs without a label. */
-    public static @Nullable Path find(Path out, Scenario scenario) {
-        return find(out, scenario, "");
-    }
-
     /**
      * The finished directory of a run that was made before, of the same scenario and with the same content of all files.
      *
@@ -260,11 +255,6 @@ public final class RunDirectory {
         return finish(outcome.result(), files);
     }
 
-    /** {@link #finish(RunOutcome, String)} for a suite, whose traces are kept by the runs of its scenarios. */
-    public Path finish(RunResult result) {
-        return finish(result, List.of());
-    }
-
     /** Files that the scenario names and that are no longer what the run has read; empty if all are. */
     public List<String> changedInputs() {
         return inputs == null ? List.of() : inputs.changedSince();
@@ -284,7 +274,7 @@ public final class RunDirectory {
                         .toList());
     }
 
-    /** {@link #finish(RunResult)} with more to write. */
+    /** {@link #finish(RunOutcome, String)} for a suite, whose traces are kept by the runs of its scenarios. */
     public Path finish(RunResult result, List<RunFiles> further) {
         String usual = result.completion() == Completion.INTERRUPTED ? name + "-interrupted" : name;
         Path place = parent.resolve(usual);

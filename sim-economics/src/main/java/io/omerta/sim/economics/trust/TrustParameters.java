@@ -91,22 +91,4 @@ public record TrustParameters(
                 solverPrecision,
                 solverIterations);
     }
-
-    public TrustParameters withTransactionTau(double days) {
-        return new TrustParameters(
-                ageRate,
-                ageTau,
-                ageMaturity,
-                baseCredit,
-                days,
-                passQuality,
-                failurePenalty,
-                assertionTau,
-                assertionResidual,
-                unsupportedFactor,
-                credibilityReference,
-                wrongAssertionPenalty,
-                solverPrecision,
-                solverIterations);
-    }
 }

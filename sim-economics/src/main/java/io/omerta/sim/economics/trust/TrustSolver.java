@@ -15,7 +15,6 @@ public final class TrustSolver {
     private double[] word = new double[0];
     private double[] next = new double[0];
     private double[] trust = new double[0];
-    private int iterations;
 
     /** Solves by the published rules, but for what age does. */
     public TrustSolver(TrustParameters parameters, AgeRule ageRule) {
@@ -50,7 +49,8 @@ public final class TrustSolver {
             trust[i] = balance(record, i, credit[i], record.lost(i));
         }
         double change = Double.POSITIVE_INFINITY;
-        for (iterations = 0; iterations < parameters.solverIterations() && change >= parameters.solverPrecision(); ) {
+        for (int iterations = 0;
+                iterations < parameters.solverIterations() && change >= parameters.solverPrecision(); ) {
             iterations++;
             change = improve(record, size);
         }
@@ -109,10 +109,5 @@ public final class TrustSolver {
         double uncovered = Math.max(0, -balance(record, identity, credited, record.lost(identity)));
         record.madeGood(identity, uncovered);
         return uncovered;
-    }
-
-    /** How many iterations the last solution took. */
-    public int iterations() {
-        return iterations;
     }
 }

@@ -184,10 +184,6 @@ final class Scope {
             return variables.get(slot);
         }
 
-        List<VariableModel> all() {
-            return variables;
-        }
-
         Set<String> names() {
             return slots.keySet();
         }

@@ -42,11 +42,6 @@ final class GuardLogic {
         return new Proof().closes(new ArrayDeque<>(facts), new Comparisons(index, key));
     }
 
-    /** The key under which this logic knows an expression. */
-    String keyOf(Expression expression) {
-        return key.of(expression);
-    }
-
     /**
      * A condition that holds, or one that does not.
      *

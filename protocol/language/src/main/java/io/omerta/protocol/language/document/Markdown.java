@@ -103,13 +103,6 @@ final class Markdown {
         }
     }
 
-    /** All items of a list. */
-    void items(List<String> inlines) {
-        for (int i = 0; i < inlines.size(); i++) {
-            item(inlines.get(i), i + 1 == inlines.size());
-        }
-    }
-
     /** A block of source or of a diagram. */
     void fence(String language, String source) {
         separate();

@@ -2,15 +2,9 @@ package io.omerta.sim.network.measured;
 
 import java.util.List;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
-/**
- * Where a table of pairs has the ends of each, and its value: where its header says so, else in the first three columns.
- *
- * @param headed whether a row names the columns
- * @param value -1 if it was not asked for
- */
-public record PairColumns(boolean headed, int from, int to, int value) {
+/** The columns in which a table of pairs has the two ends. */
+public record PairColumns(int from, int to) {
     private static final String WHAT =
             "(node|host|region|city|site|server|router|peer|ip|addr|address|as|asn)?(id|name)?";
     private static final String FROM = WHAT + "(from|source|src|origin|sender)" + WHAT;
@@ -18,29 +12,6 @@ public record PairColumns(boolean headed, int from, int to, int value) {
     private static final String OTHER_QUANTITY =
             "distance|dist|length|hops?|ttl|jitter|mdev|std|stddev|stdev|sd|variance|timestamp|ts|date|epoch|year|count|probes|samples|sent|received|rcvd|id|index|seq|size|lat|lon|latitude|longitude";
     private static final String EXTREME = "min|minimum|max|maximum|best|worst|p[0-9]+";
-
-    /** The columns of a table by the names that its first row may have. */
-    public static PairColumns of(Table table) {
-        List<Table.Row> rows = table.rows();
-        if (rows.isEmpty() || !namesEnds(rows.get(0), rows.subList(1, rows.size()))) {
-            return new PairColumns(false, 0, 1, 2);
-        }
-        List<Heading> headings = Sheet.headings(rows.get(0));
-        int from = headings.indexOf(
-                headings.stream().filter(PairColumns::isFrom).findFirst().orElseThrow());
-        int to = headings.indexOf(
-                headings.stream().filter(PairColumns::isTo).findFirst().orElseThrow());
-        List<Heading> others =
-                headings.stream().filter(each -> !isFrom(each) && !isTo(each)).toList();
-        return new PairColumns(
-                true,
-                from,
-                to,
-                Stream.concat(delays(others).stream(), others.stream())
-                        .findFirst()
-                        .map(headings::indexOf)
-                        .orElse(headings.size()));
-    }
 
     private static boolean isFrom(Heading heading) {
         return heading.is(FROM + "|(node|host)[1a]");
@@ -90,7 +61,7 @@ public record PairColumns(boolean headed, int from, int to, int value) {
         }
         notes.say("ends from " + FileNotes.quote(sheet.headings().get(from).text()) + " and "
                 + FileNotes.quote(sheet.headings().get(to).text()));
-        return new PairColumns(sheet.header() != null, from, to, -1);
+        return new PairColumns(from, to);
     }
 
     /** "src" goes before "src_city". */

@@ -3,15 +3,10 @@ package io.omerta.sim.network.measured;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.schema.NamedFiles.Wanted;
-import io.omerta.sim.schema.Reading;
-import io.omerta.sim.schema.text.Span;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.Comparator;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -54,30 +49,6 @@ public final class SessionTable {
     private SessionTable(Sheet sheet, FileNotes notes) {
         this.sheet = sheet;
         this.notes = notes;
-    }
-
-    /**
-     * The sessions of each host, in the order of time; null after a problem, which is reported with its line.
-     *
-     * @param unitNanos of the times in the table
-     */
-    public static @Nullable Map<String, List<Session>> read(String path, long unitNanos, Span span, Reading reading) {
-        String text = reading.files().read(path, FILE, span, reading);
-        if (text == null) {
-            return null;
-        }
-        Unit unit = new Unit(Unit.Kind.TIME, VirtualTime.format(unitNanos), unitNanos / 1e6);
-        try {
-            FileNotes notes = new FileNotes();
-            Map<String, List<Session>> hosts = new LinkedHashMap<>();
-            read(text, new TableOptions(Collections.emptyMap(), unit, null), null, notes)
-                    .forEach(each -> hosts.put(each.host(), each.sessions()));
-            notes.report(reading.label(), path, reading);
-            return Collections.unmodifiableMap(hosts);
-        } catch (DataError e) {
-            e.report(path, span, reading);
-            return null;
-        }
     }
 
     /**

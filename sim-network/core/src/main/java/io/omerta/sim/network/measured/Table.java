@@ -49,11 +49,6 @@ public record Table(List<Row> rows, boolean decimalCommas) {
         }
     }
 
-    /** Reads a text; which separator it has shows in its first lines. */
-    public static Table of(String text) {
-        return of(text, separator(text));
-    }
-
     static Table of(String original, char separator) {
         String text = Normalizer.normalize(original, Normalizer.Form.NFC)
                 .replace('\u00a0', ' ')

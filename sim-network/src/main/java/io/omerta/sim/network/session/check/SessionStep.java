@@ -66,18 +66,9 @@ public record SessionStep(
         return step.effects();
     }
 
-    public Outcome outcome() {
-        return step.outcome();
-    }
-
     /** The machine after the step. */
     public MachineView machine() {
         return step.after();
-    }
-
-    /** The same as a value. */
-    public Configuration configuration() {
-        return machine().configuration();
     }
 
     public String state() {
