@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.peer.Gift;
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.peer.StartCheck;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.WalletText;
 import io.omerta.node.wallet.WrongClock;
@@ -212,7 +213,7 @@ final class NodeMoney {
     }
 
     void requireActing() {
-        node.peer().listening().ifPresent(state -> {
+        StartCheck.await(node.peer()).ifPresent(state -> {
             throw new NodeRefusedException(
                     "this node signs nothing yet: " + node.wrongClock().orElse(state.meaning()));
         });

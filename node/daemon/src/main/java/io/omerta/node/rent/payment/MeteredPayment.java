@@ -3,6 +3,7 @@ package io.omerta.node.rent.payment;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
+import io.omerta.node.peer.StartCheck;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.swarm.Fleet;
@@ -135,7 +136,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     @Override
     public String obstacle() {
-        return peer.listening()
+        return StartCheck.await(peer)
                 .map(state -> "this node cannot pay yet: " + state.meaning())
                 .or(() -> ofMoney(money -> RestoreText.obstacle(
                                 money, other -> ShortPeerId.of(other).hex()))
