@@ -63,6 +63,8 @@
     <!-- Most tests are over before the second compiler is of any use. Modules that simulate for minutes have it, late and brief. -->
     <tests.compilers>-XX:TieredStopAtLevel=1</tests.compilers>
     <tests.both-compilers>-XX:FreqInlineSize=60 -XX:MaxInlineLevel=6 -XX:InlineSmallCode=600 -XX:Tier4InvocationThreshold=15000 -XX:Tier4MinInvocationThreshold=1800 -XX:Tier4CompileThreshold=45000 -XX:Tier4BackEdgeThreshold=120000</tests.both-compilers>
+    <!-- Options that depend on the operating system; .ci/run sets them. -->
+    <tests.memory/>
     <tests.integration>${maven.multiModuleProjectDirectory}/.ci/integration-tests.txt</tests.integration>
     <!-- Where the sources are. Whoever publishes packages gives the address: -Domerta.home=https://... -->
     <omerta.home>https://localhost/omerta.git</omerta.home>
@@ -224,7 +226,7 @@
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
             <!-- They leave no core free for a collector. -->
-            <argLine>-Xss4m ${tests.compilers} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <argLine>-Xss4m ${tests.compilers} -XX:ReservedCodeCacheSize=240m ${tests.memory} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
             <consoleOutputReporter><disable>false</disable></consoleOutputReporter>
             <excludes><exclude>**/*$*</exclude></excludes>
             <excludesFile>${tests.integration}</excludesFile>
@@ -236,7 +238,7 @@
           <configuration>
             <forkCount>2</forkCount>
             <trimStackTrace>false</trimStackTrace>
-            <argLine>-Xss4m ${tests.compilers} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
+            <argLine>-Xss4m ${tests.compilers} -XX:ReservedCodeCacheSize=240m ${tests.memory} -XX:+UseSerialGC -Djava.awt.headless=true</argLine>
             <includesFile>${tests.integration}</includesFile>
             <!-- Not the jar, whose manifest would put every library on the class path twice. -->
             <classesDirectory>${project.build.outputDirectory}</classesDirectory>

@@ -36,7 +36,10 @@ class DocumentedFiguresTest {
         Transcript transcript = Transcript.ofFiles();
         String file = Project.ROOT.resolve("scenarios/economics/" + scenario).toString();
 
-        assertEquals(0, Omerta.run(transcript.terminal(), "run", file, "--out", folder.toString()), transcript.err());
+        assertEquals(
+                0,
+                Omerta.run(transcript.terminal(), "run", file, "--no-pictures", "--out", folder.toString()),
+                transcript.err());
 
         List<String> printed = estimates(transcript.out());
         assertFalse(documented.isEmpty());

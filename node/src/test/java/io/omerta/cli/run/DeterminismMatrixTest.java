@@ -97,6 +97,11 @@ class DeterminismMatrixTest {
             this(name, OWN_JAVA_HOME, options, List.of("--threads", "1"), SCENARIOS, sign);
         }
 
+        /** Pictures are not compared, so they are drawn only where that could fail. */
+        boolean drawsPictures() {
+            return !javaHome.equals(OWN_JAVA_HOME) || sign.startsWith("locale") || sign.startsWith("heap");
+        }
+
         Column flags(String... others) {
             return new Column(name, javaHome, options, List.of(others), scenarios, sign);
         }
@@ -216,6 +221,9 @@ class DeterminismMatrixTest {
             words.addAll(
                     List.of("--replications", "2", "--out", out.resolve("runs").toString()));
             words.addAll(column.flags());
+            if (!column.drawsPictures()) {
+                words.add("--no-pictures");
+            }
             arguments.add(String.join(SurroundedRuns.WORD_SEPARATOR, words));
         }
         int code = await(java(column.javaHome(), column.options(), SurroundedRuns.class, arguments), out);

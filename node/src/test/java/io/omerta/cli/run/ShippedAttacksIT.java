@@ -88,7 +88,9 @@ class ShippedAttacksIT {
     private int suite(String... arguments) {
         return Omerta.run(
                 transcript.terminal(),
-                Stream.concat(Stream.of("suite", ATTACKS.toString(), "--out", folder.toString()), Stream.of(arguments))
+                Stream.concat(
+                                Stream.of("suite", ATTACKS.toString(), "--no-pictures", "--out", folder.toString()),
+                                Stream.of(arguments))
                         .toArray(String[]::new));
     }
 }

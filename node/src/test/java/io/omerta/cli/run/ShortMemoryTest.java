@@ -32,8 +32,8 @@ class ShortMemoryTest {
     void aRunComesToTheSameTraceWithFewerThreads() throws Exception {
         Files.writeString(folder.resolve("large.yaml"), LARGE);
 
-        String crowded = said(0, "-Xmx160m", "run", "large.yaml", "--threads", "8");
-        String alone = said(0, "-Xmx160m", "run", "large.yaml", "--threads", "1");
+        String crowded = said(0, "-Xmx160m", "run", "large.yaml", "--threads", "8", "--no-pictures");
+        String alone = said(0, "-Xmx160m", "run", "large.yaml", "--threads", "1", "--no-pictures");
 
         assertTrue(crowded.contains("Warning: not enough memory for 8 replications at once"), crowded);
         assertFalse(alone.contains("not enough memory"), alone);
