@@ -8,6 +8,7 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.Invite;
+import io.omerta.node.identity.KeyFile;
 import io.omerta.node.identity.SealedBundle;
 import io.omerta.node.link.Link;
 import io.omerta.node.peer.LivePeer;
@@ -35,13 +36,15 @@ import org.jspecify.annotations.Nullable;
  * gets from its neighbours what has happened since, and takes up no session of which it may have forgotten something.
  */
 public final class NodeBackup {
+    private static final String IDENTITY = "identity.key";
+    private static final String NETWORK = "network.key";
     private static final String TERMS = "terms";
 
     /** What is copied as it is, if it is there. Whatever else a folder holds can be lost. */
     private static final List<String> FILES = List.of(
-            "identity.key",
+            IDENTITY,
             "machine.key",
-            "network.key",
+            NETWORK,
             "network.key.former",
             "names",
             "supply",
@@ -52,9 +55,6 @@ public final class NodeBackup {
             "bootstrap",
             "peers",
             "chain");
-
-    /** Without them there is no node; the others are made anew. */
-    private static final List<String> KEYS = List.of("identity.key", "network.key");
 
     private static final String JOURNAL = "journal";
     private static final Duration PATIENCE = Duration.ofMinutes(2);
@@ -121,11 +121,12 @@ public final class NodeBackup {
             throws InterruptedException {
         requireNoNode(to);
         try {
-            Map<String, byte[]> content = Files.isDirectory(from) ? keys(from) : SealedBundle.read(from, seal);
-            for (String name : KEYS) {
-                if (!content.containsKey(name)) {
-                    throw new NodeRefusedException(from + ": there is no " + name + " in it");
-                }
+            Map<String, byte[]> content = Files.isDirectory(from) ? keys(from) : read(from, seal);
+            if (!content.containsKey(IDENTITY)) {
+                throw new NodeRefusedException(from + ": there is no " + IDENTITY + " in it; name a backup file, or the folder with that key");
+            }
+            if (invite == null && !content.containsKey(NETWORK)) {
+                throw new NodeRefusedException(from + ": there is no " + NETWORK + " in it; give --invite with an invite of a member");
             }
             if (invite == null && !content.containsKey(TERMS)) {
                 throw new NodeRefusedException(
@@ -136,6 +137,18 @@ public final class NodeBackup {
         } catch (IOException e) {
             throw new NodeRefusedException(FileTrouble.describe(e, to.root()), e);
         }
+    }
+
+    private static Map<String, byte[]> read(Path file, char @Nullable [] seal) {
+        if (file.endsWith(IDENTITY) || file.endsWith(NETWORK)) {
+            throw new NodeRefusedException(file + ": is a key, not a backup; name the folder that contains " + IDENTITY);
+        }
+        Map<String, byte[]> content = SealedBundle.read(file, seal);
+        // The journal is written last. An archive that ends between two files reads without an error.
+        if (!content.containsKey(JOURNAL)) {
+            throw SealedBundle.damaged(file);
+        }
+        return content;
     }
 
     private static void requireNoNode(NodeFolder to) {
@@ -214,11 +227,14 @@ public final class NodeBackup {
 
     /** Terms may have changed since a backup, and a folder with keys has none. */
     private static void follow(Invite invite, NodeFolder to) throws IOException {
+        if (!Files.exists(to.networkKey())) {
+            KeyFile.create(to.networkKey(), KeyFile.Kind.NETWORK, invite.key().secret(), null, new SecureRandom());
+        }
         if (!invite.key().networkId().equals(to.network().networkId())) {
             throw new NodeRefusedException(
                     "the invite is to the network " + invite.key().networkId()
                             + ", and the keys are of " + to.network().networkId()
-                            + "; if its key was changed since, put the network.key of a member beside identity.key, or restore a"
+                            + "; if its key was changed since, name a folder with only identity.key, or restore a"
                             + " backup without the invite and give that to \"omerta node rekey\"");
         }
 

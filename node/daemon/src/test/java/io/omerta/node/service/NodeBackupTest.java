@@ -26,6 +26,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -149,6 +150,44 @@ class NodeBackupTest {
                 TestNodes.await(() -> node.peer().listening().isEmpty());
             }
         }
+    }
+
+    @Test
+    void theIdentityKeyAndAnInviteAreEnough() throws Exception {
+        NodeFolder lost = made("node");
+        Path keys = Files.createDirectory(temporary.resolve("keys"));
+        Path key = Files.copy(lost.root().resolve("identity.key"), keys.resolve("identity.key"));
+        Files.copy(lost.config(), keys.resolve("omerta.yaml")); // keeps it on loopback
+        NodeFolder restored = new NodeFolder(temporary.resolve("restored"));
+        Map.of(key, "name the folder", keys, "give --invite").forEach((from, advice) -> {
+            String why = assertThrows(NodeRefusedException.class, () -> NodeBackup.restore(from, restored, List.of(), null, null, null)).getMessage();
+            assertTrue(why.contains(advice), why);
+        });
+
+        try (RunningNode member = TestNodes.start(made("member"))) {
+            NodeBackup.restore(keys, restored, List.of(), invite(member), null, null);
+        }
+
+        assertEquals(lost.peerId(null), restored.peerId(null));
+        assertEquals(lost.network().networkId(), restored.network().networkId());
+        assertTrue(restored.origin().isCopy());
+    }
+
+    @Test
+    void aTruncatedBackupIsRefusedWhereverItEnds() throws Exception {
+        Path backup = temporary.resolve("backup");
+        NodeBackup.write(made("node"), backup, null, null);
+        byte[] whole = Files.readAllBytes(backup);
+        int lastFile = new String(whole, StandardCharsets.ISO_8859_1).indexOf("journal");
+        NodeFolder restored = new NodeFolder(temporary.resolve("restored"));
+
+        assertTrue(lastFile > 0);
+        for (int length = lastFile + 10; length > 8; length -= 13) {
+            Files.write(backup, Arrays.copyOf(whole, length));
+            String why = assertThrows(InvalidIdentityException.class, () -> NodeBackup.restore(backup, restored, List.of(), null, null, null)).getMessage();
+            assertTrue(why.contains("damaged or incomplete"), why);
+        }
+        assertFalse(restored.hasIdentity());
     }
 
     @Test

@@ -6,6 +6,7 @@ import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
+import java.io.EOFException;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.ZipEntry;
+import java.util.zip.ZipException;
 import java.util.zip.ZipInputStream;
 import java.util.zip.ZipOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -23,6 +25,7 @@ import org.jspecify.annotations.Nullable;
 public final class SealedBundle {
     private static final byte[] MARK = "OMTBKUP1".getBytes(StandardCharsets.US_ASCII);
     private static final String LABEL = "backup";
+    private static final String DAMAGED = ": is damaged or incomplete; copy it again, or use another backup of any age";
     private static final long BYTES_MAX = 1L << 30;
 
     private SealedBundle() {}
@@ -88,19 +91,26 @@ public final class SealedBundle {
                 }
             }
             if (content.isEmpty()) {
-                throw new InvalidIdentityException(file + ": is damaged; take another backup");
+                throw damaged(file);
             }
             return content;
+        } catch (EOFException | ZipException | IllegalArgumentException e) {
+            throw new InvalidIdentityException(file + DAMAGED, e);
         } catch (IOException e) {
             throw new InvalidIdentityException(file + ": cannot be read: " + FileTrouble.reason(e), e);
         }
+    }
+
+    /** The error for a bundle that lacks a part. */
+    public static InvalidIdentityException damaged(Path file) {
+        return new InvalidIdentityException(file + DAMAGED);
     }
 
     private static byte[] unsealed(Path file, DataInputStream in, char @Nullable [] passphrase) throws IOException {
         PassphraseSeal seal =
                 new PassphraseSeal(in.readInt(), in.readInt(), ByteString.of(in.readNBytes(in.readUnsignedByte())));
         if (!seal.isWithinBounds()) {
-            throw new InvalidIdentityException(file + ": is damaged; take another backup");
+            throw damaged(file);
         }
         if (passphrase == null) {
             throw new InvalidIdentityException(file + ": is encrypted; give its passphrase, with --seal-file");
