@@ -197,6 +197,11 @@ var plots = {
       if (row < 0 || rows.some((each) => each.free > left && each.label === band.label)) continue;
       rows[row] = { label: band.label, free: left + width + 16 * ratio };
       pen.fillStyle = tools.colour("--soft");
+      // An instant is no wider than a grid line, and its name would seem to belong to the next band.
+      if (band.right - band.left <= 3 * ratio) {
+        const above = 15 * (row + 1) * ratio;
+        pen.fillRect(band.left - ratio, shown.bbox.top - above, 3 * ratio, shown.bbox.height + above);
+      }
       pen.fillText(band.label, left + 4, shown.bbox.top - (5 + 15 * row) * ratio);
     }
     pen.restore();

@@ -98,6 +98,19 @@ final class InteractionTest {
     }
 
     @Test
+    void anInstantHasALineUpToItsName(@TempDir Path folder) throws Exception {
+        assertEquals(
+                List.of("instant: true", "period: false"),
+                said(
+                        "const ctx = document.createElement('canvas').getContext('2d');"
+                                + "const shades = [{label: 'instant', from: 60, until: 60}, {label: 'period', from: 180, until: 220}];"
+                                + "plots.shade({ctx, bbox: {left: 0, top: 40, width: 300, height: 100}, valToPos: (x) => x}, {shades});"
+                                + "shades.forEach(each => say(each.label + ': '"
+                                + " + [30, 130].every(y => ctx.getImageData(each.from, y, 1, 1).data[3] === 255)));",
+                        folder));
+    }
+
+    @Test
     void withoutTheScriptNoDrawingIsCutOffOnAWideScreen(@TempDir Path folder) throws Exception {
         RunResult result = result();
         List<ReportPage.Figure> figures = result.charts().stream()
