@@ -102,6 +102,9 @@ class EndOfRunVerdictsIT {
         assertVerdict(run, "bounded-losses", Outcome.HELD, "not guaranteed: ");
         assertEquals(80, Runs.metrics(run).get("books.not_guaranteed"), 0.2);
         assertTrue(run.result().warnings().toString().contains("spent twice in a partition"));
+        assertEquals(
+                Set.of("", "the account cannot spend so much; some of its income is disputed"),
+                Set.copyOf(SessionReasonsTest.reasons(run)));
         assertTrue(run.result()
                 .highlights()
                 .stretches()

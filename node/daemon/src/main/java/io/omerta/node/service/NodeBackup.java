@@ -123,10 +123,12 @@ public final class NodeBackup {
         try {
             Map<String, byte[]> content = Files.isDirectory(from) ? keys(from) : read(from, seal);
             if (!content.containsKey(IDENTITY)) {
-                throw new NodeRefusedException(from + ": there is no " + IDENTITY + " in it; name a backup file, or the folder with that key");
+                throw new NodeRefusedException(
+                        from + ": there is no " + IDENTITY + " in it; name a backup file, or the folder with that key");
             }
             if (invite == null && !content.containsKey(NETWORK)) {
-                throw new NodeRefusedException(from + ": there is no " + NETWORK + " in it; give --invite with an invite of a member");
+                throw new NodeRefusedException(
+                        from + ": there is no " + NETWORK + " in it; give --invite with an invite of a member");
             }
             if (invite == null && !content.containsKey(TERMS)) {
                 throw new NodeRefusedException(
@@ -141,7 +143,8 @@ public final class NodeBackup {
 
     private static Map<String, byte[]> read(Path file, char @Nullable [] seal) {
         if (file.endsWith(IDENTITY) || file.endsWith(NETWORK)) {
-            throw new NodeRefusedException(file + ": is a key, not a backup; name the folder that contains " + IDENTITY);
+            throw new NodeRefusedException(
+                    file + ": is a key, not a backup; name the folder that contains " + IDENTITY);
         }
         Map<String, byte[]> content = SealedBundle.read(file, seal);
         // The journal is written last. An archive that ends between two files reads without an error.

@@ -160,7 +160,10 @@ class NodeBackupTest {
         Files.copy(lost.config(), keys.resolve("omerta.yaml")); // keeps it on loopback
         NodeFolder restored = new NodeFolder(temporary.resolve("restored"));
         Map.of(key, "name the folder", keys, "give --invite").forEach((from, advice) -> {
-            String why = assertThrows(NodeRefusedException.class, () -> NodeBackup.restore(from, restored, List.of(), null, null, null)).getMessage();
+            String why = assertThrows(
+                            NodeRefusedException.class,
+                            () -> NodeBackup.restore(from, restored, List.of(), null, null, null))
+                    .getMessage();
             assertTrue(why.contains(advice), why);
         });
 
@@ -184,7 +187,10 @@ class NodeBackupTest {
         assertTrue(lastFile > 0);
         for (int length = lastFile + 10; length > 8; length -= 13) {
             Files.write(backup, Arrays.copyOf(whole, length));
-            String why = assertThrows(InvalidIdentityException.class, () -> NodeBackup.restore(backup, restored, List.of(), null, null, null)).getMessage();
+            String why = assertThrows(
+                            InvalidIdentityException.class,
+                            () -> NodeBackup.restore(backup, restored, List.of(), null, null, null))
+                    .getMessage();
             assertTrue(why.contains("damaged or incomplete"), why);
         }
         assertFalse(restored.hasIdentity());

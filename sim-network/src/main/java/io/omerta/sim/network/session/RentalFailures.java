@@ -1,6 +1,8 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.money.Decline;
+import io.omerta.protocol.money.node.DisputedIncome;
+import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
@@ -14,11 +16,15 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.function.IntFunction;
 
 /** Finds out why a rental failed. A consumer only sees silence or a refusal; the simulator also knows the network and the provider. */
 final class RentalFailures {
     /** CLOCK_SKEW of the transactions: by more, offers have expired and locks have not started. */
     private static final long SKEW_NANOS = VirtualTime.MINUTE;
+
+    /** The reason that transaction 00 gives. */
+    private static final String NO_MONEY = "the account cannot spend so much";
 
     private record Declined(PeerId consumer, Decline reason, long atNanos) {}
 
@@ -29,12 +35,18 @@ final class RentalFailures {
     /** By provider, those of the last minute. */
     private final Map<Integer, List<Declined>> declined = new LinkedHashMap<>();
 
+    private IntFunction<Optional<MoneyNode>> money = node -> Optional.empty();
     private String wrongClock = "";
 
     RentalFailures(Network network, SessionPopulation population, Absences absences) {
         this.network = network;
         this.population = population;
         this.absences = absences;
+    }
+
+    /** Gives it the ledgers of full nodes. */
+    void readLedgers(IntFunction<Optional<MoneyNode>> byNode) {
+        money = byNode;
     }
 
     void declined(int provider, PeerId consumer, Decline reason) {
@@ -50,6 +62,12 @@ final class RentalFailures {
     /** Why a consumer gives up its lock in this step. */
     String ofLock(SessionStep step) {
         String said = step.lockFailure();
+        if (said.equals(NO_MONEY)
+                && money.apply(step.node())
+                        .filter(node -> DisputedIncome.of(node).heldMicros() > 0)
+                        .isPresent()) {
+            return said + "; some of its income is disputed";
+        }
         int provider = step.isOf("00@2") && Variables.of(step.machine(), "provider") instanceof PeerId peer
                 ? population.addressOr(peer, -1)
                 : -1;

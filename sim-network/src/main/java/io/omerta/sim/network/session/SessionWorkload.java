@@ -129,6 +129,9 @@ public final class SessionWorkload implements Workload {
         this.failures = new RentalFailures(network, population, absences);
         WholePeers whole =
                 spec.isOfWholePeers() ? new WholePeers(population, spec, this.overlay, reach, failures, setups) : null;
+        if (whole != null) {
+            failures.readLedgers(whole::money);
+        }
         this.version = whole == null || setups == null
                 ? new SessionsV1(spec, population, economy)
                 : new SessionsV2(
