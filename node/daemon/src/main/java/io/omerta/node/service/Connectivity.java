@@ -163,9 +163,10 @@ final class Connectivity implements AutoCloseable {
     /** Calls a member at an address, now and after each start, and waits a few seconds for its answer. */
     ObjectNode connect(String address) {
         BootstrapPeer peer = parse(address, Integer.parseInt(ConfigKey.LISTEN_PORT.initial()));
-        if (invitedAt.contains(new BootstrapPeer(self.toHex(), peer.host(), peer.port()))) {
-            throw new NodeRefusedException(
-                    peer.address() + " is this node's own address in its last invite; give the other member's");
+        List<InetSocketAddress> targets = resolve(peer);
+        if (invitedAt.contains(new BootstrapPeer(self.toHex(), peer.host(), peer.port()))
+                || targets.stream().anyMatch(this::isOwn)) {
+            throw new NodeRefusedException(peer.address() + " is this node's own address; give the other member's");
         }
         synchronized (this) {
             ConfigFile.addBootstrap(folder.config(), peer);
@@ -175,18 +176,16 @@ final class Connectivity implements AutoCloseable {
                 .objectNode()
                 .put("calling", peer.address())
                 .put("saved", "under bootstrap in " + folder.config());
-        try {
-            List<InetSocketAddress> targets = Stream.of(InetAddress.getAllByName(peer.host()))
-                    .map(ip -> new InetSocketAddress(ip, peer.port()))
-                    .toList();
-            for (int poll = 0; poll < CONNECT_POLLS && !isConnectedAt(targets); poll++) {
-                Thread.sleep(POLL_MILLIS);
-            }
-            if (isConnectedAt(targets)) {
-                return answer.put("connected", true);
-            }
-        } catch (UnknownHostException e) {
+        if (targets.isEmpty()) {
             answer.put("warning", "cannot resolve " + peer.host());
+        }
+        try {
+            for (int poll = 0; poll < CONNECT_POLLS && !targets.isEmpty(); poll++) {
+                Thread.sleep(POLL_MILLIS);
+                if (targets.stream().anyMatch(target -> mesh.isConnectedTo(target).join())) {
+                    return answer.put("connected", true);
+                }
+            }
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
@@ -197,9 +196,20 @@ final class Connectivity implements AutoCloseable {
         return answer;
     }
 
-    private boolean isConnectedAt(List<InetSocketAddress> targets) {
-        return mesh.status().join().peers().stream()
-                .anyMatch(peer -> peer.connected() && peer.path() != null && targets.contains(peer.path()));
+    private static List<InetSocketAddress> resolve(BootstrapPeer peer) {
+        try {
+            return Stream.of(InetAddress.getAllByName(peer.host()))
+                    .map(ip -> new InetSocketAddress(ip, peer.port()))
+                    .toList();
+        } catch (UnknownHostException e) {
+            return List.of();
+        }
+    }
+
+    private boolean isOwn(InetSocketAddress address) {
+        return mesh.listensAt(address)
+                || advertised.contains(address)
+                || mapping(Duration.ZERO).flatMap(PortMapping::publicAddress).equals(Optional.of(address));
     }
 
     /** All findings, once the router has had time to answer. */
@@ -210,6 +220,7 @@ final class Connectivity implements AutoCloseable {
                 .put("what", finding.what())
                 .put("detail", finding.detail())
                 .put("remedy", finding.remedy()));
+        logObstacles(); // what the owner is told may be over before the next period
         return answer;
     }
 
@@ -306,7 +317,7 @@ final class Connectivity implements AutoCloseable {
     }
 
     /** Logs each obstacle once. Members go offline every day, so it is a warning only if the node is alone. */
-    private void logObstacles() {
+    private synchronized void logObstacles() {
         boolean isAlone = mesh.status().join().peers().stream().noneMatch(MeshStatus.Peer::connected);
         Set<String> present = new HashSet<>();
         for (Obstacle obstacle : lasting(mesh.obstacles().join())) {

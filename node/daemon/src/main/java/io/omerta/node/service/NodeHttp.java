@@ -30,7 +30,7 @@ final class NodeHttp {
         }
     }
 
-    private static String page(RunningNode node, NodeAdmin admin) {
+    static String page(RunningNode node, NodeAdmin admin) {
         JsonNode status = admin.status();
         List<String> attention = Stream.of("troubles", "warnings")
                 .flatMap(field -> status.path(field).valueStream())
@@ -58,6 +58,10 @@ final class NodeHttp {
                         rented(node),
                         "None.")
                 .heading("Peers")
+                .table(
+                        List.of("Diagnosis"),
+                        status.path("connection").valueStream().map(line -> List.of(line.asText())).toList(),
+                        "")
                 .table(
                         List.of("Name", "Id", "Connection", "Round trip"),
                         admin.peers()

@@ -31,6 +31,10 @@ class ConnectivityIT {
     @TempDir
     private Path temporary;
 
+    private static JsonNode invite(RunningNode node, String address) {
+        return new NodeAdmin(node).answer(JsonNodeFactory.instance.objectNode().put("command", "invite").put("address", address));
+    }
+
     @Test
     @Timeout(400)
     void aBusyTcpPortASilentAddressAndALocalInviteAreExplained() throws Exception {
@@ -55,25 +59,24 @@ class ConnectivityIT {
                         status.contains("no member has reached")
                                 && status.contains("cannot listen on TCP port " + node.port()),
                         status);
-                JsonNode invite = new NodeAdmin(node)
-                        .answer(JsonNodeFactory.instance.objectNode().put("command", "invite"));
-                assertTrue(invite.path("warning").asText().contains("--open-port"));
-                for (String wrong : List.of("http://bob/", "0.0.0.0", "127.0.0.1:" + node.port())) {
-                    assertThrows(
-                            NodeRefusedException.class,
-                            () -> node.connectivity().connect(wrong),
-                            wrong);
+                for (String wrong : List.of("http://bob/", "0.0.0.0", "127.0.0.1:" + node.port(), "localhost:" + node.port())) {
+                    assertThrows(NodeRefusedException.class, () -> node.connectivity().connect(wrong), wrong);
+                }
+                assertFalse(Files.readString(folder.config()).contains("bootstrap"));
+                assertTrue(invite(node, "").path("warning").asText().contains("--open-port"));
+                for (String wrong : List.of("0.0.0.0", "0.0.0.0:9999", "[::]:9999", "224.0.0.1")) {
+                    assertThrows(NodeRefusedException.class, () -> invite(node, wrong), wrong);
                 }
 
                 String address = "127.0.0.1:" + silent.getLocalPort();
-                assertFalse(
-                        node.connectivity().connect(address).path("connected").asBoolean());
+                assertFalse(node.connectivity().connect(address).path("connected").asBoolean());
                 while (!output.toString(StandardCharsets.UTF_8).contains("Something accepts TCP there")) {
                     Thread.sleep(100);
                 }
                 assertTrue(NodeExamination.connections(folder).stream()
                         .anyMatch(finding ->
                                 finding.isProblem() && finding.detail().contains(address + " for ")));
+                assertTrue(NodeHttp.page(node, new NodeAdmin(node)).contains(address + " for "));
             }
             assertTrue(
                     NodeExamination.connections(folder).get(0).detail().contains("stopped; it will call 127.0.0.1:"));

@@ -276,6 +276,13 @@ public final class MeshCore {
         return new Diagnosis(context, connections, neighbourhood, traversal, agenda.now()).obstacles();
     }
 
+    /** Whether the member at an address is connected, there or by now on another path. */
+    public boolean isConnectedTo(InetSocketAddress address) {
+        return connections.reached().stream()
+                .anyMatch(connection -> address.equals(connection.address())
+                        || neighbourhood.seeds().stream().anyMatch(seed -> seed.hasFound(connection.peer, address)));
+    }
+
     /** The peers that can be reached. */
     public List<PeerId> peers() {
         return connections.reached().stream().map(connection -> connection.peer).toList();

@@ -65,6 +65,11 @@ final class Seed {
         return Objects.equals(connection.peer, found) && address.equals(connection.address());
     }
 
+    /** Whether this address was given without an id, and a peer has answered there. */
+    boolean hasFound(PeerId peer, InetSocketAddress at) {
+        return acceptsAnyone && address.equals(at) && belongsTo(peer);
+    }
+
     /** Somebody is connected from some address. */
     void reached(PeerId peer, InetSocketAddress path) {
         if (expected.test(peer) && (!acceptsAnyone || address.equals(context.real(path)))) {

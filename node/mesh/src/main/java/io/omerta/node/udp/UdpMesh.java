@@ -269,6 +269,19 @@ public final class UdpMesh implements Link {
                 neighbours);
     }
 
+    /** Whether an address of this computer leads to this mesh. */
+    public boolean listensAt(InetSocketAddress address) {
+        InetSocketAddress bound = sockets.address();
+        return bound.getAddress().isAnyLocalAddress() && address.getAddress().isLoopbackAddress()
+                ? address.getPort() == bound.getPort()
+                : LocalAddresses.withPort(bound).contains(address);
+    }
+
+    /** See {@link MeshCore#isConnectedTo}. */
+    public CompletableFuture<Boolean> isConnectedTo(InetSocketAddress address) {
+        return look(() -> core.isConnectedTo(address));
+    }
+
     /** See {@link MeshCore#members}. */
     public CompletableFuture<List<PeerId>> members() {
         return look(core::members);
