@@ -114,7 +114,8 @@ final class NodeAskCommand implements Callable<Integer> {
             awaitEnd(node.folder());
         }
         print(answer, json, terminal);
-        boolean isStillCalling = question == NodeQuestion.CONNECT && !answer.path("connected").asBoolean();
+        boolean isStillCalling =
+                question == NodeQuestion.CONNECT && !answer.path("connected").asBoolean();
         return (isStillCalling ? CliExit.TRY_AGAIN : CliExit.HELD).code();
     }
 

@@ -91,7 +91,8 @@ final class Household {
     Runnable meanwhile = () -> {};
 
     Household(int providerCount) {
-        // Keeps the nodes on ChaCha20, with datagrams of the same size. AES-GCM is slow without the second JIT compiler.
+        // Keeps the nodes on ChaCha20, with datagrams of the same size. AES-GCM is slow without the second JIT
+        // compiler.
         network.swallow(datagram -> datagram.content()[Datagram.TYPE_AT] == Datagram.QUICK_DATA);
         for (int i = 0; i < providerCount; i++) {
             providers.add(new Provider(SimulatedNode.at(network, 2 + i).knows(consumer), new Flight(), new Flight()));

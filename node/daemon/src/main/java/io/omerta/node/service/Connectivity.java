@@ -182,7 +182,8 @@ final class Connectivity implements AutoCloseable {
         try {
             for (int poll = 0; poll < CONNECT_POLLS && !targets.isEmpty(); poll++) {
                 Thread.sleep(POLL_MILLIS);
-                if (targets.stream().anyMatch(target -> mesh.isConnectedTo(target).join())) {
+                if (targets.stream()
+                        .anyMatch(target -> mesh.isConnectedTo(target).join())) {
                     return answer.put("connected", true);
                 }
             }

@@ -60,7 +60,10 @@ final class NodeHttp {
                 .heading("Peers")
                 .table(
                         List.of("Diagnosis"),
-                        status.path("connection").valueStream().map(line -> List.of(line.asText())).toList(),
+                        status.path("connection")
+                                .valueStream()
+                                .map(line -> List.of(line.asText()))
+                                .toList(),
                         "")
                 .table(
                         List.of("Name", "Id", "Connection", "Round trip"),

@@ -32,7 +32,11 @@ class ConnectivityIT {
     private Path temporary;
 
     private static JsonNode invite(RunningNode node, String address) {
-        return new NodeAdmin(node).answer(JsonNodeFactory.instance.objectNode().put("command", "invite").put("address", address));
+        return new NodeAdmin(node)
+                .answer(JsonNodeFactory.instance
+                        .objectNode()
+                        .put("command", "invite")
+                        .put("address", address));
     }
 
     @Test
@@ -59,8 +63,12 @@ class ConnectivityIT {
                         status.contains("no member has reached")
                                 && status.contains("cannot listen on TCP port " + node.port()),
                         status);
-                for (String wrong : List.of("http://bob/", "0.0.0.0", "127.0.0.1:" + node.port(), "localhost:" + node.port())) {
-                    assertThrows(NodeRefusedException.class, () -> node.connectivity().connect(wrong), wrong);
+                for (String wrong :
+                        List.of("http://bob/", "0.0.0.0", "127.0.0.1:" + node.port(), "localhost:" + node.port())) {
+                    assertThrows(
+                            NodeRefusedException.class,
+                            () -> node.connectivity().connect(wrong),
+                            wrong);
                 }
                 assertFalse(Files.readString(folder.config()).contains("bootstrap"));
                 assertTrue(invite(node, "").path("warning").asText().contains("--open-port"));
@@ -69,7 +77,8 @@ class ConnectivityIT {
                 }
 
                 String address = "127.0.0.1:" + silent.getLocalPort();
-                assertFalse(node.connectivity().connect(address).path("connected").asBoolean());
+                assertFalse(
+                        node.connectivity().connect(address).path("connected").asBoolean());
                 while (!output.toString(StandardCharsets.UTF_8).contains("Something accepts TCP there")) {
                     Thread.sleep(100);
                 }

@@ -249,6 +249,7 @@ final class Connection {
     }
 
     private void heard(InetSocketAddress from, long now) {
+        reachability.heardFrom(from, now);
         pulse.heard(from.equals(path.address()), now);
         if (!up) {
             up = true;

@@ -74,7 +74,7 @@ final class Intake {
         }
         long route = ByteBuffer.wrap(datagram).getLong(Datagram.HEADER_BYTES);
         Connection relay = context.routes.relay(route);
-        if (relay != null && from.equals(relay.path())) {
+        if (relay != null && relay.reachability.sendsFrom(from, agenda.now())) {
             dispatch(StandIn.ofRoute(route), Arrays.copyOfRange(datagram, header, length), length - header);
         } else if (!traversal.desk().forward(from, datagram, length, agenda.now())) {
             context.drop(Drop.UNKNOWN_SESSION);

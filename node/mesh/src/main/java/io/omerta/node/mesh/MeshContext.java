@@ -4,6 +4,7 @@ import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.MachineCertificate;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.transfer.UploadLimit;
+import io.omerta.protocol.crypto.CachingVerifier;
 import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.Verifier;
 import java.net.InetSocketAddress;
@@ -35,7 +36,8 @@ final class MeshContext {
     /** Of the network's key, and of the one that it had before as long as that still counts. */
     private List<NetworkSecrets> keys;
 
-    final Verifier verifier = new Ed25519Verifier(KEYS_REMEMBERED);
+    /** A peer shows the same certificate in each handshake for half a day. */
+    final Verifier verifier = new CachingVerifier(new Ed25519Verifier(KEYS_REMEMBERED), KEYS_REMEMBERED);
 
     /** Room for one datagram to be sent. */
     final byte[] datagram;

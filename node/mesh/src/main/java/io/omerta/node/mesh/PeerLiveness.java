@@ -14,6 +14,13 @@ final class PeerLiveness {
     /** Time between two pings of which the first one is not answered. */
     static final long PING_AGAIN = 2 * SECOND;
 
+    /**
+     * So many datagrams since the last ping are a transfer. If it falls silent, this node's router may have a new address, which the
+     * peer learns only from a datagram of this node.
+     */
+    private static final int TRANSFER_DATAGRAMS = 32;
+
+    private long heardSinceAsked;
     private long heardAt;
     private long askedAt;
     private long pingedAt;
@@ -31,6 +38,7 @@ final class PeerLiveness {
     /** Something has come from the peer. */
     void heard(boolean alongThePath, long now) {
         heardAt = now;
+        heardSinceAsked++;
         if (alongThePath) {
             unansweredSince = Long.MAX_VALUE;
         }
@@ -47,6 +55,9 @@ final class PeerLiveness {
     /** The peer is asked for a sign. */
     void asked(long now) {
         askedAt = now;
+        if (heardSinceAsked < TRANSFER_DATAGRAMS || now - heardAt >= SECOND) { // a transfer outlasts a keepalive
+            heardSinceAsked = 0;
+        }
         unansweredSince = Math.min(unansweredSince, now);
     }
 
@@ -84,6 +95,9 @@ final class PeerLiveness {
     boolean isDue(long now) {
         if (isUnanswered() || !ponged) {
             return now - askedAt >= PING_AGAIN;
+        }
+        if (heardSinceAsked >= TRANSFER_DATAGRAMS && now - heardAt >= SECOND) {
+            return true;
         }
         return now - askedAt >= (now - pingedAt < AFTER_ITS_PING ? 2 * KEEPALIVE : KEEPALIVE);
     }

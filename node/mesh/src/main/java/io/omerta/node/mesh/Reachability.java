@@ -1,10 +1,12 @@
 package io.omerta.node.mesh;
 
+import io.omerta.protocol.crypto.RecentlyUsed;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -23,7 +25,13 @@ final class Reachability {
      */
     private static final long HOLD_NANOS = 1_000_000_000;
 
+    /** Longer than the time between two keepalives of one side. */
+    private static final long SOURCE_NANOS = 45_000_000_000L;
+
     private final MeshContext context;
+
+    /** When an authentic datagram last came from each address. */
+    private final Map<InetSocketAddress, Long> sources = new RecentlyUsed<>(ADDRESSES_MAX);
 
     /** Where it once was, the latest last, and where others say that it is. */
     private final Set<InetSocketAddress> known = new LinkedHashSet<>();
@@ -52,6 +60,17 @@ final class Reachability {
         know(address);
         challenged = null;
         waiting = null;
+    }
+
+    void heardFrom(InetSocketAddress address, long now) {
+        if (!StandIn.isRoute(address)) {
+            sources.put(address, now);
+        }
+    }
+
+    /** Each side chooses its own path, so the peer may send over IPv4, say, while it receives over IPv6. */
+    boolean sendsFrom(InetSocketAddress address, long now) {
+        return address.equals(path) || now - sources.getOrDefault(address, now - SOURCE_NANOS) < SOURCE_NANOS;
     }
 
     /** The peer is said to be there, until a time in milliseconds since 1970. */

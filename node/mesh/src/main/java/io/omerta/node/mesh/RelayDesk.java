@@ -74,18 +74,24 @@ final class RelayDesk {
         if (route == null) {
             return false;
         }
-        InetSocketAddress first = path(route.first());
-        InetSocketAddress second = path(route.second());
-        InetSocketAddress to = from.equals(first) ? second : from.equals(second) ? first : null;
+        InetSocketAddress to = destination(route, from, now);
         if (to != null && relay.admits(route, length, now, () -> context.uploadLimit.admitRelayed(length, now))) {
             context.send(to, datagram, length);
         }
         return true;
     }
 
-    private @Nullable InetSocketAddress path(PeerId peer) {
-        Connection connection = connections.get(peer);
-        return connection == null || !connection.isDirect() ? null : connection.path();
+    private @Nullable InetSocketAddress destination(Relay.Route route, InetSocketAddress from, long now) {
+        Connection first = connections.get(route.first());
+        Connection second = connections.get(route.second());
+        if (first == null || second == null || !first.isDirect() || !second.isDirect()) {
+            return null;
+        }
+        // A NAT may have given one end's former port to the other.
+        if (first.reachability.sendsFrom(from, now) && !from.equals(second.path())) {
+            return second.path();
+        }
+        return second.reachability.sendsFrom(from, now) ? first.path() : null;
     }
 
     void tick(long now) {

@@ -70,9 +70,13 @@ class IdleMeshTest {
     @Test
     void anIdleLinkCostsUnderAMegabyteADayAndAddressesAreRenewedHourly() {
         MeshStatus.Sent before = left.core.status().sent();
-        network.runFor(2_700 * SECOND);
-        assertEquals(0, announcementDatagrams(left, hub));
-        network.runFor(4_500 * SECOND);
+        for (int hour = 1; hour <= 2; hour++) { // the last change, its relay, was announced in the first two seconds
+            network.runFor(hour * 3_600 * SECOND - network.now());
+            assertEquals(hour - 1, announcementDatagrams(left, hub));
+            network.runFor(5 * SECOND);
+            assertEquals(hour, announcementDatagrams(left, hub));
+        }
+        network.runFor(795 * SECOND); // completes two hours
         MeshStatus.Sent after = left.core.status().sent();
 
         long bytesPerDay =

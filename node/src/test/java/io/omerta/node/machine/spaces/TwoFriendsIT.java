@@ -203,7 +203,8 @@ class TwoFriendsIT {
         assertEquals(6, follow("first-network.md", 1, 1));
         String log = Files.readString(folder.resolve("bob/node.log"));
         assertTrue(log.contains("no answer from a member at " + ANN_PUBLIC + ":9999"), log);
-        assertTrue(run("bob", "omerta node connect " + ANN_PUBLIC + ":4000; test $? = 75").contains("connected: false"));
+        assertTrue(run("bob", "omerta node connect " + ANN_PUBLIC + ":4000; test $? = 75")
+                .contains("connected: false"));
         String doctor = run("bob", "omerta node doctor");
         assertTrue(doctor.contains(ANN_PUBLIC + ":4000 for ") && doctor.contains("--open-port"), doctor);
         String refused = run("ann", "omerta node invite --open-port");

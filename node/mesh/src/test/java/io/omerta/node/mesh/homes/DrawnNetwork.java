@@ -29,27 +29,30 @@ final class DrawnNetwork {
     final List<Set<String>> failures = new ArrayList<>();
 
     int checksWithHub;
+    int checksWithUnknownHub;
     int checksWithObstacle;
     private final SplittableRandom draw;
     private final Internet internet;
     private final Set<Computer> unstable = new HashSet<>();
-    private boolean allHaveMet;
+    private final KnownAddresses known;
 
     /** @param releases the release of each member in the order of joining; null for this one */
     DrawnNetwork(long seed, IntFunction<ClassLoader> releases) {
         draw = new SplittableRandom(seed);
         internet = new Internet(draw.nextLong());
+        known = new KnownAddresses(internet);
         tell("founder: " + internet.computer(site(65), releases.apply(0)));
         for (int size = draw.nextInt(2, 6), i = 1; i < size; i++) {
             Computer inviter = any();
             Computer joiner = internet.computer(chance(25) ? home() : site(15), releases.apply(i))
                     .invitedBy(inviter);
+            known.invited(joiner, inviter);
             tell(joiner + " is invited by " + inviter.member);
             if (chance(30)) {
                 inviter.connect(joiner);
+                known.toldPublicAddress(inviter, joiner);
                 tell("the inviter calls the joiner's address");
             }
-            allHaveMet = false;
             watch(0);
         }
         while (internet.now < DURATION) {
@@ -125,28 +128,30 @@ final class DrawnNetwork {
         story.add(internet.now / Internet.SECOND + " s: " + event);
     }
 
-    /** Whether all can call one member at a stable address. They can know of it only if it is the founder, or all have met. */
-    private boolean hasHub() {
+    /** The members that all who are online can call at a stable address. */
+    private List<Computer> hubs() {
         return internet.computers.stream()
-                .limit(allHaveMet ? Long.MAX_VALUE : 1)
-                .anyMatch(hub -> hub.online
-                        && !unstable.contains(hub)
-                        && internet.computers.stream()
-                                .allMatch(other ->
-                                        other == hub || (allHaveMet && !other.online) || internet.canCall(other, hub)));
+                .filter(hub -> hub.online && !unstable.contains(hub))
+                .filter(hub -> internet.computers.stream()
+                        .allMatch(other -> other == hub || !other.online || internet.canCall(other, hub)))
+                .toList();
+    }
+
+    private boolean mustConnect(List<Computer> pair) {
+        return hubs().stream().anyMatch(hub -> pair.stream().allMatch(end -> known.canFind(end, hub)));
     }
 
     private void watch(int quietSeconds) {
         internet.run(110);
         check();
         Map<List<Computer>, Integer> apartSeconds = new HashMap<>();
-        boolean hasHub = hasHub();
         for (int second = 0; second < quietSeconds && internet.now < DURATION; second += 10) {
             internet.run(10);
             for (List<Computer> pair : internet.pairs()) {
                 if (!pair.get(0).pathTo(pair.get(1)).equals("apart")) {
                     apartSeconds.remove(pair);
-                } else if (apartSeconds.merge(pair, 10, Integer::sum) == 70 && hasHub) { // after 45 s of silence
+                } else if (apartSeconds.merge(pair, 10, Integer::sum) == 70
+                        && mustConnect(pair)) { // after 45 s of silence
                     violate("lost its connection: " + pair);
                 }
             }
@@ -159,18 +164,25 @@ final class DrawnNetwork {
         failures.add(failing.stream()
                 .map(pair -> pair.get(0).member + " to " + pair.get(1).member)
                 .collect(Collectors.toSet()));
-        if (hasHub()) {
+        known.exchange(internet.pairs().stream()
+                .filter(pair -> !failing.contains(pair))
+                .toList());
+        boolean hasObstacle = !failing.stream().allMatch(this::mustConnect);
+        checksWithObstacle += hasObstacle ? 1 : 0;
+        if (!hubs().isEmpty()) {
             checksWithHub++;
-            failing.forEach(pair -> violate("no message arrives: " + pair));
-        } else if (!failing.isEmpty() && internet.computers.stream().allMatch(each -> each.release == null)) {
-            checksWithObstacle++;
-            for (List<Computer> pair : failing) {
-                if (!isExplained(pair.get(0), pair.get(1)) && !isExplained(pair.get(1), pair.get(0))) {
-                    violate("no obstacle is named: " + pair);
-                }
+            checksWithUnknownHub += hasObstacle ? 1 : 0;
+        }
+        boolean allDiagnose = internet.computers.stream().allMatch(each -> each.release == null);
+        for (List<Computer> pair : failing) {
+            if (mustConnect(pair)) {
+                violate("no message arrives: " + pair);
+            } else if (allDiagnose
+                    && !isExplained(pair.get(0), pair.get(1))
+                    && !isExplained(pair.get(1), pair.get(0))) {
+                violate("no obstacle is named: " + pair);
             }
         }
-        allHaveMet |= failing.isEmpty() && internet.computers.stream().allMatch(each -> each.online);
     }
 
     /** A member that knows the other must name it. Otherwise it must name what keeps it from its inviter or another member. */

@@ -21,17 +21,20 @@ class DrawnNetworksIT {
     void allPairsConnectWhileOneMemberIsReachableAndOtherwiseTheObstacleIsNamed() {
         List<Long> bad = new ArrayList<>();
         int withHub = 0;
+        int withUnknownHub = 0;
         int withObstacle = 0;
         for (long seed : seeds().toArray()) {
             DrawnNetwork network = new DrawnNetwork(seed, member -> null);
             withHub += network.checksWithHub;
+            withUnknownHub += network.checksWithUnknownHub;
             withObstacle += network.checksWithObstacle;
             if (!network.violations.isEmpty()) {
                 bad.add(seed);
                 System.out.println("seed " + seed + "\n" + String.join("\n", network.story));
             }
         }
-        System.out.println(withHub + " checks with a reachable member, " + withObstacle + " with an obstacle");
+        System.out.println(withHub + " checks with a reachable member (in " + withUnknownHub
+                + " somebody cannot know its address), " + withObstacle + " with an obstacle");
         assertEquals(List.of(), bad);
         assertTrue(seeds().count() < 10 || (withHub > 0 && withObstacle > 0), "the draw lacks one of the two cases");
     }

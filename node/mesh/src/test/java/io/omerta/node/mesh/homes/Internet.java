@@ -126,7 +126,11 @@ final class Internet {
     /** Whether the routers let one computer call another, by any address and protocol. */
     boolean canCall(Computer caller, Computer target) {
         return Stream.concat(Stream.of(target.publicAddress()), target.addresses.stream())
-                .anyMatch(to -> listener(caller, to, false) == target || listener(caller, to, true) == target);
+                .anyMatch(to -> canCall(caller, target, to));
+    }
+
+    boolean canCall(Computer caller, Computer target, InetSocketAddress at) {
+        return listener(caller, at, false) == target || listener(caller, at, true) == target;
     }
 
     void sendTcp(Computer sender, InetSocketAddress to, boolean connect, byte[] datagram) {
@@ -161,7 +165,10 @@ final class Internet {
     }
 
     void run(long seconds) {
-        long until = now + seconds * SECOND;
+        runUntil(now + seconds * SECOND);
+    }
+
+    void runUntil(long until) {
         while (now < until) {
             while (!events.isEmpty() && events.peek().at <= now) {
                 events.remove().action.run();

@@ -88,6 +88,8 @@ public final class MeshProgram implements Program, MeshEffects, Surroundings {
     public void receive(int socket, InetSocketAddress from, byte[] datagram) {
         if (sockets.contains(socket)) {
             core.receive(host.now(), socket, from, datagram, datagram.length);
+        } else if (socket == 0 && !older) {
+            core.receive(host.now(), from, datagram, datagram.length);
         } else if (socket == 0) {
             try { // by reflection, because the return type differs between releases
                 MeshCore.class

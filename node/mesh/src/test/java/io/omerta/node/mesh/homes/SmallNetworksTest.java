@@ -1,9 +1,12 @@
 package io.omerta.node.mesh.homes;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.mesh.Obstacle;
 import io.omerta.node.mesh.TcpOutcome;
+import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Supplier;
@@ -90,6 +93,61 @@ class SmallNetworksTest {
             for (Computer end : internet.computers) {
                 assertEquals(blocked, end.core().status().peers().get(0).tcp());
             }
+        }
+    }
+
+    /** Each key renewal goes to both addresses, and may leave the two ends of a link on different ones. */
+    @Test
+    void relayingDoesNotPauseBetweenMembersWithBothIpVersions() {
+        List<Site> sites = Stream.of(Site.Nat.NONE, Site.Nat.FULL_CONE, Site.Nat.SYMMETRIC)
+                .map(internet::site)
+                .toList();
+        sites.forEach(site -> site.ipv6 = true);
+        sites.get(2).blocksUdp = true;
+        Computer server = internet.computer(sites.get(0));
+        Computer home = internet.computer(sites.get(1)).invitedBy(server);
+        Computer office = internet.computer(sites.get(2)).invitedBy(server);
+        internet.run(30);
+        assertEquals("relayed", home.pathTo(office));
+        for (int second = 0; second < 3_600; second += 3) {
+            office.heardFrom.clear();
+            home.program.send(office.member);
+            internet.run(3);
+            assertEquals(Set.of(home.member), office.heardFrom, "in second " + second);
+        }
+    }
+
+    @Test
+    void aCalledMemberCountsAsConnectedOnAnotherPath() {
+        Computer ann = at(Site.Nat.NONE);
+        Computer bob = at(Site.Nat.NONE);
+        InetSocketAddress called = bob.publicAddress();
+        ann.connect(bob);
+        assertFalse(ann.core().isConnectedTo(called));
+        internet.run(5);
+        bob.moveTo(internet.site(Site.Nat.SYMMETRIC));
+        internet.run(60);
+        assertTrue(ann.core().isConnectedTo(called));
+        bob.powerOff();
+        internet.run(60);
+        assertFalse(ann.core().isConnectedTo(called));
+    }
+
+    @Test
+    void aDownloadResumesSoonAfterTheRouterGetsANewAddress() {
+        Computer server = at(Site.Nat.NONE);
+        Computer home = at(Site.Nat.PORT_PRESERVING).invitedBy(server);
+        for (int phase = 0; phase < 10; phase++) {
+            internet.run(20 + phase);
+            for (int message = 0; message < 30; message++) {
+                server.program.send(home.member);
+                internet.runUntil(internet.now + Internet.SECOND / 20);
+            }
+            home.site.renumber();
+            home.heardFrom.clear();
+            server.program.send(home.member);
+            internet.run(6);
+            assertEquals(Set.of(server.member), home.heardFrom, "phase " + phase);
         }
     }
 
