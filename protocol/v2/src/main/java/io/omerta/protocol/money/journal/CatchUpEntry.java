@@ -1,0 +1,34 @@
+package io.omerta.protocol.money.journal;
+
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+
+/** Findings of the jury, and the state of asking it. */
+public sealed interface CatchUpEntry extends JournalEntry {
+    /** The jury corrected a balance, and the account is watched from then on. With 0 it is only watched. */
+    record Corrected(long seconds, PeerId account, long micros) implements CatchUpEntry, BalanceChange {
+        @Override
+        public Corrected with(long otherSeconds, long otherMicros) {
+            return new Corrected(otherSeconds, account, otherMicros);
+        }
+    }
+
+    /** Too few jurors have answered since then, or enough have answered again. */
+    record JuryAbsence(long seconds, boolean isAbsent) implements CatchUpEntry {}
+
+    /** The node returned then with a stale ledger, and reports no unverified balance before {@code untilSeconds}. */
+    record Stale(long seconds, long untilSeconds) implements CatchUpEntry {}
+
+    /** The consequences of a double spend in a partition. */
+    sealed interface Dispute extends CatchUpEntry {}
+
+    /** These jurors confirm a lock that conflicts with this node's income. */
+    record Disputed(long seconds, Hash lock, PeerId payer, long micros, List<PeerId> jurors) implements Dispute {}
+
+    /** The owner allows the disputed income from a lock to be spent. */
+    record Spendable(long seconds, Hash lock) implements Dispute {}
+
+    /** The node has confirmed one of an account's conflicting locks. */
+    record Sided(long seconds, PeerId account) implements Dispute {}
+}
