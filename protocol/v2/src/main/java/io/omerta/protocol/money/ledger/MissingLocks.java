@@ -1,0 +1,106 @@
+package io.omerta.protocol.money.ledger;
+
+import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.MoneyClock;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.journal.Checkpoint;
+import io.omerta.protocol.money.journal.Journal;
+import io.omerta.protocol.money.journal.SignatureEntry;
+import io.omerta.protocol.money.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.Stream;
+
+/**
+ * Locks of a node's own account that others hold and its ledger lacks. The next lock must follow the newest of them, so the node signs
+ * none until its ledger has caught up, by gossip or from its jury.
+ */
+final class MissingLocks {
+    private static final int LOCKS_MAX = 4_096;
+    private static final Comparator<Statement> BY_START =
+            Comparator.comparingLong(signed -> signed.lock().startSeconds());
+
+    private final Map<Hash, Statement> locks = new LinkedHashMap<>();
+
+    private final Ledger ledger;
+    private final JuryAnswers answers;
+    private final Journal journal;
+    private final MoneyClock clock;
+    private final Books books;
+
+    MissingLocks(Ledger ledger, JuryAnswers answers, Journal journal, MoneyClock clock) {
+        this.ledger = ledger;
+        this.answers = answers;
+        this.journal = journal;
+        this.clock = clock;
+        this.books = ledger.books();
+    }
+
+    /** Notes a genuine lock of the own account, unless the ledger has it or a later one. */
+    void add(Statement signed) {
+        if (isLacking(signed.lock()) && locks.putIfAbsent(signed.lockId(), signed) == null) {
+            journal.append(entry(signed));
+            if (locks.size() > LOCKS_MAX) {
+                locks.remove(Collections.min(locks.values(), BY_START).lockId());
+            }
+        }
+    }
+
+    private boolean isLacking(MoneyLock own) {
+        return ledger.held(own.id()) == null && !books.isFollowed(own) && !precedesLedger(own);
+    }
+
+    /** Whether the ledger's last lock of the account is a later one. */
+    boolean precedesLedger(MoneyLock own) {
+        return books.lastLock(own.account())
+                .filter(last -> !Objects.equals(last.id(), own.before()))
+                .filter(last -> own.startSeconds() < last.startSeconds() || Objects.equals(own.id(), last.before()))
+                .isPresent();
+    }
+
+    /** The newest one that the ledger still lacks. */
+    Optional<MoneyLock> newest() {
+        if (locks.isEmpty()) {
+            return Optional.empty();
+        }
+        // Locks of one second are ordered only by their links.
+        Set<Hash> followed = new TreeSet<>();
+        all().map(MoneyLock::before).filter(Objects::nonNull).forEach(followed::add);
+        return all().filter(lock -> !followed.contains(lock.id()) && isLacking(lock))
+                .max(Comparator.comparingLong(MoneyLock::startSeconds));
+    }
+
+    Stream<MoneyLock> all() {
+        return locks.values().stream().map(Statement::lock);
+    }
+
+    /** Takes those that follow the ledger's last lock, however old. They come without their claims, so balances are compared. */
+    void recoverAll() {
+        for (Statement signed : locks.values().stream().sorted(BY_START).toList()) {
+            if (isLacking(signed.lock())) {
+                ledger.recover(signed, answers);
+            }
+        }
+    }
+
+    void clear() {
+        locks.clear();
+    }
+
+    void checkpoint(Checkpoint out) {
+        if (newest().isPresent()) {
+            locks.values().forEach(lock -> out.add(entry(lock)));
+        }
+    }
+
+    private SignatureEntry entry(Statement lock) {
+        return new SignatureEntry.Missing(clock.seconds(), lock.bytes());
+    }
+}
