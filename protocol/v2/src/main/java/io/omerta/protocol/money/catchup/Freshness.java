@@ -1,0 +1,145 @@
+package io.omerta.protocol.money.catchup;
+
+import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.Grace;
+import io.omerta.protocol.money.MoneyClock;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.journal.CatchUpEntry;
+import io.omerta.protocol.money.journal.Checkpoint;
+import io.omerta.protocol.money.journal.Journal;
+import io.omerta.protocol.money.ledger.LedgerView;
+import io.omerta.protocol.money.ledger.RestoreGuard;
+import io.omerta.protocol.money.risk.Risk;
+import io.omerta.protocol.wire.PeerId;
+import java.util.LinkedHashSet;
+import java.util.Set;
+
+/**
+ * Which accounts a node knows to be up to date. After an absence beyond the grace period its ledger is stale, and as a juror it would
+ * set true ledgers back. It then reports no balance until its own jury has agreed with it.
+ */
+final class Freshness {
+    /** If no jury agrees for so long, everybody may have been away, and somebody has to answer first. */
+    private static final long PATIENCE_SECONDS = 7L * MoneyTerms.DAY;
+
+    /** Until the last claims and deposits of the locks that it has missed have run out. */
+    private static final long REPAIR_SECONDS = (MoneyTerms.STAMP_DAYS + 2L) * MoneyTerms.DAY;
+
+    private static final int SILENT_TICKS = 30;
+
+    /** Accounts of the ledger on which the jury has agreed since the last start, or absence of a day. */
+    private final Set<PeerId> agreed = new LinkedHashSet<>();
+
+    private boolean isFirstSpan = true;
+    private boolean hasReports;
+    private int silentTicks;
+    private long staleUntilSeconds;
+
+    /** When the node last returned from such an absence; 0 if it never did. */
+    private long returnedSeconds;
+
+    private final RestoreGuard restore;
+    private final Risk risk;
+    private final Journal journal;
+    private final MoneyClock clock;
+    private final PeerId self;
+    private final Books books;
+
+    Freshness(LedgerView ledger, RestoreGuard restore, Risk risk, Journal journal, MoneyClock clock) {
+        this.restore = restore;
+        this.risk = risk;
+        this.journal = journal;
+        this.clock = clock;
+        this.self = ledger.self();
+        this.books = ledger.books();
+    }
+
+    /** The node is online after an absence. */
+    void cameOnline(long absentSeconds) {
+        hasReports = false;
+        long seconds = clock.seconds();
+        if (absentSeconds > MoneyTerms.DAY) {
+            agreed.clear();
+        }
+        boolean isFounding = isFirstSpan && books.terms().grantsMicros().containsKey(self) && !wasRestored();
+        long grace = Grace.leastSeconds(books.terms(), seconds);
+        if (absentSeconds > grace + MoneyTerms.DAY && !isFounding && !journal.isReplaying()) {
+            returnedSeconds = seconds;
+            // Without a grace period every weekend would silence all jurors.
+            record(grace > 0 ? seconds + PATIENCE_SECONDS * (wasRestored() ? 4 : 1) : 0);
+        }
+        isFirstSpan = false;
+    }
+
+    /** A restored ledger may lack any amount of history, so its node is the last to answer. */
+    private boolean wasRestored() {
+        return restore.wasRestored();
+    }
+
+    /** A juror has reported a balance. */
+    void reported() {
+        silentTicks = 0;
+        hasReports = true;
+    }
+
+    boolean hasReports() {
+        return hasReports;
+    }
+
+    /** If every known peer is there for half an hour and none reports a balance, all were away, and nobody knows more. */
+    void tick() {
+        boolean waits = clock.seconds() < staleUntilSeconds && agreed.isEmpty() && !wasRestored();
+        silentTicks = waits && risk.online().isOnline() && risk.known().areAllPresent() ? silentTicks + 1 : 0;
+        if (silentTicks > SILENT_TICKS) {
+            record(0);
+        }
+    }
+
+    void agree(PeerId account) {
+        if (books.isKnown(account)) {
+            agreed.add(account);
+        }
+    }
+
+    boolean isAgreed(PeerId account) {
+        return agreed.contains(account);
+    }
+
+    /** Ends the staleness for later starts too, once the jury has agreed on every account. */
+    void review() {
+        if (clock.seconds() < staleUntilSeconds && books.accounts().allMatch(agreed::contains)) {
+            record(0);
+        }
+    }
+
+    boolean isStale(PeerId account) {
+        return clock.seconds() < staleUntilSeconds && !isAgreed(account);
+    }
+
+    /** Whether the ledger can still lack the effects of locks that expired during an absence. */
+    boolean needsRepair() {
+        return returnedSeconds > 0
+                && clock.seconds() - returnedSeconds
+                        < REPAIR_SECONDS + books.terms().graceSeconds();
+    }
+
+    private void record(long untilSeconds) {
+        staleUntilSeconds = untilSeconds;
+        journal.append(entry());
+    }
+
+    void replay(CatchUpEntry.Stale entry) {
+        staleUntilSeconds = entry.untilSeconds();
+        returnedSeconds = entry.seconds();
+    }
+
+    void checkpoint(Checkpoint out) {
+        if (needsRepair()) {
+            out.add(entry());
+        }
+    }
+
+    private CatchUpEntry entry() {
+        return new CatchUpEntry.Stale(returnedSeconds, staleUntilSeconds);
+    }
+}

@@ -1,0 +1,97 @@
+package io.omerta.protocol.money.catchup;
+
+import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.Inquiry;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.statement.MoneyForms;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+
+/**
+ * What a juror says about the locks of a query in transaction 03. A lock that it omits is a no, so a juror that has missed a lock must
+ * say so. Older requesters would read that as a yes. Each query therefore negotiates it: the requester adds {@link #ABSTENTIONS} to
+ * its locks, which an older juror omits like any unknown lock.
+ *
+ * @param words for the locks that stand in the juror's ledger
+ * @param confirmed whether the juror confirms them, as far as it is sure
+ * @param missed locks that the juror was offline for and cannot judge
+ */
+public record JurorAnswer(Map<Hash, Word> words, Map<Hash, Boolean> confirmed, Set<Hash> missed) {
+    /** No lock has this hash. */
+    public static final Hash ABSTENTIONS = Hash.ofWords(0, 0, 0, 0);
+
+    /** No ledger pays more than the cap. */
+    private static final Word MISSED = new Word(1, 0);
+
+    /** A node's answer, as a list of {@code Word} structs. */
+    static ValueList write(Books books, Inquiry inquiry, boolean isOnline, List<Hash> locks) {
+
+        boolean mayAbstain = locks.contains(ABSTENTIONS);
+        List<Struct> words = new ArrayList<>();
+        for (Hash lock : locks) {
+            Optional<Word> word = books.word(lock);
+            if (word.isPresent()) {
+                words.add(struct(lock, word.get(), confirms(books, inquiry, isOnline, lock)));
+            } else if (mayAbstain && books.cannotJudge(lock)) {
+                words.add(struct(lock, MISSED, Value.Absent.INSTANCE));
+            }
+        }
+        return ValueList.of(words);
+    }
+
+    /** A juror that was offline may lack the money behind a lock, and does not say no. */
+    private static Value confirms(Books books, Inquiry inquiry, boolean isOnline, Hash lock) {
+        if (!inquiry.isSure(lock)) {
+            return Value.Absent.INSTANCE;
+        }
+        if (books.own().counts(lock)) {
+            return Value.Bool.TRUE;
+        }
+        return isOnline && books.hasMissedNothingSince(lock) ? Value.Bool.FALSE : Value.Absent.INSTANCE;
+    }
+
+    private static Struct struct(Hash lock, Word word, Value confirms) {
+        return Struct.of(
+                MoneyForms.WORD.shape(),
+                lock,
+                new Value.Int(word.paidMicros()),
+                new Value.Int(word.capMicros()),
+                confirms);
+    }
+
+    /** Empty if an amount is out of range. */
+    public static Optional<JurorAnswer> read(ValueList words) {
+        JurorAnswer answer = new JurorAnswer(new LinkedHashMap<>(), new LinkedHashMap<>(), new LinkedHashSet<>());
+        for (Struct struct : words.elements(Struct.class)) {
+            Hash lock = (Hash) struct.get(0);
+            Word word = new Word(((Value.Int) struct.get(1)).value(), ((Value.Int) struct.get(2)).value());
+            if (Math.max(word.paidMicros(), word.capMicros()) > MoneyTerms.AMOUNT_MAX) {
+                return Optional.empty();
+            }
+            if (word.equals(MISSED)) {
+                answer.missed.add(lock);
+            } else {
+                answer.words.put(lock, word);
+                if (struct.get(3) instanceof Value.Bool confirms) {
+                    answer.confirmed.put(lock, confirms.value());
+                }
+            }
+        }
+        return Optional.of(answer);
+    }
+
+    /** Whether a provider may rely on a lock; empty if the lock stands but the juror is unsure of the money behind it. */
+    Optional<Boolean> vote(Hash lock) {
+        return words.containsKey(lock) ? Optional.ofNullable(confirmed.get(lock)) : Optional.of(false);
+    }
+}

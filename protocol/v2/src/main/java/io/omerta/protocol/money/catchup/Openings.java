@@ -1,0 +1,127 @@
+package io.omerta.protocol.money.catchup;
+
+import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.MoneyClock;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.Opening;
+import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.ledger.Held;
+import io.omerta.protocol.money.ledger.Ledger;
+import io.omerta.protocol.money.ledger.RestoreGuard;
+import io.omerta.protocol.money.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Objects;
+
+/**
+ * Starts an account anew with the lock that the jury names as its last, when the locks before it are no longer gossiped. The account
+ * gets just enough money for that lock; {@link BalanceReview} adds the rest.
+ */
+public final class Openings {
+    /** The lag of the opened lock, and that of a lock which spends what it pays. */
+    private static final long RECENT_SECONDS = 2 * Difference.LAG_SECONDS;
+
+    private long recentUntilSeconds;
+
+    private final Ledger ledger;
+    private final RestoreGuard restore;
+    private final DoubtedAccounts doubts;
+    private final Freshness freshness;
+    private final MoneyClock clock;
+    private final Books books;
+
+    Openings(Ledger ledger, RestoreGuard restore, DoubtedAccounts doubts, Freshness freshness, MoneyClock clock) {
+        this.ledger = ledger;
+        this.restore = restore;
+        this.doubts = doubts;
+        this.freshness = freshness;
+        this.clock = clock;
+        this.books = ledger.books();
+    }
+
+    /** Whether an opening has recently shown that the ledger is incomplete. */
+    boolean areRecent() {
+        return clock.seconds() < recentUntilSeconds;
+    }
+
+    /** Whether the ledger needs a lock that the jury names as an account's last. */
+    boolean needs(PeerId account, Hash last) {
+        return !books.isKnown(last)
+                && !ledger.precedesOpening(account, last)
+                && !last.equals(ledger.reader().beginning(account))
+                && restore.mayOpen(account);
+    }
+
+    /** Opens an account if this is the lock that it needs. If so, {@link #confirm} must follow the ledger's events. */
+    public boolean openWith(Statement statement) {
+        if (!statement.isLock()) {
+            return false;
+        }
+        MoneyLock lock = statement.lock();
+        Doubt doubt = doubts.get(lock.account());
+        if (doubt == null || !Objects.equals(lock.id(), doubt.lacked) || books.isKnown(lock.id())) {
+            return false;
+        }
+        if (!restore.mayOpenWith(lock) || !statement.isGenuine(lock) || !lock.isWellFormed(books.terms())) {
+            return false;
+        }
+        if (isOutdated(lock)) {
+            doubt.outdated = lock.id();
+            doubt.lacked = null;
+            return false;
+        }
+        if (ledger.waiting().predecessors(lock).anyMatch(this::isServed)) {
+            return false;
+        }
+        open(statement);
+        return true;
+    }
+
+    /**
+     * Jurors that name an older lock than the ledger's are behind. Only a node that may have missed that lock takes it, since its own last
+     * one may then be a double spend, whatever the dates say.
+     */
+    private boolean isOutdated(MoneyLock lock) {
+        boolean isOlder = books.lastCounted(lock.account())
+                .flatMap(books::lock)
+                .filter(last -> lock.startSeconds() < last.startSeconds())
+                .isPresent();
+        return isOlder && (!ledger.absences().hasGap() || freshness.isAgreed(lock.account()));
+    }
+
+    /** An opening would end such a session unpaid, although the jury confirms its lock. */
+    private boolean isServed(MoneyLock lock) {
+        Held held = ledger.held(lock.id());
+        return lock.provider().equals(ledger.self())
+                && clock.seconds() <= lock.deadlineSeconds()
+                && held != null
+                && !held.isClosed();
+    }
+
+    private void open(Statement statement) {
+        MoneyLock lock = statement.lock();
+        long micros = capMicros(lock) + books.chargeMicros(lock);
+        ledger.open(new Opening(lock.account(), lock.before(), micros, micros, false, false, List.of(), List.of()));
+        for (Held ancestor : ledger.held().all()) {
+            if (ancestor.lock.account().equals(lock.account())) {
+                doubts.watchParties(ancestor.lock);
+            }
+        }
+        ledger.enterFirst(statement);
+    }
+
+    /** Confirms the lock with which an account was opened, and makes all doubted balances due. */
+    public void confirm(MoneyLock lock) {
+        books.adopt(lock.id(), new Word(0, capMicros(lock)));
+        ledger.recordFinding(lock.id());
+        doubts.watch(lock.account(), clock.seconds());
+        doubts.renew();
+        recentUntilSeconds = clock.seconds() + RECENT_SECONDS;
+    }
+
+    /** What an expired lock has paid is in the jury's balances. */
+    private long capMicros(MoneyLock lock) {
+        return clock.seconds() > lock.keptUntilSeconds() ? 0 : lock.amountMicros();
+    }
+}
