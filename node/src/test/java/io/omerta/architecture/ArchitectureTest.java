@@ -46,6 +46,11 @@ class ArchitectureTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> thePartsOfTheLedgerUseOnlyWhatTheyMay() {
+        return LedgerParts.rules().stream().map(ArchitectureTest::test);
+    }
+
+    @TestFactory
     Stream<DynamicTest> oneDurableWriterReplacesANodesFiles() {
         return DurableWrites.rules().stream().map(ArchitectureTest::test);
     }

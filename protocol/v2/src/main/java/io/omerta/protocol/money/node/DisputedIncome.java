@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.catchup.Disputes;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -34,7 +35,12 @@ public record DisputedIncome(
     }
 
     public static DisputedIncome of(MoneyNode node) {
-        return node.disputes().income();
+        Disputes disputes = node.catchUp().disputes();
+        List<Payment> payments = disputes.current().stream()
+                .map(one -> new Payment(one.lock(), one.payer(), one.micros(), one.jurors(), one.isReleased()))
+                .toList();
+        return new DisputedIncome(
+                payments, disputes.heldMicros(), disputes.shortfallMicros(), disputes.deadlineSeconds());
     }
 
     /** The sum of the disputed payments. */

@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.risk.Presence;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Optional;
@@ -19,10 +20,10 @@ public record MissingWitnesses(List<PeerId> absent, long untilSeconds) {
     /** Empty if the next lock needs no witnesses, or enough of them are connected. */
     public static Optional<MissingWitnesses> of(MoneyNode node) {
         return node.books()
-                .lastLock(node.identity().peerId())
+                .lastLock(node.self())
                 .map(last -> new MissingWitnesses(
                         last.witnesses().stream()
-                                .filter(witness -> !node.presence().maySign(witness, node.nowSeconds()))
+                                .filter(witness -> !node.risk().presence().maySign(witness, node.nowSeconds()))
                                 .toList(),
                         last.aloneFromSeconds() + Presence.CLOCK_SECONDS))
                 .filter(missing -> missing.absent.size() > 1 && node.nowSeconds() < missing.untilSeconds);

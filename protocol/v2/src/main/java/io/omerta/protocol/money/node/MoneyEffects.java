@@ -1,16 +1,11 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.money.journal.Journal;
 import io.omerta.protocol.wire.PeerId;
 
 /** What the money of a peer asks for. The order of calls is the order of effects. */
-public interface MoneyEffects {
+public interface MoneyEffects extends Journal.Sink {
     /** Sends a message to a neighbour, after every entry appended before it is durable. It may be lost on the way. */
     void send(PeerId to, Parcel payload);
-
-    /** Appends an entry to the journal. */
-    void append(byte[] entry);
-
-    /** Whether entries are kept. Where no node ever restarts they are not, and need not be made. */
-    boolean keepsEntries();
 }

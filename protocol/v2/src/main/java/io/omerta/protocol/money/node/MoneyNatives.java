@@ -5,6 +5,16 @@ import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.catchup.Balance;
+import io.omerta.protocol.money.catchup.JurorAnswer;
+import io.omerta.protocol.money.ledger.Held;
+import io.omerta.protocol.money.ledger.Ledger;
+import io.omerta.protocol.money.ledger.LockSessions;
+import io.omerta.protocol.money.ledger.Outcome;
+import io.omerta.protocol.money.ledger.OwnClaims;
+import io.omerta.protocol.money.ledger.OwnSignatures;
+import io.omerta.protocol.money.risk.Evidence;
+import io.omerta.protocol.money.risk.Risk;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.SignedLock;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -39,17 +49,21 @@ public final class MoneyNatives {
     private static final int CONTRADICTIONS_MAX = 256;
 
     private final MoneyNode node;
-    private final Promises promises;
-    private final Dealings dealings;
-    private final Evidence evidence;
+    private final Ledger ledger;
+    private final OwnSignatures signatures;
+    private final OwnClaims claims;
     private final LockSessions sessions;
+    private final Risk risk;
+    private final Evidence evidence;
 
-    MoneyNatives(MoneyNode node, Promises promises, Dealings dealings, Evidence evidence, LockSessions sessions) {
-        this.sessions = sessions;
+    MoneyNatives(MoneyNode node) {
         this.node = node;
-        this.evidence = evidence;
-        this.promises = promises;
-        this.dealings = dealings;
+        this.ledger = node.ledger();
+        this.signatures = node.signatures();
+        this.claims = signatures.claims();
+        this.sessions = signatures.sessions();
+        this.risk = node.risk();
+        this.evidence = risk.evidence();
     }
 
     /** A library with these functions added. */
@@ -57,8 +71,8 @@ public final class MoneyNatives {
         return library.with(
                         MONEY, "hear_lock", (at, arguments) -> truth(hearLock((Struct) arguments.get(0), at.session())))
                 .with(MONEY, "hear_line", (at, arguments) -> truth(hearLine((ValueList) arguments.get(0))))
-                .with(MONEY, "keep_receipt", (at, arguments) -> truth(promises.keep((Struct) arguments.get(0))))
-                .with(MONEY, "keep_metered", (at, arguments) -> truth(promises.keep((Struct) arguments.get(0))))
+                .with(MONEY, "keep_receipt", (at, arguments) -> truth(claims.keep((Struct) arguments.get(0))))
+                .with(MONEY, "keep_metered", (at, arguments) -> truth(claims.keep((Struct) arguments.get(0))))
                 .with(MONEY, "keep_claim", (at, arguments) -> truth(keepClaim((Struct) arguments.get(0))))
                 .with(MONEY, "show_claim", (at, arguments) -> truth(showClaim((Hash) arguments.get(0))))
                 .with(
@@ -70,8 +84,8 @@ public final class MoneyNatives {
                 .with(
                         MONEY,
                         "known_closing",
-                        (at, arguments) -> optional(Optional.ofNullable(node.held((Hash) arguments.get(0)))
-                                .flatMap(promises::closing)))
+                        (at, arguments) -> optional(Optional.ofNullable(ledger.held((Hash) arguments.get(0)))
+                                .flatMap(claims::receivedClosing)))
                 .with(MONEY, "last_lock", (at, arguments) -> lastLock((PeerId) arguments.get(0)))
                 .with(
                         MONEY,
@@ -118,13 +132,16 @@ public final class MoneyNatives {
                 .with(
                         MONEY,
                         "note_health",
-                        (at, arguments) -> ValueList.of(node.presence()
+                        (at, arguments) -> ValueList.of(risk.presence()
                                 .checked(
                                         peers(arguments.get(0)),
                                         peers(arguments.get(1)),
                                         number(arguments.get(2)),
                                         node.nowSeconds())))
-                .with(MONEY, "recall_lock", (at, arguments) -> truth(promises.recallLock((Struct) arguments.get(0))))
+                .with(
+                        MONEY,
+                        "recall_lock",
+                        (at, arguments) -> truth(node.routed(signatures.recallLock((Struct) arguments.get(0)))))
                 .with(
                         MONEY,
                         "hourly_rate",
@@ -136,15 +153,15 @@ public final class MoneyNatives {
                                 * Grace.ofNextLockSeconds(
                                         node.books(),
                                         node.belief(),
-                                        node.known()::isVouchedFor,
-                                        node.identity().peerId(),
+                                        risk.known()::isVouchedFor,
+                                        node.self(),
                                         (PeerId) arguments.get(0),
                                         number(arguments.get(1)),
                                         ((Value.Timestamp) arguments.get(2)).millis() / 1000)))
                 .with(
                         MONEY,
                         "lacks_witnesses",
-                        (at, arguments) -> truth(promises.openLock() == null
+                        (at, arguments) -> truth(signatures.pending().current() == null
                                 && MissingWitnesses.of(node).isPresent()))
                 .with(
                         MONEY,
@@ -154,8 +171,8 @@ public final class MoneyNatives {
                 .with(
                         MONEY,
                         "witness_lock",
-                        (at, arguments) ->
-                                optional(promises.witness(node.reader().lock((Struct) arguments.get(0)))))
+                        (at, arguments) -> optional(
+                                signatures.witness().sign(ledger.reader().lock((Struct) arguments.get(0)))))
                 .with(
                         MONEY,
                         "own_closing",
@@ -163,10 +180,12 @@ public final class MoneyNatives {
                 .with(
                         MONEY,
                         "would_begin",
-                        (at, arguments) ->
-                                beginning(dealings.wouldBegin(node.reader().lock((Struct) arguments.get(0)))))
+                        (at, arguments) -> beginning(wouldBegin(ledger.reader().lock((Struct) arguments.get(0)))))
                 .with(MONEY, "begins", (at, arguments) -> beginning(begins((Hash) arguments.get(0))))
-                .with(MONEY, "book_risk", (at, arguments) -> truth(dealings.risk((Hash) arguments.get(0))))
+                .with(
+                        MONEY,
+                        "book_risk",
+                        (at, arguments) -> truth(risk.provider().risk((Hash) arguments.get(0))))
                 .with(
                         MONEY,
                         "ahead_asked",
@@ -174,16 +193,21 @@ public final class MoneyNatives {
                 .with(
                         MONEY,
                         "pays_ahead",
-                        (at, arguments) -> truth(dealings.paysAhead(
-                                (PeerId) arguments.get(0), number(arguments.get(1)), number(arguments.get(2)) / 1000)))
+                        (at, arguments) -> truth(risk.consumer()
+                                .mayPayAhead(
+                                        (PeerId) arguments.get(0),
+                                        number(arguments.get(1)),
+                                        number(arguments.get(2)) / 1000)))
                 .with(
                         MONEY,
                         "risk_ahead",
-                        (at, arguments) -> truth(dealings.pay((Hash) arguments.get(0), number(arguments.get(1)))))
+                        (at, arguments) ->
+                                truth(risk.consumer().payAhead((Hash) arguments.get(0), number(arguments.get(1)))))
                 .with(
                         MONEY,
                         "settle_ahead",
-                        (at, arguments) -> settleAhead((Hash) arguments.get(0), number(arguments.get(1))))
+                        (at, arguments) -> new Value.Int(
+                                risk.consumer().settle((Hash) arguments.get(0), number(arguments.get(1)))))
                 .with(
                         MONEY,
                         "believed_peers",
@@ -192,8 +216,8 @@ public final class MoneyNatives {
     }
 
     private boolean hearLock(Struct signed, Hash session) {
-        MoneyLock lock = node.reader().lock((Struct) signed.get(0));
-        PeerId self = node.identity().peerId();
+        MoneyLock lock = ledger.reader().lock((Struct) signed.get(0));
+        PeerId self = node.self();
         if (!lock.account().equals(self) && !lock.provider().equals(self)) {
             return isTaken(signed);
         }
@@ -210,35 +234,42 @@ public final class MoneyNatives {
 
     /** No receipt is worth anything after the closing. */
     private Beginning begins(Hash lock) {
-        return promises.isClosed(lock) ? Beginning.NEVER : dealings.begins(lock);
+        return claims.hasClosed(lock)
+                ? Beginning.NEVER
+                : node.routed(risk.provider().begins(lock));
+    }
+
+    private Beginning wouldBegin(MoneyLock next) {
+        return node.routed(risk.provider().wouldBegin(next));
+    }
+
+    private List<PeerId> convict(MoneyLock lock, List<Struct> totals) {
+        return node.routed(risk.convictions().convictMeters(lock, totals));
     }
 
     private boolean hearLock(Struct signed) {
         PeerId account = (PeerId) ((Struct) signed.get(0)).get(0);
-        if (account.equals(node.identity().peerId())) {
-            Optional<SignedLock> own = node.reader().signedLock(signed);
+        if (account.equals(node.self())) {
+            Optional<SignedLock> own = ledger.reader().signedLock(signed);
             if (own.isPresent()
                     && !node.books().isSignedBy(own.get().lock(), own.get().signers())) {
-                return own.get().lock().isWellFormed(node.terms()) && promises.begin(own.get());
+                return own.get().lock().isWellFormed(node.setup().terms())
+                        && signatures.pending().begin(own.get());
             }
         }
         // The offer has counted money that others vouch for, so the lock must be judged the same way.
-        return isTaken(account.equals(node.identity().peerId()) ? node.hear(signed) : node.hearAsked(signed));
+        return (account.equals(node.self()) ? node.hear(signed) : node.hearRequested(signed)).isHeld();
     }
 
     private boolean isTaken(Struct statement) {
-        return isTaken(node.hear(statement));
-    }
-
-    private static boolean isTaken(Hearing.Result result) {
-        return result == Hearing.Result.NEW || result == Hearing.Result.KNOWN;
+        return node.hear(statement).isHeld();
     }
 
     /** Locks that everybody else may know already: those that are no longer passed on may be forgotten here, and need not be taken. */
     boolean hearLine(ValueList locks) {
         for (Value signed : locks.elements()) {
-            Hearing.Result result = node.hearAsked((Struct) signed);
-            if (result != Hearing.Result.NEW && result != Hearing.Result.KNOWN && !isOld((Struct) signed)) {
+            Outcome result = node.hearRequested((Struct) signed);
+            if (!result.isHeld() && !isOld((Struct) signed)) {
                 return false;
             }
         }
@@ -246,25 +277,25 @@ public final class MoneyNatives {
     }
 
     private boolean isOld(Struct signed) {
-        return node.reader().lock((Struct) signed.get(0)).keptUntilSeconds() < node.nowSeconds();
+        return ledger.reader().lock((Struct) signed.get(0)).keptUntilSeconds() < node.nowSeconds();
     }
 
     private Value convicted(Hash lock, ValueList totals) {
-        Held on = node.held(lock);
-        return ValueList.of(on == null ? List.of() : evidence.convict(on.lock, totals.elements(Struct.class)));
+        Held on = ledger.held(lock);
+        return ValueList.of(on == null ? List.of() : convict(on.lock, totals.elements(Struct.class)));
     }
 
     private boolean hearHeld(ValueList locks, ValueList closings, ValueList totals) {
         boolean isAny = locks.size() + closings.size() + totals.size() == 0;
         for (ValueList list : List.of(locks, closings)) {
             for (Value statement : list.elements()) {
-                isAny |= node.hearAsked((Struct) statement) != Hearing.Result.REFUSED
+                isAny |= node.hearRequested((Struct) statement) != Outcome.REFUSED
                         || StatementReader.isLock((Struct) statement) && isOld((Struct) statement);
             }
         }
         for (Struct total : totals.elements(Struct.class)) {
-            Held on = node.held(StatementReader.lockOf(total));
-            isAny |= on != null && !evidence.convict(on.lock, List.of(total)).isEmpty();
+            Held on = ledger.held(StatementReader.lockOf(total));
+            isAny |= on != null && !convict(on.lock, List.of(total)).isEmpty();
         }
         return isAny;
     }
@@ -276,26 +307,26 @@ public final class MoneyNatives {
             return false;
         }
         return receipt instanceof Struct one
-                ? promises.keep(one)
-                : !(metered instanceof Struct totals) || promises.keep(totals);
+                ? claims.keep(one)
+                : !(metered instanceof Struct totals) || claims.keep(totals);
     }
 
     private boolean showClaim(Hash lock) {
-        return promises.newest(lock).map(this::isTaken).orElse(false);
+        return claims.highestReceipt(lock).map(this::isTaken).orElse(false);
     }
 
     private Optional<Struct> knownLock(Hash lock) {
-        Held on = node.held(lock);
-        SignedLock open = promises.openLock();
+        Held on = ledger.held(lock);
+        SignedLock open = signatures.pending().current();
         if (on == null) {
             return open != null && open.lock().id().equals(lock) ? Optional.of(open.struct()) : Optional.empty();
         }
-        return node.reader().parse(on.statement());
+        return ledger.reader().parse(on.statement());
     }
 
     private Optional<Struct> newestClaim(Hash lock) {
         return knownLock(lock).map(signed -> {
-            Value newest = optional(promises.newest(lock));
+            Value newest = optional(claims.highestReceipt(lock));
             boolean isReceipt = newest instanceof Struct claim && claim.shape().equals(MoneyForms.RECEIPT.shape());
             return Struct.of(
                     MoneyForms.PROVEN_CLAIM.shape(),
@@ -306,7 +337,7 @@ public final class MoneyNatives {
     }
 
     private Hash lastLock(PeerId account) {
-        return node.books().lastLock(account).map(MoneyLock::id).orElseGet(() -> node.reader()
+        return node.books().lastLock(account).map(MoneyLock::id).orElseGet(() -> ledger.reader()
                 .beginning(account));
     }
 
@@ -321,7 +352,7 @@ public final class MoneyNatives {
         List<Held> line = new ArrayList<>();
         Hash next = node.books().lastLock(account).map(MoneyLock::id).orElse(null);
         while (next != null && !next.equals(after) && line.size() < most) {
-            Held on = node.held(next);
+            Held on = ledger.held(next);
             if (on == null || !node.books().isKnown(next)) {
                 break;
             }
@@ -334,25 +365,21 @@ public final class MoneyNatives {
 
     private List<Struct> signed(List<Held> locks) {
         return locks.stream()
-                .flatMap(on -> node.reader().parse(on.statement()).stream())
+                .flatMap(on -> ledger.reader().parse(on.statement()).stream())
                 .toList();
     }
 
     ValueList ownWords(ValueList locks) {
-        return JurorAnswer.write(node, locks.elements(Hash.class));
+        return node.catchUp().answer(locks.elements(Hash.class));
     }
 
     ValueList ownBalances(ValueList accounts) {
         List<Struct> balances = new ArrayList<>();
-        for (Value element : accounts.elements()) {
-            PeerId account = (PeerId) element;
-            if (node.catchingUp().vouchesFor(account)) {
-                balances.add(Struct.of(
-                        MoneyForms.BALANCE.shape(),
-                        account,
-                        node.lastCounted(account),
-                        new Value.Int(Math.max(0, node.books().own().freeMicros(account)))));
-            }
+        for (PeerId account : peers(accounts)) {
+            node.catchUp()
+                    .report(account)
+                    .ifPresent(balance -> balances.add(Struct.of(
+                            MoneyForms.BALANCE.shape(), account, balance.last(), new Value.Int(balance.freeMicros()))));
         }
         return ValueList.of(balances);
     }
@@ -363,40 +390,39 @@ public final class MoneyNatives {
         if (answer == null) {
             return false;
         }
-        if (node.belief().believedMicros(witness, node.nowSeconds()) > 0) {
-            answer.words().forEach((lock, word) -> node.words().hear(witness, lock, word));
-        }
-        Map<PeerId, ToldBalances.Balance> told = new LinkedHashMap<>();
+
+        Map<PeerId, Balance> told = new LinkedHashMap<>();
         for (Struct balance : balances.elements(Struct.class)) {
-            told.put((PeerId) balance.get(0), new ToldBalances.Balance((Hash) balance.get(1), number(balance.get(2))));
+            told.put((PeerId) balance.get(0), new Balance((Hash) balance.get(1), number(balance.get(2))));
         }
-        node.catchingUp().hear(witness, answer, told);
+        node.catchUp().receive(witness, answer, told);
         return true;
     }
 
     /** What was served stays at risk until the lock can be relied on: a rival can still void it. */
     private Optional<Struct> close(Hash lock, long owedMicros) {
-        Optional<Struct> closing = promises.close(lock);
-        closing.ifPresent(signed -> dealings.served(lock, Math.max(owedMicros, number(signed.get(1)))));
+        Optional<Struct> closing = node.routed(claims.close(lock));
+        closing.ifPresent(signed -> risk.provider().served(lock, Math.max(owedMicros, number(signed.get(1)))));
         return closing;
     }
 
     /** Nothing until the last lock is whole, or nobody's signature is needed for the next one any more. */
     private Optional<Struct> nextLock() {
-        PeerId self = node.identity().peerId();
+        PeerId self = node.self();
         Optional<MoneyLock> last = node.books().lastLock(self);
-        SignedLock open = promises.openLock();
+        SignedLock open = signatures.pending().current();
         if (open != null
-                || !promises.restored().maySign()
+                || !signatures.restore().maySign()
                 || MissingWitnesses.of(node).isPresent()) {
             return Optional.empty();
         }
         List<PeerId> signers = last.map(MoneyLock::witnesses).orElse(List.of());
         long aloneFrom = last.map(MoneyLock::aloneFromSeconds).orElse(0L);
         // Else witnesses who never sign would be in office for as long as the owner tries.
-        List<PeerId> witnesses = last.filter(promises::isCompletedAlone).isPresent() ? List.of() : node.candidates();
-        long free = node.disputes().spendableMicros();
-        MoneyTerms terms = node.terms();
+        List<PeerId> witnesses =
+                last.filter(signatures.pending()::isCompletedAlone).isPresent() ? List.of() : node.candidates();
+        long free = node.catchUp().disputes().spendableMicros();
+        MoneyTerms terms = node.setup().terms();
         long cost = terms.stampMicros() + terms.feeMicros() * witnesses.size();
         // Who makes many locks in a row shows the newest: the others have been heard by now.
         List<Struct> line = signed(newest(self, lastFirm(self), LINE_MAX));
@@ -412,7 +438,7 @@ public final class MoneyNatives {
 
     /** The last own lock that everybody who was awake knows. */
     private Hash lastFirm(PeerId self) {
-        return node.books().lastFirm(self).map(MoneyLock::id).orElseGet(() -> node.reader()
+        return node.books().lastFirm(self).map(MoneyLock::id).orElseGet(() -> ledger.reader()
                 .beginning(self));
     }
 
@@ -420,18 +446,9 @@ public final class MoneyNatives {
         return new Value.Int(1000 * Allowance.aheadSeconds(node.belief(), consumer, rateMicros, node.nowSeconds()));
     }
 
-    private Value settleAhead(Hash lock, long lostMicros) {
-        dealings.settle(lock, lostMicros);
-        return new Value.Int(node.belief()
-                .riskOf(lock)
-                .map(risk -> risk.knownMicros() + risk.strangersMicros())
-                .orElse(0L));
-    }
-
     private List<PeerId> believed(PeerId other, int most) {
         return node.belief().mostBelieved(node.nowSeconds()).stream()
-                .filter(name ->
-                        !name.equals(other) && !name.equals(node.identity().peerId()))
+                .filter(name -> !name.equals(other) && !name.equals(node.self()))
                 .limit(most)
                 .toList();
     }
@@ -439,7 +456,7 @@ public final class MoneyNatives {
     /** Those first that are there: a receipt that is sent to a closed lid is kept by nobody. */
     private List<PeerId> keepers(PeerId consumer) {
         return believed(consumer, Integer.MAX_VALUE).stream()
-                .sorted(Comparator.comparing(name -> !node.mayAnswer(name)))
+                .sorted(Comparator.comparing(name -> !risk.presence().mayAnswer(name, node.nowSeconds())))
                 .limit(KEEPERS)
                 .toList();
     }

@@ -1,25 +1,33 @@
 package io.omerta.protocol.money.node;
 
-import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.SeededSampling;
 import io.omerta.protocol.host.Parcel;
-import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
-import io.omerta.protocol.money.Hearsay;
-import io.omerta.protocol.money.Jury;
+import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyRule;
-import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.catchup.Answers;
+import io.omerta.protocol.money.catchup.CatchUp;
 import io.omerta.protocol.money.catchup.Question;
+import io.omerta.protocol.money.gossip.Gossip;
+import io.omerta.protocol.money.journal.EntryCodec;
+import io.omerta.protocol.money.journal.Journal;
+import io.omerta.protocol.money.journal.JournalEntry;
+import io.omerta.protocol.money.journal.RiskEntry;
+import io.omerta.protocol.money.journal.SignatureEntry;
+import io.omerta.protocol.money.ledger.JuryAnswers;
+import io.omerta.protocol.money.ledger.Ledger;
+import io.omerta.protocol.money.ledger.Outcome;
+import io.omerta.protocol.money.ledger.OwnSignatures;
+import io.omerta.protocol.money.ledger.SignedByPeer;
 import io.omerta.protocol.money.ledger.StatementRefusal;
-import io.omerta.protocol.money.node.MoneyEntry.Kind;
 import io.omerta.protocol.money.risk.Audit;
-import io.omerta.protocol.money.statement.Statement;
-import io.omerta.protocol.money.statement.StatementReader;
-import io.omerta.protocol.money.statement.StatementTable;
+import io.omerta.protocol.money.risk.Presence;
+import io.omerta.protocol.money.risk.Risk;
+import io.omerta.protocol.money.risk.Trust;
+import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -35,117 +43,133 @@ import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The money of one peer: all of its behaviour is a function of the inputs that it was given, in order. Statements come from
- * neighbours and from the peer's own sessions; each is verified once, heard by the books and passed on.
+ * The money of one node, as a state machine without I/O: its behaviour follows from its inputs in their order, and its state after a
+ * restart from its journal. The rules are in {@link Ledger}, {@link OwnSignatures}, {@link Risk}, {@link Gossip} and {@link CatchUp};
+ * {@link Router} connects them. {@code protocol/docs/money.md} names the class of each rule.
  *
- * <p>Mutable; owned by one peer. The state after a restart follows from the journal alone.
+ * <p>Mutable; owned by one thread.
  */
 public final class MoneyNode {
-    /** How often a host lets it say that it is there, compare with a neighbour, and look at what has become of its money. */
-    public static final long TICK_MILLIS = 60_000;
+    /** How often the host calls {@link #tick}. */
+    public static final long TICK_MILLIS = MoneyClock.TICK_MILLIS;
 
-    /** How long news waits for more, so that one message carries all of it. */
+    /** How long an announcement waits for more statements, so that one message carries them all. */
     public static final long NEWS_MILLIS = 300;
 
     private static final HashDomain DRAWS = HashDomain.of("omerta.money.draws");
 
-    private final NodeIdentity identity;
     private final MoneySetup setup;
     private final MoneyObserver observer;
-    private final Books books;
-    private final Belief belief;
-    private final StatementReader reader;
-    private final HeldStatements held;
-    private final StatementTable table;
-    private final Hearing hearing;
-    private final NewStatements news;
-    private final Expiry expiry;
-    private final Spreading spreading;
-    private final HeardWords words = new HeardWords();
-    private final CatchingUp catchingUp;
-    private final Carrying carrying = new Carrying(this);
-    private final Corrections corrections = new Corrections(this);
-    private final LockSessions lockSessions = new LockSessions(this);
-    private final Presence presence;
-    private final Anchors anchors = new Anchors(this);
-    private final KnownPeers known = new KnownPeers(this);
-    private final Disputes disputes = new Disputes(this);
-    private final Exchange exchange;
-    private final Wakefulness wakefulness;
-    private final MoneyJournal journal;
-    private final Promises promises;
-    private final Dealings dealings;
-    private final Evidence evidence;
+    private final Journal journal = new Journal();
+    private final Ledger ledger;
+    private final Answers answers;
+    private final OwnSignatures signatures;
+    private final Risk risk;
+    private final Gossip gossip;
+    private final CatchUp catchUp;
+    private final Router router;
     private @Nullable MoneyEffects effects;
-
     private long nowSeconds;
-    private long foldedSeconds;
-    private boolean isRestoring;
 
     public MoneyNode(NodeIdentity identity, MoneySetup setup, MoneyObserver observer) {
-        this.identity = identity;
+        MoneyClock clock = this::nowSeconds;
+        Trust trust = new Trust(identity.peerId(), setup.terms(), setup.riskSettings(), journal, clock);
+        StatementWriter writer = new StatementWriter(identity.signer(), identity.hasher());
+        SeededSampling draws = new SeededSampling(identity.hasher().hash(DRAWS, ValueList.of(identity.secret())));
         this.setup = setup;
         this.observer = observer;
-        this.presence = new Presence(setup.provenSeconds());
-        this.books = setup.storage().isShared() ? Books.ofSharedLocks(setup.terms()) : new Books(setup.terms());
-        this.belief = new Belief(setup.terms(), setup.rateMicros());
-        this.reader = new StatementReader(identity.hasher(), identity.verifier());
-        this.table = setup.storage().table();
-        this.held = new HeldStatements(identity.hasher(), setup.storage().newStore());
-        SeededSampling draws = new SeededSampling(identity.hasher().hash(DRAWS, ValueList.of(identity.secret())));
-        this.spreading = new Spreading(held, draws, this::weightMicros, this::send);
-        this.exchange = new Exchange(this, spreading, observer);
-        this.news = new NewStatements(this, spreading, exchange, observer);
-        OldLocks old =
-                new OldLocks(identity.peerId(), books, held, () -> catchingUp().hasGap());
-        this.hearing = new Hearing(books, this::parse, held, old, news);
-        this.expiry = new Expiry(books, held, hearing.ancestors());
-        this.promises = new Promises(this);
-        this.dealings = new Dealings(this);
-        this.evidence = new Evidence(this);
-        this.catchingUp = new CatchingUp(this, hearing);
-
-        this.wakefulness = new Wakefulness(this, observer);
-        this.journal = new MoneyJournal(this, hearing, wakefulness, promises, carrying, lockSessions);
+        this.ledger = new Ledger(identity, setup.terms(), setup.storage(), setup.carried(), journal, clock);
+        this.answers = new Answers(ledger.books(), trust);
+        this.signatures = new OwnSignatures(ledger, writer, answers, journal, clock);
+        this.risk = new Risk(ledger, trust, answers, journal, clock);
+        this.gossip = new Gossip(ledger, trust, draws, clock, this::send);
+        this.catchUp = new CatchUp(ledger, signatures.restore(), risk, answers, journal, clock);
+        this.router = new Router(journal, ledger, signatures, risk, gossip, catchUp, observer, clock);
     }
 
-    // ---- What the host tells it
+    // ---- Inputs from the host
 
-    /** Sets where effects go during the next input. */
+    /** Sets where the effects of the next inputs go. */
     public void writeTo(MoneyEffects next) {
         effects = next;
+        journal.writeTo(next);
     }
 
-    /** Takes its past again, as the journal has it. What cannot be read is counted and passed over. */
+    /** Replays the journal and starts offline. With an empty journal, the node trusts its introducers. */
     public void start(List<byte[]> entries, long nowMillis) {
-        isRestoring = true;
-        for (byte[] entry : entries) {
-            if (MoneyEntry.CODEC.parse(entry) instanceof Parsed.Read<MoneyEntry> read) {
-                // What is at risk has the time until when it is.
-                if (read.record().kind() != Kind.AT_RISK) {
-                    nowSeconds = Math.max(nowSeconds, read.record().seconds());
-                }
-                journal.restore(read.record());
-            } else {
-                observer.refused(StatementRefusal.MALFORMED);
-            }
-        }
-        isRestoring = false;
-        // Whoever was away has not heard everything until then.
-        if (wakefulness.isAwake()) {
-            wakefulness.sleep();
-        }
-        at(nowMillis);
-        carrying.look();
+        replay(entries);
+        router.restarted();
+        advance(nowMillis);
+        ledger.carryOver();
         if (entries.isEmpty()) {
-            setup.introducedMicros().forEach(this::believe);
+            setup.introducedMicros().forEach(risk.trust()::set);
         }
     }
 
-    /** The owner believes a peer for an amount, in place of what was dealt with it. */
-    public void trust(PeerId peer, long micros) {
-        believe(peer, micros);
-        anchors.name(peer, micros);
+    /** Applies journal entries without effects. An unreadable one is reported to the observer and skipped. */
+    public void replay(List<byte[]> entries) {
+        journal.replay(entries, this::replay, () -> observer.refused(StatementRefusal.MALFORMED));
+    }
+
+    private void replay(JournalEntry entry) {
+        nowSeconds = Math.max(nowSeconds, entry.seconds());
+        router.replay(entry);
+    }
+
+    /** Confirms what is due. Time never goes back here, whatever the host's clock does. */
+    public void advance(long nowMillis) {
+        nowSeconds = Math.max(nowSeconds, Math.floorDiv(nowMillis, 1000));
+        router.advance();
+    }
+
+    /** Every {@link #TICK_MILLIS}. */
+    public void tick(long nowMillis) {
+        advance(nowMillis);
+        router.tick(nowMillis);
+    }
+
+    /** What to ask the jury now; to be called after each tick. */
+    public Optional<Question> question() {
+        return catchUp.question();
+    }
+
+    /** Whose statements to gather from others next. Trusted peers take turns. */
+    public Optional<Audit> nextAudit() {
+        return risk.evidence().nextAudit();
+    }
+
+    public void join(PeerId neighbour, long nowMillis) {
+        advance(nowMillis);
+        gossip.join(risk.presence().joined(neighbour, nowSeconds), nowMillis);
+    }
+
+    /** A neighbour has agreed that most marks wait for the next greeting. That holds until it leaves or joins again. */
+    public void announceLazilyTo(PeerId peer) {
+        gossip.announceLazilyTo(peer);
+    }
+
+    public void leave(PeerId neighbour) {
+        gossip.leave(neighbour);
+        risk.presence().left(neighbour);
+    }
+
+    public void receive(PeerId from, byte[] payload, long nowMillis) {
+        receive(from, new Parcel.Bytes(payload), nowMillis);
+    }
+
+    public void receive(PeerId from, Parcel payload, long nowMillis) {
+        advance(nowMillis);
+        router.receive(from, payload, nowMillis);
+    }
+
+    /** Whether something waits to be announced or requested: then {@link #announce} is due {@link #NEWS_MILLIS} later. */
+    public boolean hasNews() {
+        return gossip.hasAnnouncements();
+    }
+
+    public void announce(long nowMillis) {
+        advance(nowMillis);
+        gossip.announce(nowMillis);
     }
 
     /**
@@ -154,406 +178,199 @@ public final class MoneyNode {
      * @param members must not change afterwards, so that simulated nodes can share one set
      */
     public void listMembers(Set<PeerId> members) {
-        known.list(members);
+        risk.known().list(members);
+    }
+
+    /** Sets which locks add no trust in the other party: a steward's payouts are no trade. */
+    public void exemptFromTrust(Predicate<Hash> locks) {
+        risk.trades().exempt(locks);
+    }
+
+    /** The owner replaces the trust limit of a peer. */
+    public void trust(PeerId peer, long micros) {
+        risk.trust().name(peer, micros);
     }
 
     /** The owner allows the income that is {@link DisputedIncome disputed} now to be spent. */
     public void releaseDisputed() {
-        disputes.release();
+        catchUp.disputes().release();
     }
 
-    /** Sets which locks add nothing to this peer's trust in the other side: a steward's portions are no trade. */
-    public void exemptFromTrust(Predicate<Hash> locks) {
-        dealings.exempt(locks);
+    /** The functions that the state machines of sessions call. */
+    public MoneyNatives natives() {
+        return new MoneyNatives(this);
     }
 
-    private void believe(PeerId peer, long micros) {
-        belief.believe(peer, micros, nowSeconds);
-        write(new MoneyEntry(Kind.BELIEVED, nowSeconds, MoneyEntry.NOTHING, micros, List.of(peer)));
-    }
-
-    public void join(PeerId neighbour, long nowMillis) {
-        at(nowMillis);
-        exchange.join(neighbour, nowMillis);
-        presence.joined(neighbour, nowSeconds);
-    }
-
-    /** A neighbour has agreed that most marks wait for the next greeting. That holds until it leaves or joins again. */
-    public void announceLazilyTo(PeerId peer) {
-        Neighbour neighbour = spreading.neighbour(peer);
-        if (neighbour != null) {
-            neighbour.isLazy = true;
-        }
-    }
-
-    public void leave(PeerId neighbour) {
-        spreading.leave(neighbour);
-        presence.left(neighbour);
-    }
-
-    /** A neighbour has sent a message. */
-    public void receive(PeerId from, byte[] payload, long nowMillis) {
-        receive(from, new Parcel.Bytes(payload), nowMillis);
-    }
-
-    /** Like the other one. */
-    public void receive(PeerId from, Parcel payload, long nowMillis) {
-        at(nowMillis);
-        exchange.receive(from, payload, nowMillis);
-    }
-
-    /** Whether something waits to be announced or requested: then {@link #announce} is due {@link #NEWS_MILLIS} later. */
-    public boolean hasNews() {
-        return spreading.hasNews();
-    }
-
-    public void announce(long nowMillis) {
-        at(nowMillis);
-        spreading.announce(nowMillis);
-    }
-
-    /** Every {@link #TICK_MILLIS}. */
-    public void tick(long nowMillis) {
-        at(nowMillis);
-        spreading.greet(nowMillis, !isAwake() || waiting() > 0);
-        wakefulness.tick();
-        books.advance(nowSeconds);
-        boolean folds = nowSeconds - foldedSeconds >= MoneyTerms.HOUR;
-        if (folds) {
-            foldedSeconds = nowSeconds;
-            belief.allow(Allowance.ofServingMicros(books.awakeSpans(), setup.rateMicros(), nowSeconds));
-            int locks = books.lockCount();
-            books.fold();
-            if (books.lockCount() < locks) {
-                write(new MoneyEntry(Kind.RESUMED, nowSeconds, MoneyEntry.NOTHING, 1, List.of()));
-            }
-            corrections.forget();
-            promises.forget();
-            words.forget(lock -> !books.isKnown(lock)
-                    || books.own().counts(lock)
-                            && books.own().paidMicros(lock) == books.own().capMicros(lock));
-        }
-        carrying.look();
-        catchingUp.tick();
-        promises.completeAlone();
-        hearing.retry(nowSeconds);
-        dealings.look(folds);
-        expiry.tick(nowSeconds, folds);
-        want(hearing.ancestors().takeRequests());
-    }
-
-    /** Repeats a fold during a restart, which would otherwise need memory for every lock since the last checkpoint. */
-    void foldAgain(long seconds) {
-        books.fold();
-        expiry.tick(seconds, true);
-    }
-
-    /** Settles what is due. Time never goes back here, whatever the clock does. */
-    public void advance(long nowMillis) {
-        at(nowMillis);
-    }
-
-    private void at(long nowMillis) {
-        nowSeconds = Math.max(nowSeconds, Math.floorDiv(nowMillis, 1000));
-        wakefulness.noticeGap();
-        books.advance(nowSeconds);
-    }
-
-    // ---- What the peer's own sessions ask of it, and those who look at it
+    // ---- Queries
 
     public Books books() {
-        return books;
+        return ledger.books();
     }
 
     public Belief belief() {
-        return belief;
+        return risk.trust().limits();
     }
 
-    /** What counts here, with what others have told of what this peer has missed. */
+    /** See {@link JuryAnswers#balances}. */
     public Settled mine(long stakeMicros) {
-        return words.isEmpty()
-                ? books.own()
-                : books.with(new Hearsay(words.words(), name -> belief.believedMicros(name, nowSeconds), stakeMicros));
+        return answers.balances(stakeMicros);
     }
 
-    /** A journal from which the same money is restored, without what nothing can follow from any more. */
+    /** Whether the node is online. */
+    public boolean isAwake() {
+        return risk.online().isOnline();
+    }
+
+    /** Whether contact with these neighbours keeps this node online, if the clocks agree. */
+    public boolean isOnlineWith(Collection<PeerId> neighbours) {
+        return risk.known().areEnough(neighbours);
+    }
+
+    /** Empty if the node is online, or will be at its next tick. */
+    public Optional<OfflineReason> whyOffline() {
+        if (isAwake() || risk.known().keepOnline()) {
+            return Optional.empty();
+        }
+        List<PeerId> present = risk.presence().present(nowSeconds);
+        if (present.isEmpty()) {
+            return Optional.of(OfflineReason.NO_NEIGHBOUR);
+        }
+        return Optional.of(isOnlineWith(present) ? OfflineReason.CLOCK : OfflineReason.NO_KNOWN_NEIGHBOUR);
+    }
+
+    /** How many statements wait outside the ledger. */
+    public int waiting() {
+        return ledger.waiting().size();
+    }
+
+    public int heldLocks() {
+        return ledger.held().size();
+    }
+
+    /** The witnesses of this node's next lock; if it has none, whom it would appoint. */
+    public List<PeerId> witnesses() {
+        return books().lastLock(self())
+                .map(MoneyLock::witnesses)
+                .filter(five -> !five.isEmpty())
+                .orElseGet(this::candidates);
+    }
+
+    /** The trusted peers, in the order in which they are fit to be meters. */
+    public List<PeerId> meters() {
+        return risk.presence().steadyFirst(risk.trust().mostTrusted(), this::weightMicros, nowSeconds);
+    }
+
+    public List<PeerId> jurors() {
+        return risk.trust().jurors();
+    }
+
+    /** See {@link Trust#weightMicros}. */
+    public long weightMicros(PeerId neighbour) {
+        return risk.trust().weightMicros(neighbour);
+    }
+
+    /** What this node holds that a peer has signed, for a peer that has lost it; see {@link #recalled}. */
+    public List<byte[]> signedBy(PeerId peer) {
+        return SignedByPeer.statements(ledger, peer);
+    }
+
+    /** Whether a statement proves that another node has locked this one's money since a time. */
+    public boolean isOfAnotherSelf(byte[] statement, long sinceMillis) {
+        return ledger.reader()
+                .parse(statement)
+                .filter(read -> signatures.isUnknownOwnLock(read, Math.floorDiv(sinceMillis, 1000)))
+                .isPresent();
+    }
+
+    // ---- Journal
+
+    /** Prunes the ledger, and returns a short journal that replays to the same state. */
     public List<byte[]> checkpoint() {
         return new ArrayList<>(lazyCheckpoint());
     }
 
     /** Like {@link #checkpoint}, but statements stay in their store until they are read. Valid until the next input. */
     public List<byte[]> lazyCheckpoint() {
-        return journal.checkpoint();
+        books().fold();
+        return snapshot();
     }
 
-    /** Whether this peer hears all there is to hear. */
-    public boolean isAwake() {
-        return wakefulness.isAwake();
+    /** Like {@link #lazyCheckpoint}, without pruning: for a node that keeps running. */
+    public List<byte[]> snapshot() {
+        return router.checkpoint();
     }
 
-    /** Whether contact with these neighbours keeps this node online, if the clocks agree. */
-    public boolean isOnlineWith(Collection<PeerId> neighbours) {
-        return known.areEnough(neighbours);
+    /** The journal entry that tells a stopped node of a statement that it has signed. A false one is skipped on replay. */
+    public static byte[] recalled(byte[] statement, long nowMillis) {
+        return EntryCodec.encode(new SignatureEntry.Recalled(Math.floorDiv(nowMillis, 1000), ByteString.of(statement)));
     }
 
-    /** Empty if the node is online, or will be at its next tick. */
-    public Optional<OfflineReason> whyOffline() {
-        return isAwake() ? Optional.empty() : known.whyOffline();
+    /** The journal entry that sets a trust limit. */
+    public static byte[] believed(PeerId peer, long micros, long nowMillis) {
+        return EntryCodec.encode(new RiskEntry.Trusted(Math.floorDiv(nowMillis, 1000), peer, micros));
     }
 
-    /** How many statements of others wait until they may count. */
-    public int waiting() {
-        return hearing.waiting();
+    // ---- For the native functions and the owner's views
+
+    Outcome hear(Struct statement) {
+        return routed(ledger.receive(statement));
     }
 
-    /** How many locks are held to be passed on. */
-    public int heldLocks() {
-        return held.size();
+    Outcome hearRequested(Struct statement) {
+        return routed(ledger.receiveRequested(statement, answers));
     }
 
-    /** Answers what the machines of sessions ask. */
-    public MoneyNatives natives() {
-        return new MoneyNatives(this, promises, dealings, evidence, lockSessions);
-    }
-
-    /** Who witnesses the next lock of this peer's own account; if nobody does, whom it would appoint. */
-    public List<PeerId> witnesses() {
-        return books.lastLock(identity.peerId())
-                .map(MoneyLock::witnesses)
-                .filter(five -> !five.isEmpty())
-                .orElseGet(this::candidates);
+    /** Routes the events of the call that gave a result. */
+    <T> T routed(T result) {
+        router.routeEvents();
+        return result;
     }
 
     List<PeerId> candidates() {
-        if (!setup.choices().appointsWitnesses(terms(), Math.max(0, nowSeconds - Presence.CLOCK_SECONDS))) {
-            return List.of();
-        }
-        if (!terms().has(MoneyRule.PRESENCE) && presence.neighbours().size() >= MoneyLock.CABAL) {
-            return presence.neighbours().stream()
-                    .sorted()
-                    .limit(MoneyLock.CABAL)
-                    .toList();
-        }
-        return presence.candidates(identity.peerId(), belief.mostBelieved(nowSeconds), this::weightMicros, nowSeconds);
+        boolean appoints =
+                setup.choices().appointsWitnesses(setup.terms(), Math.max(0, nowSeconds - Presence.CLOCK_SECONDS));
+        return appoints ? risk.known().witnessCandidates() : List.of();
     }
 
-    /** Those whom this peer believes, in the order in which they are fit to be its meters. */
-    public List<PeerId> meters() {
-        return presence.steadyFirst(belief.mostBelieved(nowSeconds), this::weightMicros, nowSeconds);
-    }
-
-    /** What this peer should ask now of those that it believes; to be called after each tick. Empty if it has missed nothing. */
-    public Optional<Question> question() {
-        return catchingUp.question();
-    }
-
-    /** Those whom this peer believes most, and asks about what it has missed. */
-    public List<PeerId> jurors() {
-        return List.copyOf(jury().beliefMicros().keySet());
-    }
-
-    Jury jury() {
-        PeerId self = identity.peerId();
-        int heads = setup.isSmall() ? belief.othersBelieved(self, setup.companions(), nowSeconds) : setup.companions();
-        Jury jury = Jury.of(self, belief, heads, nowSeconds);
-        return known.needed() > 1 ? jury : jury.anchoredBy(anchors.all());
-    }
-
-    /**
-     * What a neighbour weighs among the others: what it is believed for, up to what an inviter is. So names that have paid next to
-     * nothing do not matter, and one great partner does not decide alone.
-     */
-    public long weightMicros(PeerId neighbour) {
-        return Math.min(belief.believedMicros(neighbour, nowSeconds), MoneySetup.INTRODUCED_MICROS);
-    }
-
-    /** False of a neighbour that is silent. */
-    boolean mayAnswer(PeerId peer) {
-        return spreading.neighbour(peer) == null || presence.isThere(peer, nowSeconds);
-    }
-
-    void want(List<Hash> locks) {
-        if (!locks.isEmpty()) {
-            spreading.want(locks, 1000 * nowSeconds);
-        }
-    }
-
-    /** Of whom it is worth while to gather what others hold, each time another one that is believed. */
-    public Optional<Audit> nextAudit() {
-        return evidence.nextAudit();
-    }
-
-    /** What this peer holds that another one has signed, for one that has lost it; see {@link #recalled}. */
-    public List<byte[]> signedBy(PeerId peer) {
-        return promises.signedBy(peer);
-    }
-
-    /** Whether what another peer holds proves that somebody else has locked this one's money since a time. */
-    public boolean isOfAnotherSelf(byte[] statement, long sinceMillis) {
-        return reader().parse(statement)
-                .filter(read -> promises.isUnknownOwnLock(read, Math.floorDiv(sinceMillis, 1000)))
-                .isPresent();
-    }
-
-    /**
-     * The entry of a journal by which a peer learns in its next life what others hold that it has signed. What is not true is passed
-     * over then.
-     */
-    public static byte[] recalled(byte[] statement, long nowMillis) {
-        return MoneyEntry.CODEC.encode(
-                MoneyEntry.of(Kind.RECALLED, Math.floorDiv(nowMillis, 1000), ByteString.of(statement)));
-    }
-
-    /** The entry of a journal by which a peer believes another for an amount, as if it had dealt so much with it. */
-    public static byte[] believed(PeerId peer, long micros, long nowMillis) {
-        return MoneyEntry.CODEC.encode(new MoneyEntry(
-                Kind.BELIEVED, Math.floorDiv(nowMillis, 1000), MoneyEntry.NOTHING, micros, List.of(peer)));
-    }
-
-    Optional<Statement> parse(ByteString bytes) {
-        return table.parse(bytes, reader);
-    }
-
-    Hearing.Result hear(Struct statement) {
-        return hear(table.of(statement, reader));
-    }
-
-    Hearing.Result hear(Statement statement) {
-        return hearing.hear(statement, nowSeconds);
-    }
-
-    /** Hears what this peer has asked for: however old, if it is of its own account or vouched for. */
-    Hearing.Result hearAsked(Struct statement) {
-        return hearing.hear(table.of(statement, reader), nowSeconds, new AskedStatements(this));
-    }
-
-    /** Whether a lock waits outside the books. */
-    boolean isWaiting(Hash lock) {
-        return hearing.isWaiting(lock);
-    }
-
-    /** The locks that wait outside the ledger. */
-    List<Statement> waitingLocks() {
-        return hearing.waitingLocks();
-    }
-
-    CatchingUp catchingUp() {
-        return catchingUp;
-    }
-
-    Corrections corrections() {
-        return corrections;
-    }
-
-    Promises promises() {
-        return promises;
-    }
-
-    Dealings dealings() {
-        return dealings;
-    }
-
-    /** The last lock of an account that counts here, or what its first one names as the one before it. */
-    Hash lastCounted(PeerId account) {
-        return books.lastCounted(account).orElseGet(() -> reader.beginning(account));
-    }
-
-    NodeIdentity identity() {
-        return identity;
-    }
-
-    MoneyTerms terms() {
-        return setup.terms();
+    PeerId self() {
+        return ledger.self();
     }
 
     MoneySetup setup() {
         return setup;
     }
 
-    StatementReader reader() {
-        return reader;
+    Ledger ledger() {
+        return ledger;
     }
 
-    HeldStatements held() {
-        return held;
+    OwnSignatures signatures() {
+        return signatures;
     }
 
-    HeardWords words() {
-        return words;
+    Risk risk() {
+        return risk;
     }
 
-    Evidence evidence() {
-        return evidence;
+    CatchUp catchUp() {
+        return catchUp;
     }
 
-    Optional<MoneyLock> refusedGrace() {
-        return news.refusedGrace();
+    Answers answers() {
+        return answers;
     }
 
-    boolean isRestoring() {
-        return isRestoring;
-    }
-
-    MoneyObserver observer() {
-        return observer;
-    }
-
-    KnownPeers known() {
-        return known;
-    }
-
-    Disputes disputes() {
-        return disputes;
-    }
-
-    Anchors anchors() {
-        return anchors;
-    }
-
-    Presence presence() {
-        return presence;
+    Router router() {
+        return router;
     }
 
     long nowSeconds() {
         return nowSeconds;
     }
 
-    void write(MoneyEntry entry) {
-        if (!isRestoring && effects != null && effects.keepsEntries()) {
-            effects.append(MoneyEntry.CODEC.encode(entry));
-        }
-    }
-
-    void send(PeerId to, StatementMessage message) {
-        send(to, StatementMessage.CODEC.parcel(message));
-    }
-
     private void send(PeerId to, Parcel message) {
         if (effects != null) {
             effects.send(to, message);
         }
-    }
-
-    void exclude(PeerId liar) {
-        if (!belief.isExcluded(liar)) {
-            observer.lied(liar);
-            if (belief.believedMicros(liar, nowSeconds) > 0) {
-                belief.exclude(liar);
-                write(new MoneyEntry(Kind.EXCLUDED, nowSeconds, MoneyEntry.NOTHING, 0, List.of(liar)));
-            }
-        }
-    }
-
-    /** The newest claim on a lock that this peer keeps or has heard, at most the lock's amount; 0 without one. */
-    long claimedMicros(MoneyLock lock) {
-        return promises.newest(lock.id())
-                .map(claim -> Math.min(reader.verifiedClaim(claim, lock).totalMicros(), lock.amountMicros()))
-                .orElse(0L);
-    }
-
-    /** A lock by its hash, or null. */
-    @Nullable
-    Held held(Hash lock) {
-        return held.get(lock);
     }
 }

@@ -2,6 +2,8 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.risk.RiskSettings;
+import io.omerta.protocol.money.risk.Trust;
 import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collections;
@@ -43,7 +45,7 @@ public record MoneySetup(
     public static final int COMPANIONS = 3;
 
     /** What somebody is believed for who introduces a newcomer. */
-    public static final long INTRODUCED_MICROS = 20_000_000;
+    public static final long INTRODUCED_MICROS = Trust.INTRODUCED_MICROS;
 
     /** With statements on the heap. */
     public MoneySetup(
@@ -199,22 +201,6 @@ public record MoneySetup(
                 neighbours);
     }
 
-    /** The same with another number of known neighbours that keep a node online; for experiments. */
-    public MoneySetup withNeighbours(int count) {
-        return new MoneySetup(
-                terms,
-                introducedMicros,
-                companions,
-                rateMicros,
-                isSmall,
-                fromMillis,
-                carried,
-                provenSeconds,
-                choices,
-                storage,
-                count);
-    }
-
     /** The same in a network that changes from protocol v1 to v2 at this time. */
     public MoneySetup withFromMillis(long millis) {
         return new MoneySetup(
@@ -247,5 +233,16 @@ public record MoneySetup(
         SortedMap<PeerId, Long> trusted = new TreeMap<>();
         anchors.forEach(anchor -> trusted.put(anchor, INTRODUCED_MICROS));
         return trusted;
+    }
+
+    RiskSettings riskSettings() {
+        return new RiskSettings(
+                List.copyOf(introducedMicros.keySet()),
+                companions,
+                neighbours,
+                isSmall,
+                rateMicros,
+                provenSeconds,
+                fromMillis / 1000);
     }
 }

@@ -1,6 +1,8 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.risk.Trust;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Optional;
@@ -18,11 +20,16 @@ public record MoneyWarnings(List<PeerId> absentAnchors, Optional<MoneyLock> refu
     }
 
     public static MoneyWarnings of(MoneyNode node) {
-        Anchors anchors = node.anchors();
+
         return new MoneyWarnings(
-                anchors.all().stream()
-                        .filter(peer -> !node.presence().isThere(peer, node.nowSeconds()))
+                node.risk().trust().anchors().stream()
+                        .filter(peer -> !node.risk().presence().isThere(peer, node.nowSeconds()))
                         .toList(),
-                node.refusedGrace());
+                node.router().refusedGrace());
+    }
+
+    static boolean showsOtherGrace(MoneyLock invalid, MoneyTerms terms, Trust trust) {
+        return invalid.graceSeconds() > terms.graceSecondsAt(invalid.startSeconds())
+                && trust.limitMicros(invalid.account()) > 0;
     }
 }

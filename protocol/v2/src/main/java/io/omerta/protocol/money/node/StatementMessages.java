@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.money.gossip.StatementMessage;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Struct;

@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.ledger.PendingLock;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Optional;
@@ -16,6 +17,11 @@ public record UnsignedLock(long amountMicros, List<PeerId> witnesses, long alone
 
     /** The one that there is now. */
     public static Optional<UnsignedLock> of(MoneyNode node) {
-        return node.promises().unsigned();
+        PendingLock pending = node.signatures().pending();
+        return pending.peek().flatMap(lock -> pending.previous()
+                .map(last -> new UnsignedLock(
+                        lock.amountMicros(),
+                        last.witnesses(),
+                        last.aloneFromSeconds() + PendingLock.CLOCK_MARGIN_SECONDS)));
     }
 }

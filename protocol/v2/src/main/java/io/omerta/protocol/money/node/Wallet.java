@@ -5,7 +5,8 @@ import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
-import io.omerta.protocol.money.node.Held.Shown;
+import io.omerta.protocol.money.ledger.Held;
+import io.omerta.protocol.money.ledger.Held.Shown;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -85,19 +86,20 @@ public record Wallet(
          */
         public static Charges of(MoneyNode node, List<Struct> locks) {
             Map<Hash, MoneyLock> own = new LinkedHashMap<>();
-            locks.stream().map(node.reader()::lock).forEach(lock -> own.putIfAbsent(lock.id(), lock));
-            for (Held held : node.held().all()) {
+            locks.stream().map(node.ledger().reader()::lock).forEach(lock -> own.putIfAbsent(lock.id(), lock));
+            for (Held held : node.ledger().held().all()) {
                 Hash id = held.lock.id();
-                if (held.lock.account().equals(node.identity().peerId())
-                        && node.books().isUncontested(id)) {
+                if (held.lock.account().equals(node.self()) && node.books().isUncontested(id)) {
                     own.putIfAbsent(id, held.lock);
                 }
             }
             long fees = 0;
             long deposits = 0;
             for (MoneyLock lock : own.values()) {
-                fees += lock.feesMicros(node.terms());
-                deposits += lock.holdsStamp(node.nowSeconds()) ? node.terms().stampMicros() : 0;
+                fees += lock.feesMicros(node.setup().terms());
+                deposits += lock.holdsStamp(node.nowSeconds())
+                        ? node.setup().terms().stampMicros()
+                        : 0;
             }
             return new Charges(fees, deposits);
         }
@@ -115,15 +117,15 @@ public record Wallet(
 
     /** How it is now. */
     public static Wallet of(MoneyNode node) {
-        PeerId self = node.identity().peerId();
+        PeerId self = node.self();
         Books books = node.books();
         Settled counting = books.own();
         List<Deal> deals = new ArrayList<>();
         long locked = 0;
         long incoming = 0;
-        for (Held held : node.held().all()) {
+        for (Held held : node.ledger().held().all()) {
             boolean isIncome = held.lock.provider().equals(self);
-            if (held.isAncestor || (!isIncome && !held.lock.account().equals(self))) {
+            if (held.isAncestor() || (!isIncome && !held.lock.account().equals(self))) {
                 continue;
             }
             Deal deal = deal(node, held, isIncome);
@@ -138,15 +140,15 @@ public record Wallet(
         }
         deals.sort(Comparator.comparingLong((Deal deal) -> -deal.lock().startSeconds()));
         return new Wallet(
-                Math.max(0, node.disputes().spendableMicros()),
-                node.terms().stampMicros()
-                        + node.terms().feeMicros() * node.candidates().size(),
+                Math.max(0, node.catchUp().disputes().spendableMicros()),
+                node.setup().terms().stampMicros()
+                        + node.setup().terms().feeMicros() * node.candidates().size(),
                 locked,
                 incoming,
                 node.isAwake(),
                 node.belief().leftMicros(node.nowSeconds()),
                 deals,
-                trusted(node.belief(), node.anchors().all(), node.nowSeconds()));
+                trusted(node.belief(), node.risk().trust().anchors(), node.nowSeconds()));
     }
 
     private static Deal deal(MoneyNode node, Held held, boolean isIncome) {
@@ -159,14 +161,14 @@ public record Wallet(
                     held.lock,
                     isIncome,
                     books.hasRival(id) ? Step.CONTESTED : isLapsed ? Step.LAPSED : Step.OPEN,
-                    node.claimedMicros(held.lock),
+                    node.signatures().claims().claimedMicros(held.lock),
                     0);
         }
         // A claim for all of a lock leaves its owner nothing at once, and still waits its hour.
         boolean counts = books.own().counts(id)
                 && books.own().capMicros(id) <= closing.worthMicros()
                 && (!isIncome || books.own().paidMicros(id) >= closing.worthMicros());
-        long from = countsFromSeconds(node, Math.max(held.heardSeconds, closing.heardSeconds()));
+        long from = countsFromSeconds(node, Math.max(held.receivedSeconds, closing.receivedSeconds()));
         return new Deal(
                 held.lock,
                 isIncome,
@@ -176,10 +178,10 @@ public record Wallet(
     }
 
     /** An hour that was cut by an absence begins anew. */
-    private static long countsFromSeconds(MoneyNode node, long heardSeconds) {
+    private static long countsFromSeconds(MoneyNode node, long receivedSeconds) {
         List<long[]> awake = node.books().awakeSpans();
-        long wokeSeconds = awake.isEmpty() ? heardSeconds : awake.get(awake.size() - 1)[0];
-        long from = Math.max(heardSeconds, wokeSeconds) + MoneyTerms.HOUR;
+        long wokeSeconds = awake.isEmpty() ? receivedSeconds : awake.get(awake.size() - 1)[0];
+        long from = Math.max(receivedSeconds, wokeSeconds) + MoneyTerms.HOUR;
         return from < node.nowSeconds() ? 0 : from;
     }
 

@@ -1,8 +1,7 @@
 /**
- * The money of one peer as one state machine: statements that it has heard and passes on, its books, whom it believes, and what
- * the machines of its sessions ask of all that. Without I/O or clock, like the rest of the protocol.
+ * The money of one node as a state machine without I/O, its native functions for sessions, and views for its owner.
  *
- * <p>Imports {@code money}, {@code gossip} for comparing sets, {@code session} for native functions, and what they rest on.
+ * <p>Connects the parts {@code journal}, {@code ledger}, {@code risk}, {@code gossip} and {@code catchup}. None of them uses it.
  */
 @NullMarked
 package io.omerta.protocol.money.node;

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
@@ -63,7 +64,7 @@ class CarryingTest {
     private Hash pay(int from, @Nullable Hash before, int to, long micros) {
         MoneyMesh.Node payer = mesh.nodes.get(from);
         Struct lock = payer.lock(before, to, micros);
-        assertEquals(Hearing.Result.NEW, payer.hear(lock));
+        assertEquals(Outcome.NEW, payer.hear(lock));
         payer.hear(payer.writer().receipt(mesh.id(lock), micros));
         return mesh.id(lock);
     }

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -140,7 +141,7 @@ class CatchingUpTest {
         assertFalse(sleeper.money.books().isKnown(last), "the money for it came during the sleep");
         sleeper.asks = true;
         mesh.runMinutes(120);
-        assertNotEquals(Beginning.NEVER, sleeper.money.dealings().begins(served));
+        assertNotEquals(Beginning.NEVER, sleeper.money.risk().provider().begins(served));
 
         if (closes) {
             close(SELLER, sleeper.place, served, PAID / 2);
@@ -159,11 +160,11 @@ class CatchingUpTest {
         Hash last = pay(0, pay(0, first, SELLER, 8 * AMOUNT, 8 * AMOUNT), SELLER, PAID, PAID);
         wakeAfterHours(40, 2); // before it has asked its jury
         Struct again = owner.lock(first, sleeper.place, 8 * AMOUNT, 8);
-        assertEquals(Hearing.Result.NEW, sleeper.hear(again));
+        assertEquals(Outcome.NEW, sleeper.hear(again));
         mesh.runMinutes(30);
 
         assertTrue(sleeper.money.books().isKnown(last));
-        assertEquals(Beginning.NEVER, sleeper.money.dealings().begins(mesh.id(again)));
+        assertEquals(Beginning.NEVER, sleeper.money.risk().provider().begins(mesh.id(again)));
     }
 
     /** The sleeper misses most of the seller's income, sells it eight hours, and cannot reach its jury. */
@@ -175,7 +176,7 @@ class CatchingUpTest {
         pay(0, first, SELLER, 8 * AMOUNT, 8 * AMOUNT);
         wakeAfterHours(40, 10);
         Struct lock = mesh.nodes.get(SELLER).lock(null, sleeper.place, 3 * PAID / 4, 8);
-        assertEquals(Hearing.Result.NEW, sleeper.hear(lock));
+        assertEquals(Outcome.NEW, sleeper.hear(lock));
         mesh.runMinutes(1);
         return mesh.id(lock);
     }
@@ -186,15 +187,13 @@ class CatchingUpTest {
         pay(0, pay(0, null, SELLER, 9 * AMOUNT, 9 * AMOUNT), SELLER, PAID, PAID);
         wakeAfterHours(40, 2); // before it has asked its jury
         Struct again = owner.lock(null, sleeper.place, 9 * AMOUNT);
-        assertEquals(Hearing.Result.NEW, sleeper.hear(again));
+        assertEquals(Outcome.NEW, sleeper.hear(again));
         // Whatever else it is made to wonder about meanwhile.
         for (int name = 0; name < 5_000; name++) {
-            sleeper.money
-                    .catchingUp()
-                    .doubt(PeerId.of(Hash.ofWords(0, 0, 0, name).toByteArray()));
+            sleeper.money.catchUp().doubt(PeerId.of(Hash.ofWords(0, 0, 0, name).toByteArray()));
         }
         mesh.runMinutes(130);
-        assertEquals(Beginning.NEVER, sleeper.money.dealings().begins(mesh.id(again)));
+        assertEquals(Beginning.NEVER, sleeper.money.risk().provider().begins(mesh.id(again)));
         assertSameBalances(0);
         assertSameAfterRestarts(0);
     }
@@ -235,7 +234,10 @@ class CatchingUpTest {
         PeerId pauper = mesh.peer(place);
         for (int liar = 0; liar < liars; liar++) {
             mesh.nodes.get(liar).falseBalances = ValueList.of(Struct.of(
-                    MoneyForms.BALANCE.shape(), pauper, sleeper.money.lastCounted(pauper), new Value.Int(2 * AMOUNT)));
+                    MoneyForms.BALANCE.shape(),
+                    pauper,
+                    sleeper.money.ledger().lastConfirmed(pauper),
+                    new Value.Int(2 * AMOUNT)));
         }
         sleeper.isAsleep = sleptHours > 0;
         wakeAfterHours(sleptHours, 10);
@@ -251,7 +253,7 @@ class CatchingUpTest {
     void aJuryWhoseWordWasTakenForASaleStillTellsOfTheNextNight() {
         sellOnTheWordOfAllBut();
         sleeper.isAsleep = true;
-        pay(0, sleeper.money.lastCounted(owner.identity.peerId()), 2, AMOUNT, PAID);
+        pay(0, sleeper.money.ledger().lastConfirmed(owner.identity.peerId()), 2, AMOUNT, PAID);
         wakeAfterHours(15, 15);
         assertSameBalances(0, 2);
     }
@@ -266,15 +268,15 @@ class CatchingUpTest {
     void aNoWeighsAsMuchAsEverWhateverIsAtRiskWithWhoSaysIt() {
         Hash sold = sellOnTheWordOfAllBut(1, 2);
         Struct lock = mesh.nodes.get(SELLER).lock(sold, sleeper.place, AMOUNT, 8);
-        assertEquals(Hearing.Result.NEW, sleeper.hear(lock));
+        assertEquals(Outcome.NEW, sleeper.hear(lock));
         Hash id = mesh.id(lock);
         sleeper.asks = false;
         mesh.runMinutes(130);
-        List.of(1, 2).forEach(liar -> sleeper.money.words().hear(mesh.peer(liar), id, true));
-        assertTrue(sleeper.money.dealings().relies(id), "nobody contradicts them");
+        List.of(1, 2).forEach(liar -> sleeper.money.answers().vote(mesh.peer(liar), id, Optional.of(true)));
+        assertTrue(sleeper.money.risk().provider().relies(id), "nobody contradicts them");
 
-        List.of(0, 3, 4).forEach(honest -> sleeper.money.words().hear(mesh.peer(honest), id, false));
-        assertFalse(sleeper.money.dealings().relies(id));
+        List.of(0, 3, 4).forEach(honest -> sleeper.money.answers().vote(mesh.peer(honest), id, Optional.of(false)));
+        assertFalse(sleeper.money.risk().provider().relies(id));
     }
 
     /** Those with whom there is no money behind a lock keep it outside their books, and have no word for it. */
@@ -283,11 +285,11 @@ class CatchingUpTest {
         Hash lock = lockOfMoneyThatOnlyTheSleeperCounts();
         lie(lock, 0, AMOUNT, 1, 2);
         mesh.runMinutes(130);
-        assertFalse(sleeper.money.dealings().relies(lock));
+        assertFalse(sleeper.money.risk().provider().relies(lock));
 
         lie(lock, 0, AMOUNT, 3);
         mesh.runMinutes(15);
-        assertTrue(sleeper.money.dealings().relies(lock), "three of six are half");
+        assertTrue(sleeper.money.risk().provider().relies(lock), "three of six are half");
     }
 
     @Test
@@ -300,10 +302,10 @@ class CatchingUpTest {
         sleeper.money
                 .natives()
                 .hearWords(mesh.peer(1), Objects.requireNonNull(mesh.nodes.get(1).lies), ValueList.of(List.of()));
-        assertFalse(sleeper.money.dealings().relies(lock));
+        assertFalse(sleeper.money.risk().provider().relies(lock));
 
         mesh.runMinutes(2);
-        assertTrue(sleeper.money.dealings().relies(lock), "nobody else has answered in time");
+        assertTrue(sleeper.money.risk().provider().relies(lock), "nobody else has answered in time");
     }
 
     private Hash lockOfMoneyThatOnlyTheSleeperCounts() {
@@ -314,7 +316,7 @@ class CatchingUpTest {
         wakeAfterHours(3, 15);
         mesh.nodes.forEach(node -> node.lies = null);
         Struct lock = mesh.nodes.get(SELLER).lock(null, sleeper.place, AMOUNT, 8);
-        assertEquals(Hearing.Result.NEW, sleeper.hear(lock));
+        assertEquals(Outcome.NEW, sleeper.hear(lock));
         return mesh.id(lock);
     }
 
@@ -325,9 +327,9 @@ class CatchingUpTest {
         wakeAfterHours(15, 15);
         Arrays.stream(silent).forEach(liar -> mesh.nodes.get(liar).lies = ValueList.of(List.of()));
         Struct lock = mesh.nodes.get(SELLER).lock(null, sleeper.place, 3 * AMOUNT, 8);
-        assertEquals(Hearing.Result.NEW, sleeper.hear(lock));
+        assertEquals(Outcome.NEW, sleeper.hear(lock));
         mesh.runMinutes(130);
-        assertTrue(sleeper.money.dealings().risk(mesh.id(lock)));
+        assertTrue(sleeper.money.risk().provider().risk(mesh.id(lock)));
         assertEquals(0, sleeper.money.belief().spareMicros(mesh.peer(3), mesh.nowMillis / 1000));
         Arrays.stream(silent).forEach(liar -> mesh.nodes.get(liar).lies = null);
         return mesh.id(lock);
@@ -335,7 +337,7 @@ class CatchingUpTest {
 
     private Hash pay(int from, @Nullable Hash before, int to, long amount, long total) {
         Struct lock = mesh.nodes.get(from).lock(before, to, amount);
-        assertEquals(Hearing.Result.NEW, mesh.nodes.get(from).hear(lock));
+        assertEquals(Outcome.NEW, mesh.nodes.get(from).hear(lock));
         mesh.runMinutes(1);
         close(from, to, mesh.id(lock), total);
         return mesh.id(lock);

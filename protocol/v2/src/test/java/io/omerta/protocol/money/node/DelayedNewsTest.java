@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.gossip.Mark;
+import io.omerta.protocol.money.gossip.StatementMessage;
+import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -61,7 +63,7 @@ class DelayedNewsTest {
         mesh.nodes.get(0).hear(lock);
         mesh.runMinutes(10);
         for (int amount = 1; amount <= 4_096; amount++) {
-            assertEquals(Hearing.Result.WAITS, sleeper.hear(mesh.nodes.get(2).lock(null, 1, amount)));
+            assertEquals(Outcome.WAITS, sleeper.hear(mesh.nodes.get(2).lock(null, 1, amount)));
         }
 
         sleeper.isAsleep = false;

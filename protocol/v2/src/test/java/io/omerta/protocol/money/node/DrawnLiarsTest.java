@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
+import io.omerta.protocol.money.risk.ProviderRisk;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
@@ -119,12 +120,12 @@ class DrawnLiarsTest {
 
         /** As transactions 00 and 01 do, but that it does not wait two minutes. */
         private void look(Hash lock) {
-            Dealings dealings = victim.money.dealings();
-            Beginning beginning = dealings.begins(lock);
+            ProviderRisk risk = victim.money.risk().provider();
+            Beginning beginning = risk.begins(lock);
             boolean runs = servedMinutes.containsKey(lock);
             if (runs && beginning == Beginning.NEVER) {
                 end(lock);
-            } else if (runs || beginning.compareTo(Beginning.SOON) >= 0 && dealings.risk(lock)) {
+            } else if (runs || beginning.compareTo(Beginning.SOON) >= 0 && risk.risk(lock)) {
                 servedMinutes.merge(lock, 1L, Long::sum);
                 if (victim.money.books().reliesAlone(lock)) {
                     relied.add(lock);
@@ -134,7 +135,10 @@ class DrawnLiarsTest {
 
         private void end(Hash lock) {
             if (ended.add(lock)) {
-                victim.money.dealings().served(lock, servedMinutes.getOrDefault(lock, 0L) * DrawnLiars.RATE / 60);
+                victim.money
+                        .risk()
+                        .provider()
+                        .served(lock, servedMinutes.getOrDefault(lock, 0L) * DrawnLiars.RATE / 60);
             }
         }
 

@@ -74,6 +74,7 @@ class GossipTrafficTest {
             assertEquals(List.of(), node.refusals);
             assertEquals(count, node.money.heldLocks());
             node.money
+                    .ledger()
                     .held()
                     .all()
                     .forEach(held -> assertEquals(5, held.claims().size()));

@@ -3,6 +3,7 @@ package io.omerta.protocol.money.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
@@ -27,7 +28,7 @@ final class HonestPayments {
     Payment lock(int from, int to, long micros, int graceDays) {
         MoneyMesh.Node payer = mesh.nodes.get(from);
         Struct signed = payer.lock(lastLocks.get(from), to, 2 * micros, 1 + 24L * graceDays);
-        assertEquals(Hearing.Result.NEW, payer.hear(signed));
+        assertEquals(Outcome.NEW, payer.hear(signed));
         lastLocks.put(from, mesh.id(signed));
         Payment payment = new Payment(mesh.reader.verifiedLock(signed).lock(), from, to, micros);
         payments.add(payment);

@@ -3,6 +3,7 @@ package io.omerta.protocol.money.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.money.catchup.JurorAnswer;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
@@ -53,10 +54,10 @@ class JurorAnswerTest {
     void anOlderRequesterGetsNoAbstention() {
         Hash lock = missConflict(6, 20);
         mesh.runMinutes(5);
-        assertEquals(0, JurorAnswer.write(laptop.money, List.of(lock)).size());
+        assertEquals(0, laptop.money.catchUp().answer(List.of(lock)).size());
         assertEquals(
                 Optional.of(new JurorAnswer(Map.of(), Map.of(), Set.of(lock))),
-                JurorAnswer.read(JurorAnswer.write(laptop.money, List.of(lock, JurorAnswer.ABSTENTIONS))));
+                JurorAnswer.read(laptop.money.catchUp().answer(List.of(lock, JurorAnswer.ABSTENTIONS))));
     }
 
     @ParameterizedTest

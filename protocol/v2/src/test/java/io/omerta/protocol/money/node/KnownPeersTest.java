@@ -6,6 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.money.journal.EntryCodec;
+import io.omerta.protocol.money.journal.RiskEntry;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
@@ -80,11 +82,11 @@ class KnownPeersTest {
 
     @Test
     void silencesInOlderJournalsAreIgnored() {
-        member.journal.add(MoneyEntry.CODEC.encode(new MoneyEntry(
-                MoneyEntry.Kind.SILENT, mesh.nowMillis / 1000, MoneyEntry.NOTHING, 86_400, List.of(mesh.peer(0)))));
+        member.journal.add(
+                EntryCodec.encode(new RiskEntry.AnchorSilent(mesh.nowMillis / 1000, List.of(mesh.peer(0)), 86_400)));
         member.start();
         assertEquals(List.of(), member.refusals);
-        assertEquals(List.of(mesh.peer(0)), member.money.jury().anchors());
+        assertEquals(List.of(mesh.peer(0)), member.money.risk().trust().jury().anchors());
     }
 
     /** Both count as online all the time, so only a comparison of all accounts tells them. */

@@ -21,7 +21,7 @@ class LastingLossTest {
         HonestPayments payments = new HonestPayments(mesh);
         mesh.runMinutes(5);
         HonestPayments.Payment payment = payments.lock(0, 1, SERVED, 0);
-        provider.money.dealings().risk(payment.lock().id());
+        provider.money.risk().provider().risk(payment.lock().id());
         // Without two hours online in a row, the lock never becomes firm and its risk stays.
         if (isPaid) {
             payments.close(payment);

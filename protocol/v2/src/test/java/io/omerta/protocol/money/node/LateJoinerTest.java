@@ -3,6 +3,7 @@ package io.omerta.protocol.money.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.ledger.Held;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -34,10 +35,8 @@ class LateJoinerTest {
 
     private static Set<Object> gossiped(MoneyMesh.Node node) {
         Set<Object> marks = new TreeSet<>();
-        for (Held held : node.money.held().all()) {
-            if (!held.isRetired) {
-                marks.add(held.mark);
-            }
+        for (Held held : node.money.ledger().held().all()) {
+            held.gossipedMark().ifPresent(marks::add);
         }
         return marks;
     }

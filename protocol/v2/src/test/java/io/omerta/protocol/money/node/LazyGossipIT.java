@@ -5,6 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.gossip.StatementMessage;
+import io.omerta.protocol.money.ledger.Held;
+import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -55,13 +58,13 @@ class LazyGossipIT {
 
     private static Hash lock(MoneyMesh mesh, @Nullable Hash before, long amount, int at) {
         Struct lock = mesh.nodes.get(0).lock(before, 1, amount, 25);
-        assertEquals(Hearing.Result.NEW, mesh.nodes.get(at).hear(lock));
+        assertEquals(Outcome.NEW, mesh.nodes.get(at).hear(lock));
         return mesh.id(lock);
     }
 
     private static Predicate<Node> holds(Hash lock, int claims) {
         return node -> {
-            Held held = node.money.held(lock);
+            Held held = node.money.ledger().held(lock);
             return held != null && held.claimCount() == claims;
         };
     }

@@ -9,6 +9,7 @@ import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.catchup.Question;
+import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementStorage;
@@ -192,9 +193,9 @@ final class MoneyMesh {
         }
 
         /** Hears a statement as from a session of its own. */
-        Hearing.Result hear(Struct statement) {
+        Outcome hear(Struct statement) {
             money.advance(nowMillis);
-            Hearing.Result result = money.hear(statement);
+            Outcome result = money.hear(statement);
             announceSoon();
             return result;
         }

@@ -10,15 +10,19 @@ import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.journal.EntryCodec;
+import io.omerta.protocol.money.journal.JournalEntry;
+import io.omerta.protocol.money.journal.SignatureEntry;
+import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
+import io.omerta.protocol.money.risk.ProviderRisk;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
-import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -50,11 +54,11 @@ class MoneyNodeTest {
     void everybodyCountsAPaymentAnHourAfterItWasHeard() {
         Struct lock = owner.lock(null, 5, AMOUNT);
         Hash id = mesh.id(lock);
-        assertEquals(Hearing.Result.NEW, owner.hear(lock));
+        assertEquals(Outcome.NEW, owner.hear(lock));
         mesh.runMinutes(1);
         Struct receipt = owner.writer().receipt(id, 4_000_000);
-        assertEquals(Hearing.Result.NEW, provider.hear(receipt));
-        assertEquals(Hearing.Result.NEW, provider.hear(provider.writer().closing(id, 4_000_000, receipt)));
+        assertEquals(Outcome.NEW, provider.hear(receipt));
+        assertEquals(Outcome.NEW, provider.hear(provider.writer().closing(id, 4_000_000, receipt)));
         mesh.runMinutes(50);
         mesh.nodes.forEach(node -> assertFalse(books(node).own().counts(id), "too early at " + node.place));
         mesh.runMinutes(13);
@@ -84,8 +88,9 @@ class MoneyNodeTest {
         }
         mesh.runMinutes(10);
         for (Node node : mesh.nodes) {
-            long held =
-                    rivals.stream().filter(id -> node.money.held(id) != null).count();
+            long held = rivals.stream()
+                    .filter(id -> node.money.ledger().held(id) != null)
+                    .count();
             assertEquals(2, held, "peer " + node.place);
             assertTrue(node.liars.contains(mesh.peer(0)), "peer " + node.place + " knows no liar");
         }
@@ -117,8 +122,7 @@ class MoneyNodeTest {
         assertEquals(
                 List.of(9, 8, 0, -1),
                 IntStream.iterate(9, hours -> hours > -4, hours -> hours - 1)
-                        .filter(hours ->
-                                provider.hear(owner.datedLock(null, 5, AMOUNT, 1, hours)) == Hearing.Result.NEW)
+                        .filter(hours -> provider.hear(owner.datedLock(null, 5, AMOUNT, 1, hours)) == Outcome.NEW)
                         .boxed()
                         .toList());
     }
@@ -131,17 +135,17 @@ class MoneyNodeTest {
         Struct next = owner.lock(mesh.id(first), 5, AMOUNT);
         provider.hear(next);
         mesh.runMinutes(150);
-        Dealings dealings = provider.money.dealings();
+        ProviderRisk risk = provider.money.risk().provider();
         MoneyLock third =
                 mesh.reader.verifiedLock(owner.lock(mesh.id(next), 5, AMOUNT)).lock();
-        assertEquals(Beginning.AT_ONCE, dealings.begins(mesh.id(next)));
-        assertEquals(Beginning.SOON, dealings.wouldBegin(third));
+        assertEquals(Beginning.AT_ONCE, risk.begins(mesh.id(next)));
+        assertEquals(Beginning.SOON, risk.wouldBegin(third));
 
         provider.hear(owner.lock(null, 3, 1));
 
         assertFalse(provider.money.belief().isExcluded(mesh.peer(0)));
-        assertEquals(Beginning.NEVER, dealings.begins(mesh.id(next)));
-        assertEquals(Beginning.NEVER, dealings.wouldBegin(third));
+        assertEquals(Beginning.NEVER, risk.begins(mesh.id(next)));
+        assertEquals(Beginning.NEVER, risk.wouldBegin(third));
     }
 
     private Struct appointing(@Nullable Hash before, long amount, long aloneSeconds) {
@@ -161,8 +165,8 @@ class MoneyNodeTest {
                         MoneyMesh.OFFER);
     }
 
-    private void append(Node node, MoneyEntry.Kind kind, byte[] statement) {
-        node.journal.add(MoneyEntry.CODEC.encode(MoneyEntry.of(kind, mesh.nowMillis / 1000, ByteString.of(statement))));
+    private void append(Node node, JournalEntry entry) {
+        node.journal.add(EntryCodec.encode(entry));
     }
 
     @Test
@@ -172,18 +176,17 @@ class MoneyNodeTest {
         mesh.runMinutes(1);
         MoneyLock promised = mesh.reader.lock(appointing(mesh.id(first), 1, 0));
         MoneyLock other = mesh.reader.lock(appointing(mesh.id(first), 2, 0));
-        assertTrue(provider.money.promises().witness(promised).isPresent());
+        assertTrue(provider.money.signatures().witness().sign(promised).isPresent());
 
         for (int more = 0; more < 70_000; more++) {
             append(
                     provider,
-                    MoneyEntry.Kind.WITNESSED,
-                    ByteBuffer.allocate(2 * Hash.BYTES).putInt(more).array());
+                    new SignatureEntry.Witnessed(mesh.nowMillis / 1000, Hash.ofWords(more, 0, 0, 0), MoneyMesh.OFFER));
         }
         provider.start();
 
-        assertTrue(provider.money.promises().witness(other).isEmpty());
-        assertTrue(provider.money.promises().witness(promised).isPresent());
+        assertTrue(provider.money.signatures().witness().sign(other).isEmpty());
+        assertTrue(provider.money.signatures().witness().sign(promised).isPresent());
         assertTrue(provider.money.checkpoint().size() < 66_000);
     }
 
@@ -193,9 +196,9 @@ class MoneyNodeTest {
         Struct first = owner.writer().signed(appointing(null, 1, 600), List.of());
         owner.hear(first);
         Struct begun = owner.writer().signed(appointing(mesh.id(first), 1, 0), List.of());
-        append(owner, MoneyEntry.Kind.BEGUN, StatementReader.encode(begun));
+        append(owner, new SignatureEntry.Begun(mesh.nowMillis / 1000, ByteString.of(StatementReader.encode(begun))));
         mesh.runMinutes(15);
-        assertEquals(Hearing.Result.NEW, owner.hear(owner.lock(mesh.id(first), 5, AMOUNT)));
+        assertEquals(Outcome.NEW, owner.hear(owner.lock(mesh.id(first), 5, AMOUNT)));
 
         owner.start();
         mesh.runMinutes(10);
@@ -214,9 +217,9 @@ class MoneyNodeTest {
         mesh.runMinutes(30 * 60);
         assertFalse(books(owner).isKnown(mesh.id(line[reminded])));
 
-        assertTrue(owner.money.promises().recallLock(line[reminded]));
+        assertTrue(owner.money.signatures().recallLock(line[reminded]));
 
-        assertNull(owner.money.promises().openLock());
+        assertNull(owner.money.signatures().pending().current());
     }
 
     @Test
@@ -226,10 +229,10 @@ class MoneyNodeTest {
         mesh.runMinutes(1);
         Struct third = owner.lock(mesh.id(owner.lock(mesh.id(first), 5, AMOUNT)), 5, AMOUNT);
 
-        assertTrue(owner.money.promises().recallLock(third));
+        assertTrue(owner.money.signatures().recallLock(third));
         mesh.runMinutes(30 * 60);
 
-        assertNotNull(owner.money.promises().openLock());
+        assertNotNull(owner.money.signatures().pending().current());
     }
 
     @Test
@@ -237,7 +240,7 @@ class MoneyNodeTest {
         Node poor = mesh.nodes.get(3);
         for (int i = 0; i < 50; i++) {
             Struct lock = mesh.nodes.get(3).lock(null, 5, 1 + i);
-            assertEquals(Hearing.Result.WAITS, poor.hear(lock));
+            assertEquals(Outcome.WAITS, poor.hear(lock));
         }
         mesh.runMinutes(5);
         assertEquals(0, poor.money.heldLocks());
@@ -255,7 +258,7 @@ class MoneyNodeTest {
         Struct receipt = owner.writer().receipt(id, AMOUNT);
         provider.hear(provider.writer().closing(id, AMOUNT, receipt));
         Struct next = provider.lock(null, 7, AMOUNT / 2);
-        assertEquals(Hearing.Result.WAITS, provider.hear(next));
+        assertEquals(Outcome.WAITS, provider.hear(next));
         mesh.runMinutes(64);
         for (Node node : mesh.nodes) {
             assertTrue(books(node).isKnown(mesh.id(next)), "peer " + node.place);
@@ -315,7 +318,7 @@ class MoneyNodeTest {
         owner.hear(first);
         mesh.runMinutes(2);
         Struct stranger = mesh.nodes.get(3).lock(mesh.id(first), 5, 0);
-        assertEquals(Hearing.Result.REFUSED, provider.hear(stranger));
+        assertEquals(Outcome.REFUSED, provider.hear(stranger));
         assertEquals(1, provider.money.heldLocks());
         assertFalse(books(provider).hasRival(mesh.id(first)));
     }
@@ -331,7 +334,9 @@ class MoneyNodeTest {
         }
         mesh.runMinutes(5);
         mesh.nodes.forEach(node -> assertEquals(
-                65, Objects.requireNonNull(node.money.held(id)).claims().size(), "peer " + node.place));
+                65,
+                Objects.requireNonNull(node.money.ledger().held(id)).claims().size(),
+                "peer " + node.place));
     }
 
     @Test
@@ -381,9 +386,9 @@ class MoneyNodeTest {
         for (int i = 0; i < 600; i++) {
             Struct lock = owner.lock(last, 5, 1);
             last = mesh.id(lock);
-            assertEquals(Hearing.Result.NEW, owner.hear(lock));
+            assertEquals(Outcome.NEW, owner.hear(lock));
             if (arePaid) {
-                assertEquals(Hearing.Result.NEW, owner.hear(owner.writer().receipt(last, 1)));
+                assertEquals(Outcome.NEW, owner.hear(owner.writer().receipt(last, 1)));
             }
         }
         mesh.runMinutes(10);
@@ -432,7 +437,7 @@ class MoneyNodeTest {
         assertEquals(
                 mesh.id(first),
                 books(owner).lastLock(mesh.peer(0)).orElseThrow().id());
-        assertEquals(Hearing.Result.NEW, owner.hear(owner.lock(mesh.id(first), 7, AMOUNT)));
+        assertEquals(Outcome.NEW, owner.hear(owner.lock(mesh.id(first), 7, AMOUNT)));
         mesh.runMinutes(2);
         mesh.nodes.forEach(node -> assertEquals(0, node.liars.size(), "peer " + node.place));
     }
@@ -478,7 +483,7 @@ class MoneyNodeTest {
                 .map(meter -> meter.writer().meterTotal(id, total, count))
                 .toList();
         Struct metered = StatementWriter.metered(writer.away(id, AMOUNT, now + 3_600, 0, 0), totals);
-        assertEquals(Hearing.Result.NEW, mesh.nodes.get(1).hear(metered));
+        assertEquals(Outcome.NEW, mesh.nodes.get(1).hear(metered));
         mesh.runMinutes(1);
         return id;
     }
@@ -488,7 +493,7 @@ class MoneyNodeTest {
         Hash id = metered(AMOUNT / 2);
         assertEquals(
                 Optional.of(new Claim(id, AMOUNT / 2, true)),
-                new Promises(provider.money).close(id).flatMap(StatementReader::claim));
+                provider.money.signatures().claims().close(id).flatMap(StatementReader::claim));
     }
 
     @Test
@@ -518,7 +523,7 @@ class MoneyNodeTest {
         mesh.runMinutes(70);
         owner.hear(owner.writer().receipt(mesh.id(lock), AMOUNT));
         mesh.runMinutes(1);
-        provider.hear(new Promises(provider.money).close(mesh.id(lock)).orElseThrow());
+        provider.hear(provider.money.signatures().claims().close(mesh.id(lock)).orElseThrow());
         mesh.runMinutes(5);
         assertEquals(
                 Wallet.Step.CLOSED, Wallet.of(provider.money).deals().get(0).step());

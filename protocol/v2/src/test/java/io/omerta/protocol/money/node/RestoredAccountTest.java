@@ -8,6 +8,7 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementWriter;
+import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -50,15 +51,15 @@ class RestoredAccountTest {
         List<byte[]> journal = lost.checkpoint();
         journal.addAll(RestoredAccount.journal(mesh.nowMillis, mesh.nowMillis, hasGap, List.of(mesh.peer(0))));
         MoneyNode witness = restarted(lost, journal);
-        assertFalse(witness.promises().witness(next).isPresent());
+        assertFalse(witness.signatures().witness().sign(next).isPresent());
 
         RestoredAccount.of(witness).answered(mesh.peer(0));
         RestoredAccount.of(witness).conclude();
         witness = restarted(witness, witness.checkpoint());
 
-        assertEquals(!hasGap, witness.promises().witness(next).isPresent());
+        assertEquals(!hasGap, witness.signatures().witness().sign(next).isPresent());
         witness.advance(mesh.nowMillis + 1_000L * (MoneyTerms.DAY + 1));
-        assertTrue(witness.promises().witness(next).isPresent());
+        assertTrue(witness.signatures().witness().sign(next).isPresent());
     }
 
     @ParameterizedTest
@@ -79,11 +80,17 @@ class RestoredAccountTest {
         provider = restarted(provider, provider.checkpoint());
         provider.hear(lock);
 
-        assertEquals(!isRecalled, provider.promises().close(mesh.id(lock)).isPresent());
+        assertEquals(
+                !isRecalled, provider.signatures().claims().close(mesh.id(lock)).isPresent());
     }
 
     private MoneyNode restarted(MoneyNode node, List<byte[]> journal) {
-        MoneyNode next = new MoneyNode(node.identity(), node.setup(), MoneyObserver.none());
+        NodeIdentity identity = mesh.nodes.stream()
+                .map(one -> one.identity)
+                .filter(one -> one.peerId().equals(node.self()))
+                .findFirst()
+                .orElseThrow();
+        MoneyNode next = new MoneyNode(identity, node.setup(), MoneyObserver.none());
         next.start(journal, mesh.nowMillis);
         return next;
     }

@@ -3,6 +3,7 @@ package io.omerta.protocol.money.node;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.wire.Struct;
@@ -39,8 +40,8 @@ class SharedStatementsTest {
         MoneyMesh mesh = MoneyMesh.ofOverlay(1, Overlays.line(4, 2));
         Struct genuine = mesh.nodes.get(0).lock(null, 1, 1_000_000);
         Struct forged = mesh.nodes.get(1).writer().signed((Struct) genuine.get(0), List.of());
-        assertEquals(Hearing.Result.REFUSED, mesh.nodes.get(2).hear(forged));
-        assertEquals(Hearing.Result.NEW, mesh.nodes.get(2).hear(genuine));
-        assertEquals(Hearing.Result.REFUSED, mesh.nodes.get(3).hear(forged));
+        assertEquals(Outcome.REFUSED, mesh.nodes.get(2).hear(forged));
+        assertEquals(Outcome.NEW, mesh.nodes.get(2).hear(genuine));
+        assertEquals(Outcome.REFUSED, mesh.nodes.get(3).hear(forged));
     }
 }

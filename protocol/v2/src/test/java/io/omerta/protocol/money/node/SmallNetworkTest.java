@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ class SmallNetworkTest {
 
     private Hash pay(int from, @Nullable Hash before, int to, long micros) {
         Struct lock = node(from).lock(before, to, micros);
-        assertEquals(Hearing.Result.NEW, node(from).hear(lock));
+        assertEquals(Outcome.NEW, node(from).hear(lock));
         mesh.runMinutes(1);
         Hash id = mesh.id(lock);
         node(from)
