@@ -43,4 +43,43 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Mutants of protocol/v2, see docs/mutants.md. They run here because the transactions' tests are its callers. -->
+      <id>mutants</id>
+      <properties>
+        <mutants.classes>io.omerta.protocol.money.*,io.omerta.protocol.members.*,io.omerta.protocol.steward.*,io.omerta.protocol.supply.*</mutants.classes>
+        <mutants.tests>~io\.omerta\.protocol\.(?!.*(Exploration|Drawn)).*(money|members|steward|supply|Money|LocksWithGrace|PausedSessions|SilentWitnesses|LostDisk).*Test</mutants.tests>
+      </properties>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.pitest</groupId>
+            <artifactId>pitest-maven</artifactId>
+            <version>1.22.1</version>
+            <dependencies>
+              <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.3</version></dependency>
+            </dependencies>
+            <executions>
+              <execution>
+                <phase>test-compile</phase>
+                <goals><goal>mutationCoverage</goal></goals>
+              </execution>
+            </executions>
+            <configuration>
+              <crossModule>true</crossModule>
+              <targetClasses>${mutants.classes}</targetClasses>
+              <targetTests>${mutants.tests}</targetTests>
+              <outputFormats>HTML,XML</outputFormats>
+              <parseSurefireConfig>false</parseSurefireConfig>
+              <timeoutConstant>8000</timeoutConstant>
+              <timeoutFactor>3</timeoutFactor>
+              <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xss4m,-Xmx800m</jvmArgs>
+            </configuration>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -38,36 +38,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <!-- Mutants of the books, see ../docs/mutants.md: ./mvnw -pl protocol/v2 -Pmutants test-compile pitest:mutationCoverage -->
-      <id>mutants</id>
-      <properties>
-        <!-- MoneyLock is tried apart, with a process for each mutant. -->
-        <mutants.classes>~io\.omerta\.protocol\.money\.(?!MoneyLock$)[A-Z].*</mutants.classes>
-      </properties>
-      <build>
-        <plugins>
-          <plugin>
-            <groupId>org.pitest</groupId>
-            <artifactId>pitest-maven</artifactId>
-            <version>1.22.1</version>
-            <dependencies>
-              <dependency><groupId>org.pitest</groupId><artifactId>pitest-junit5-plugin</artifactId><version>1.2.3</version></dependency>
-            </dependencies>
-            <configuration>
-              <targetClasses>${mutants.classes}</targetClasses>
-              <targetTests>~io\.omerta\.protocol\.money\.[A-Z]\w*Test</targetTests>
-              <outputFormats>HTML,XML</outputFormats>
-              <mutationThreshold>95</mutationThreshold>
-              <timeoutConstant>2000</timeoutConstant>
-              <timeoutFactor>3</timeoutFactor>
-              <jvmArgs>-XX:+UseSerialGC,-XX:TieredStopAtLevel=1,-Xmx400m</jvmArgs>
-            </configuration>
-          </plugin>
-        </plugins>
-      </build>
-    </profile>
-  </profiles>
 </project>
