@@ -201,6 +201,7 @@ final class FewPeers {
         void take(Input input) {
             if (running != null) {
                 running.on(nowNanos, input, this);
+                peer.money().ifPresent(money -> money.books().requireInvariants("a member"));
             }
         }
 

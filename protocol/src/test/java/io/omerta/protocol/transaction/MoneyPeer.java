@@ -181,24 +181,25 @@ final class MoneyPeer {
             last.clear();
             restart();
         }
-        announceSoon();
+        afterInput();
     }
 
     private void hear(PeerId from, byte[] payload) {
         if (!isAsleep) {
             money.receive(from, payload, harness.nowMillis());
-            announceSoon();
+            afterInput();
         }
     }
 
     void tick() {
         if (!isAsleep) {
             money.tick(harness.nowMillis());
-            announceSoon();
+            afterInput();
         }
     }
 
-    private void announceSoon() {
+    private void afterInput() {
+        money.books().requireInvariants("a peer");
         if (money.hasNews() && !isAnnouncing) {
             isAnnouncing = true;
             harness.network.after(MoneyNode.NEWS_MILLIS * 1_000_000, () -> {

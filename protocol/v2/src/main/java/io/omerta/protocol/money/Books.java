@@ -2,6 +2,7 @@ package io.omerta.protocol.money;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.List;
@@ -30,6 +31,7 @@ public final class Books {
     private final Arrivals arrivals;
     private final LedgerPruning folding;
     private final Missed missed;
+    private List<LedgerInvariants> invariants = List.of();
     private long heardSeconds = Long.MIN_VALUE / 2;
 
     public Books(MoneyTerms terms) {
@@ -41,7 +43,7 @@ public final class Books {
         return new Books(new Records(terms, true));
     }
 
-    private Books(Records records) {
+    Books(Records records) {
         this.records = records;
         this.own = new Layer(records, 1);
         this.firm = new Layer(records, 2);
@@ -52,6 +54,35 @@ public final class Books {
 
     public MoneyTerms terms() {
         return records.terms;
+    }
+
+    /**
+     * Checks every {@link Invariant}, in time linear in the accounts and locks. Amounts are compared with those at the previous call, so
+     * a step in the wrong direction is reported once. Changes no result of this ledger.
+     *
+     * @return empty if all hold; at most two violations of each invariant
+     */
+    public List<InvariantViolation> checkInvariants() {
+        if (invariants.isEmpty()) {
+            invariants = List.of(
+                    new LedgerInvariants(records, own, "confirmed"), new LedgerInvariants(records, firm, "firm"));
+        }
+        List<InvariantViolation> violations = new ArrayList<>();
+        invariants.forEach(layer -> violations.addAll(layer.check()));
+        return violations;
+    }
+
+    /**
+     * {@link #checkInvariants} for tests and simulations, whose results are void after a violation.
+     *
+     * @param owner of this ledger, for the message
+     * @throws IllegalStateException with the first violation
+     */
+    public void requireInvariants(String owner) {
+        List<InvariantViolation> violations = checkInvariants();
+        if (!violations.isEmpty()) {
+            throw new IllegalStateException(owner + ": " + violations.get(0).message());
+        }
     }
 
     // ---- What happens to the peer

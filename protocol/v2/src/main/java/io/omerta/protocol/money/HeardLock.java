@@ -132,6 +132,15 @@ final class HeardLock {
         return all;
     }
 
+    /** The worth of the highest receipt or closing; 0 without one. */
+    long highestClaimMicros() {
+        long highest = 0;
+        for (int at = 0; at < claims.length; at += 2) {
+            highest = Math.max(highest, Math.max(claims[at], ~claims[at]));
+        }
+        return highest;
+    }
+
     /** Frees the signatures if the lock has all that it needs; further ones are then no news. */
     void dropSignings() {
         if (isWhole()) {

@@ -3,6 +3,7 @@ package io.omerta.protocol.money;
 import io.omerta.protocol.money.MoneyAccount.Balance;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
@@ -32,6 +33,9 @@ final class Layer extends Settling {
     private final Set<HeardLock> barred = new LinkedHashSet<>();
 
     private final Stamps stamps = new Stamps();
+
+    private long adjustmentsMicros;
+    private long strandedMicros;
 
     Layer(Records records, int hours) {
         super(records);
@@ -143,7 +147,37 @@ final class Layer extends Settling {
         settle();
     }
 
+    /** Replaces the balance of an account, and holds a deposit until each of the days. */
+    void openAccount(MoneyAccount account, long micros, List<Long> depositDays) {
+        adjustmentsMicros += micros - balance(account).freeMicros + depositDays.size() * records.terms.stampMicros();
+        balance(account).freeMicros = micros;
+        depositDays.forEach(day -> hold(account, day));
+        changed(account);
+    }
+
+    /** A lock leaves the ledger. */
+    void forget(HeardLock lock) {
+        if (counts(lock)) {
+            strandedMicros += cap(lock) - paid(lock);
+        }
+    }
+
+    /** What openings and corrections have added in total. */
+    long adjustmentsMicros() {
+        return adjustmentsMicros;
+    }
+
+    /** What forgotten locks have left to neither side, as after a claim that came too late. */
+    long strandedMicros() {
+        return strandedMicros;
+    }
+
+    long depositsMicros() {
+        return stamps.count() * records.terms.stampMicros();
+    }
+
     void correct(MoneyAccount account, long micros) {
+        adjustmentsMicros += micros;
         balance(account).add(micros);
         changed(account);
         settle();
@@ -183,7 +217,7 @@ final class Layer extends Settling {
         }
     }
 
-    void hold(MoneyAccount account, long untilDay) {
+    private void hold(MoneyAccount account, long untilDay) {
         stamps.hold(account, untilDay);
         records.reschedule();
     }

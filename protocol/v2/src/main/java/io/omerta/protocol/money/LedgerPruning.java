@@ -1,6 +1,5 @@
 package io.omerta.protocol.money;
 
-import io.omerta.protocol.money.MoneyAccount.Balance;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -130,7 +129,7 @@ final class LedgerPruning {
                 forgetLine(lock);
             }
         }
-        records.locks.remove(oldest.id);
+        remove(oldest);
         account.first = oldest.next;
         account.forgotten = oldest.id;
         for (HeardLock next = oldest.next; next != null; next = next.rival) {
@@ -138,11 +137,17 @@ final class LedgerPruning {
         }
     }
 
+    private void remove(HeardLock lock) {
+        records.locks.remove(lock.id);
+        own.forget(lock);
+        firm.forget(lock);
+    }
+
     /** A lock and all that follows it. */
     private void forgetLine(HeardLock first) {
         ArrayDeque<HeardLock> line = new ArrayDeque<>(List.of(first));
         for (HeardLock lock = line.poll(); lock != null; lock = line.poll()) {
-            records.locks.remove(lock.id);
+            remove(lock);
             // Hours of it that still run change no balance.
             lock.afterHour.counts = false;
             lock.firm.counts = false;
@@ -244,15 +249,9 @@ final class LedgerPruning {
         account.afterHour.last = null;
         account.firm.last = null;
         account.forgotten = opening.last();
-        begin(account.afterHour, own, account, opening.ownMicros(), opening.ownStampDays());
-        begin(account.firm, firm, account, opening.firmMicros(), opening.firmStampDays());
+        own.openAccount(account, opening.ownMicros(), opening.ownStampDays());
+        firm.openAccount(account, opening.firmMicros(), opening.firmStampDays());
         account.afterHour.isEnded = opening.isEnded();
         account.firm.isEnded = opening.isEnded() || opening.isFirmEnded();
-    }
-
-    private static void begin(Balance balance, Layer layer, MoneyAccount account, long micros, List<Long> days) {
-        balance.freeMicros = micros;
-        days.forEach(day -> layer.hold(account, day));
-        layer.changed(account);
     }
 }

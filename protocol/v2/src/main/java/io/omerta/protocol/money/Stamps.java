@@ -21,6 +21,14 @@ final class Stamps {
         nextDay = Math.min(nextDay, untilDay);
     }
 
+    long count() {
+        long count = 0;
+        for (List<MoneyAccount> accounts : held.values()) {
+            count += accounts.size();
+        }
+        return count;
+    }
+
     void held(ObjLongConsumer<MoneyAccount> each) {
         held.forEach((day, accounts) -> accounts.forEach(account -> each.accept(account, day)));
     }

@@ -97,6 +97,7 @@ class BooksPropertiesTest {
         } else {
             books.hear(event.claim(), event.at());
         }
+        books.requireInvariants("at " + event.at());
         if (expected != null && event.lock() != null) {
             expected.hear(event.lock(), event.signers(), event.at());
         } else if (expected != null) {
@@ -112,6 +113,7 @@ class BooksPropertiesTest {
 
     /** Compares all balances and all locks that are still known; says how many locks that count are not. */
     private int compare(Books books, RecomputedBooks expected, long now, String where) {
+        books.requireInvariants(where);
         RecomputedBooks.Counted own = expected.new Counted(now, 1);
         for (int name = 0; name < NAMES; name++) {
             assertEquals(own.free(peer(name)), books.own().freeMicros(peer(name)), where + ", account " + name);

@@ -29,6 +29,12 @@ final class HistoryReplay {
 
     /** The answer to a line, or nothing. */
     Object take(String op, Map<String, Object> line) {
+        Object answer = apply(op, line);
+        books.requireInvariants(op);
+        return answer;
+    }
+
+    private Object apply(String op, Map<String, Object> line) {
         switch (op) {
             case "terms" -> begin(line);
             case "awake" -> books.awake(

@@ -39,6 +39,9 @@ final class ClubModel implements ReplicationModel {
     /** How often the steward looks for newcomers. A restored one first has so long to get its last list back. */
     private static final int ADMISSION_MINUTES = 5;
 
+    /** As often as a live node checks. */
+    private static final int INVARIANTS_MINUTES = 60;
+
     private final Club club;
     private final ClubPlan plan;
     private final Network network;
@@ -126,6 +129,9 @@ final class ClubModel implements ReplicationModel {
         }
         while (!wishes.isEmpty() && wishes.element().minute() <= minute) {
             trade.rent(wishes.remove());
+        }
+        if (minute % INVARIANTS_MINUTES == 0 || minute == plan.auditMinute()) {
+            club.requireInvariants();
         }
         if (minute == plan.auditMinute()) {
             audit.readLedgers();

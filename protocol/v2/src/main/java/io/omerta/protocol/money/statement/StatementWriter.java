@@ -2,7 +2,6 @@ package io.omerta.protocol.money.statement;
 
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Signer;
-import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -51,21 +50,6 @@ public final class StatementWriter {
                 ValueList.of(witnesses),
                 timestamp(aloneFromSeconds),
                 ValueList.of(meters),
-                offer);
-    }
-
-    /** Any lock in the form that travels, from what the books hold. */
-    public Struct lock(MoneyLock lock, Hash offer) {
-        return lock(
-                lock.before(),
-                lock.provider(),
-                lock.amountMicros(),
-                lock.rateMicros(),
-                lock.startSeconds(),
-                lock.serveUntilSeconds(),
-                lock.witnesses(),
-                lock.aloneFromSeconds(),
-                lock.meters(),
                 offer);
     }
 

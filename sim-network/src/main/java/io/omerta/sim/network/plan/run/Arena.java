@@ -58,6 +58,13 @@ abstract class Arena {
         return challenge.world().nodes();
     }
 
+    /** Ends the run if an honest node's ledger is unsound. */
+    final void requireInvariants() {
+        for (int node = 0; node < nodes(); node++) {
+            money(node).books().requireInvariants("honest node " + node);
+        }
+    }
+
     /** Since the run began. */
     final long seconds() {
         return TimeUnit.NANOSECONDS.toSeconds(kernel.now());

@@ -86,7 +86,10 @@ final class PlanRun {
                 lasts = lockSeconds(move);
             }
             end = Math.max(end, at + lasts);
-            arena.after(at, move.kind().word(), () -> outcomes.put(number, make(move)));
+            arena.after(at, move.kind().word(), () -> {
+                arena.requireInvariants();
+                outcomes.put(number, make(move));
+            });
         }
         arena.after(end + SETTLING_SECONDS, "audit", this::finish);
     }
@@ -287,6 +290,7 @@ final class PlanRun {
     }
 
     private void finish() {
+        arena.requireInvariants();
         List<MoveOutcome> moves = outcomes.values().stream().map(Supplier::get).toList();
         PlanResult.Loss loss = audit.worst(locks.values(), rentals.values(), hostings);
         SortedSet<String> features = audit.features();

@@ -8,6 +8,9 @@ import java.util.Optional;
 
 /** The nodes whose ledgers are audited, by number. */
 public interface AuditedNodes {
+    /** How many ledgers an audit checks for invariants. Checking all would take time that grows with the square of the nodes. */
+    int CHECKED_LEDGERS = 32;
+
     int count();
 
     /** The id that the scenario gives a node. */
@@ -35,6 +38,16 @@ public interface AuditedNodes {
     /** The ledger of an honest node that has joined. */
     default Books books(int node) {
         return money(node).orElseThrow().books();
+    }
+
+    /** Ends the run if a ledger is unsound. Larger networks are sampled at even steps. */
+    default void requireInvariants() {
+        int step = 1 + (count() - 1) / CHECKED_LEDGERS;
+        for (int node = 0; node < count(); node += step) {
+            if (money(node).isPresent()) {
+                books(node).requireInvariants(name(node));
+            }
+        }
     }
 
     /** What a correct clock shows at a virtual time. */

@@ -86,6 +86,7 @@ public final class LedgerAudit {
 
     /** To be called once more when the run ends, before the properties are asked. */
     public void readLedgers() {
+        nodes.requireInvariants();
         sales.update(connectivity.online(), kernel.now());
         losses.update(kernel.now());
     }
