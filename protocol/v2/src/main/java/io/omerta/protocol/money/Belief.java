@@ -149,12 +149,6 @@ public final class Belief {
         changes++;
     }
 
-    /** Takes {@link #exclude} back. */
-    public void readmit(PeerId name) {
-        nothing.remove(name);
-        changes++;
-    }
-
     public boolean isExcluded(PeerId name) {
         return nothing.contains(name);
     }
@@ -266,6 +260,14 @@ public final class Belief {
             if (known > 0 || strangers > 0) {
                 put(lock, risk.with(known, strangers, risk.isOwed()));
             }
+        }
+    }
+
+    /** Like {@link #settle}, for a consumer whose session is over. It leaves a risk alone that this node has as a provider. */
+    public void settleAdvance(Hash lock, long lostMicros) {
+        Risk risk = risks.get(lock);
+        if (risk != null && risk.isPaid()) {
+            settle(lock, lostMicros);
         }
     }
 

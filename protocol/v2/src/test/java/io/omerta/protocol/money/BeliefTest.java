@@ -144,15 +144,12 @@ class BeliefTest {
     }
 
     @Test
-    void aLiarIsWorthNothingUntilItsUserWantsItAgain() {
+    void aLiarIsWorthNothing() {
         belief.deal(CONSUMER, CREDIT, 0);
         belief.exclude(CONSUMER);
         assertEquals(0, belief.believedMicros(CONSUMER, 0));
         assertEquals(0, belief.spareMicros(CONSUMER, 0));
         assertEquals(List.of(), belief.mostBelieved(0));
-        belief.readmit(CONSUMER);
-        assertEquals(CREDIT, belief.spareMicros(CONSUMER, 0));
-        assertEquals(List.of(CONSUMER), belief.mostBelieved(0));
     }
 
     @Test

@@ -219,15 +219,7 @@ public final class CatchUp {
             return;
         }
         for (Hash lock : round.locks()) {
-            if (answer.missed().contains(lock)) {
-                inquiry.abstain(juror, lock);
-            } else {
-                inquiry.hear(
-                        juror,
-                        lock,
-                        answer.words().get(lock),
-                        answer.confirmed().containsKey(lock));
-            }
+            answer.on(lock).addTo(inquiry, juror, lock);
             if (answer.vote(lock).orElse(false)) {
                 disputes.confirmedBy(juror, lock);
             }

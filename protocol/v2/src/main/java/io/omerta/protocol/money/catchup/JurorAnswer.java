@@ -3,6 +3,7 @@ package io.omerta.protocol.money.catchup;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Inquiry;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Testimony;
 import io.omerta.protocol.money.Word;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.wire.Hash;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a juror says about the locks of a query in transaction 03. A lock that it omits is a no, so a juror that has missed a lock must
@@ -39,25 +41,22 @@ public record JurorAnswer(Map<Hash, Word> words, Map<Hash, Boolean> confirmed, S
         boolean mayAbstain = locks.contains(ABSTENTIONS);
         List<Struct> words = new ArrayList<>();
         for (Hash lock : locks) {
-            Optional<Word> word = books.word(lock);
-            if (word.isPresent()) {
-                words.add(struct(lock, word.get(), confirms(books, inquiry, isOnline, lock)));
-            } else if (mayAbstain && books.cannotJudge(lock)) {
+            Testimony said = Testimony.of(books, lock, inquiry.isSure(lock), isOnline);
+            Word word = said.word();
+            if (word != null) {
+                words.add(struct(lock, word, value(said.confirms())));
+            } else if (mayAbstain && said.isMissed()) {
                 words.add(struct(lock, MISSED, Value.Absent.INSTANCE));
             }
         }
         return ValueList.of(words);
     }
 
-    /** A juror that was offline may lack the money behind a lock, and does not say no. */
-    private static Value confirms(Books books, Inquiry inquiry, boolean isOnline, Hash lock) {
-        if (!inquiry.isSure(lock)) {
+    private static Value value(@Nullable Boolean confirms) {
+        if (confirms == null) {
             return Value.Absent.INSTANCE;
         }
-        if (books.own().counts(lock)) {
-            return Value.Bool.TRUE;
-        }
-        return isOnline && books.hasMissedNothingSince(lock) ? Value.Bool.FALSE : Value.Absent.INSTANCE;
+        return confirms ? Value.Bool.TRUE : Value.Bool.FALSE;
     }
 
     private static Struct struct(Hash lock, Word word, Value confirms) {
@@ -92,6 +91,10 @@ public record JurorAnswer(Map<Hash, Word> words, Map<Hash, Boolean> confirmed, S
 
     /** Whether a provider may rely on a lock; empty if the lock stands but the juror is unsure of the money behind it. */
     Optional<Boolean> vote(Hash lock) {
-        return words.containsKey(lock) ? Optional.ofNullable(confirmed.get(lock)) : Optional.of(false);
+        return on(lock).vote();
+    }
+
+    Testimony on(Hash lock) {
+        return new Testimony(words.get(lock), confirmed.get(lock), missed.contains(lock));
     }
 }

@@ -46,10 +46,10 @@ public final class ConsumerRisk {
     /** Releases an advance except for the part that was not served, and returns what stays at risk. */
     public long settle(Hash lock, long lostMicros) {
         if (limits.riskOf(lock)
-                .filter(risk -> Math.max(risk.knownMicros(), risk.strangersMicros()) > lostMicros)
+                .filter(risk -> risk.isPaid() && Math.max(risk.knownMicros(), risk.strangersMicros()) > lostMicros)
                 .isPresent()) {
             journal.append(new RiskEntry.Reduced(clock.seconds(), lock, lostMicros));
-            limits.settle(lock, lostMicros);
+            limits.settleAdvance(lock, lostMicros);
         }
         return limits.riskOf(lock)
                 .map(risk -> risk.knownMicros() + risk.strangersMicros())

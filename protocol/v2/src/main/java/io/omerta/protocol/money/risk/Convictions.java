@@ -3,8 +3,6 @@ package io.omerta.protocol.money.risk;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.journal.Journal;
-import io.omerta.protocol.money.journal.RiskEntry;
 import io.omerta.protocol.money.ledger.LedgerEvent;
 import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -18,6 +16,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Withdraws all trust from peers whose own signatures prove a double spend, two closings or a false total. */
 public final class Convictions {
@@ -30,14 +29,15 @@ public final class Convictions {
 
     private final StatementReader reader;
     private final Belief limits;
-    private final Journal journal;
+    private final ProviderPolicy policy;
     private final MoneyClock clock;
     private final List<RiskEvent> events;
 
-    Convictions(StatementReader reader, Belief limits, Journal journal, MoneyClock clock, List<RiskEvent> events) {
+    Convictions(
+            StatementReader reader, Belief limits, ProviderPolicy policy, MoneyClock clock, List<RiskEvent> events) {
         this.reader = reader;
         this.limits = limits;
-        this.journal = journal;
+        this.policy = policy;
         this.clock = clock;
         this.events = events;
     }
@@ -62,15 +62,13 @@ public final class Convictions {
             convict(lock.provider());
             return;
         }
-        convict(lock.account());
         doubleSpenders.add(lock.account());
         List<PeerId> witnesses = StatementReader.signers(statement.struct());
-        event.proof().stream()
+        Stream<PeerId> ofOthers = event.proof().stream()
                 .skip(1)
                 .flatMap(other -> reader.parse(other.toByteArray()).stream())
-                .flatMap(other -> StatementReader.signers(other).stream())
-                .filter(witnesses::contains)
-                .forEach(this::convict);
+                .flatMap(other -> StatementReader.signers(other).stream());
+        ProviderPolicy.doubleSigners(lock.account(), witnesses, ofOthers).forEach(this::convict);
     }
 
     /** Convicts and returns the meters that have signed for more time than the VM has run. */
@@ -89,15 +87,10 @@ public final class Convictions {
         return meters;
     }
 
-    /** Only trusted peers are remembered: Sybil identities could fill the journal. */
     private void convict(PeerId peer) {
-        if (limits.isExcluded(peer)) {
-            return;
-        }
-        events.add(new RiskEvent.Convicted(peer));
-        if (limits.believedMicros(peer, clock.seconds()) > 0) {
-            limits.exclude(peer);
-            journal.append(new RiskEntry.Excluded(clock.seconds(), peer));
+        if (!limits.isExcluded(peer)) {
+            events.add(new RiskEvent.Convicted(peer));
+            policy.convict(peer, clock.seconds());
         }
     }
 }

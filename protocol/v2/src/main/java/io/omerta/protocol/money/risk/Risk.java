@@ -1,6 +1,5 @@
 package io.omerta.protocol.money.risk;
 
-import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.Journal;
@@ -19,6 +18,7 @@ public final class Risk {
     private final List<RiskEvent> events = new ArrayList<>();
 
     private final Trust trust;
+    private final ProviderPolicy policy;
     private final Presence presence;
     private final KnownPeers known;
     private final OnlineStatus online;
@@ -30,13 +30,14 @@ public final class Risk {
 
     public Risk(LedgerView ledger, Trust trust, JuryAnswers answers, Journal journal, MoneyClock clock) {
         this.trust = trust;
+        this.policy = new ProviderPolicy(trust.limits(), journal::append);
         this.presence = new Presence(trust.settings().provenSeconds());
         this.known = new KnownPeers(ledger.self(), ledger.books().terms(), trust, presence, clock);
         this.online = new OnlineStatus(ledger.books(), trust.settings().foundedSeconds(), journal, clock, events);
-        this.convictions = new Convictions(ledger.reader(), trust.limits(), journal, clock, events);
+        this.convictions = new Convictions(ledger.reader(), trust.limits(), policy, clock, events);
         this.evidence = new Evidence(ledger, trust, convictions);
-        this.trades = new Trades(ledger, trust.limits(), answers, journal, clock);
-        this.provider = new ProviderRisk(ledger, trust, trades, answers, journal, clock, events);
+        this.trades = new Trades(ledger, policy, answers, journal, clock);
+        this.provider = new ProviderRisk(policy, ledger, trust, trades, answers, clock, events);
         this.consumer = new ConsumerRisk(ledger.books(), trust.limits(), trades, journal, clock);
     }
 
@@ -99,13 +100,10 @@ public final class Risk {
     }
 
     public void replay(RiskEntry entry) {
-        Belief limits = trust.limits();
         if (entry instanceof RiskEntry.Trusted trusted) {
-            limits.believe(trusted.peer(), trusted.micros(), trusted.seconds());
+            trust.limits().believe(trusted.peer(), trusted.micros(), trusted.seconds());
         } else if (entry instanceof RiskEntry.Named named) {
             trust.apply(named);
-        } else if (entry instanceof RiskEntry.Excluded excluded) {
-            limits.exclude(excluded.peer());
         } else if (entry instanceof RiskEntry.Traded traded) {
             trades.apply(traded);
         } else if (entry instanceof RiskEntry.Credited credited) {
@@ -113,14 +111,9 @@ public final class Risk {
         } else if (entry instanceof RiskEntry.Spent spent) {
             trades.replay(spent);
         } else if (entry instanceof RiskEntry.Risked risked) {
-            provider.apply(risked);
-        } else if (entry instanceof RiskEntry.AtRisk whole) {
-            limits.settle(whole.lock(), 0);
-            limits.put(whole.lock(), whole.risk());
-        } else if (entry instanceof RiskEntry.Reduced reduced) {
-            limits.settle(reduced.lock(), reduced.micros());
-        } else if (entry instanceof RiskEntry.Lost lost) {
-            limits.lose(lost.consumer(), lost.micros(), lost.seconds());
+            policy.apply(risked, trades.creditedMicros(risked.lock()) > 0);
+        } else {
+            policy.apply(entry);
         }
     }
 

@@ -1,17 +1,14 @@
 package io.omerta.protocol.money.risk;
 
-import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Spending;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.Journal;
 import io.omerta.protocol.money.journal.RiskEntry;
-import io.omerta.protocol.money.ledger.Held;
 import io.omerta.protocol.money.ledger.JuryAnswers;
 import io.omerta.protocol.money.ledger.LedgerEvent;
 import io.omerta.protocol.money.ledger.LedgerView;
@@ -38,16 +35,16 @@ public final class Trades {
     private Predicate<Hash> isExempt = lock -> false;
 
     private final LedgerView ledger;
-    private final Belief limits;
+    private final ProviderPolicy policy;
     private final JuryAnswers answers;
     private final Journal journal;
     private final MoneyClock clock;
     private final PeerId self;
     private final Books books;
 
-    Trades(LedgerView ledger, Belief limits, JuryAnswers answers, Journal journal, MoneyClock clock) {
+    Trades(LedgerView ledger, ProviderPolicy policy, JuryAnswers answers, Journal journal, MoneyClock clock) {
         this.ledger = ledger;
-        this.limits = limits;
+        this.policy = policy;
         this.answers = answers;
         this.journal = journal;
         this.clock = clock;
@@ -80,7 +77,9 @@ public final class Trades {
         List<MoneyLock> locks = new ArrayList<>();
         creditedMicros.forEach((id, micros) -> {
             if (own.paidMicros(id) > micros && own.counts(id)) {
-                books.lock(id).filter(lock -> !addsTrust(lock)).ifPresent(locks::add);
+                books.lock(id)
+                        .filter(lock -> !lock.account().equals(self) && !policy.isConfirmedByOthers(view(lock)))
+                        .ifPresent(locks::add);
             }
         });
         return locks;
@@ -92,8 +91,8 @@ public final class Trades {
             creditedMicros.putIfAbsent(lock.id(), 0L);
             open.add(lock.id());
         }
-        if (!books.terms().has(MoneyRule.OWN_TRADES) && !added.statement().isLock()) {
-            limits.deal(lock.account(), lock.amountMicros(), clock.seconds());
+        if (!added.statement().isLock()) {
+            policy.claimSeen(lock, books.terms(), clock.seconds());
         }
     }
 
@@ -115,33 +114,25 @@ public final class Trades {
         }
         long credited = creditedMicros(id);
         long more = own.paidMicros(id) - credited;
-        if (more > 0 && !isExempt.test(id) && !mayBeVoidElsewhere(lock) && addsTrust(lock)) {
-            PeerId other = lock.account().equals(self) ? lock.provider() : lock.account();
-            RiskEntry.Traded entry = new RiskEntry.Traded(clock.seconds(), id, other, more);
-            journal.append(entry);
-            apply(entry);
+        if (more > 0 && !isExempt.test(id)) {
+            if (lock.account().equals(self)) {
+                RiskEntry.Traded entry = new RiskEntry.Traded(clock.seconds(), id, lock.provider(), more);
+                journal.append(entry);
+                apply(entry);
+            } else {
+                creditedMicros.put(id, credited + policy.paid(view(lock)));
+            }
         }
         return more <= 0 && credited >= own.capMicros(id);
     }
 
-    /** An incoming lock is confirmed after one hour, but a conflict that voids it at other nodes may take a second one to arrive. */
-    private boolean mayBeVoidElsewhere(MoneyLock lock) {
-        Held held = ledger.held(lock.id());
-        return held != null
-                && !lock.account().equals(self)
-                && clock.seconds() - Math.max(held.receivedSeconds, lock.startSeconds()) < 2L * MoneyTerms.HOUR;
-    }
-
-    private boolean addsTrust(MoneyLock lock) {
-        return lock.account().equals(self)
-                || books.earnsBelief(
-                        lock.id(), answers.votes(lock.id()), peer -> limits.believedMicros(peer, clock.seconds()));
+    LockView view(MoneyLock incoming) {
+        return new IncomingLock(incoming, ledger, answers, clock.seconds(), creditedMicros(incoming.id()));
     }
 
     void apply(RiskEntry.Traded trade) {
         creditedMicros.merge(trade.lock(), trade.micros(), Long::sum);
-        limits.earned(trade.lock(), trade.seconds());
-        limits.deal(trade.peer(), trade.micros(), trade.seconds());
+        policy.apply(trade);
         if (books.lock(trade.lock()).filter(lock -> lock.account().equals(self)).isPresent()) {
             spending.add(trade.micros(), trade.seconds());
         }
