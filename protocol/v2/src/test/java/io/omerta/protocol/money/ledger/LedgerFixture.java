@@ -18,10 +18,11 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The ledger of one of several numbered peers, without a node or a jury. Peer 0 has all the money. */
@@ -81,6 +82,31 @@ public final class LedgerFixture implements MoneyClock, JuryAnswers {
         return writer(from).signed(lock, List.of());
     }
 
+    /** A struct with one field replaced. */
+    public static Struct with(Struct struct, String field, Value value) {
+        Value[] values = struct.values().toArray(Value[]::new);
+        values[struct.shape().indexOf(field)] = value;
+        return Struct.of(struct.shape(), values);
+    }
+
+    /** A lock with one field replaced, signed anew. */
+    public Struct amended(int from, Struct lock, String field, Value value) {
+        return writer(from).signed(with((Struct) lock.get(0), field, value), List.of());
+    }
+
+    public Struct witnessed(Struct lock, int... witnesses) {
+        return with(
+                lock,
+                "witnessed",
+                ValueList.of(IntStream.of(witnesses)
+                        .mapToObj(witness -> writer(witness).witnessed(id(lock)))
+                        .toList()));
+    }
+
+    public List<PeerId> peers(int... numbers) {
+        return IntStream.of(numbers).mapToObj(this::peer).toList();
+    }
+
     public Struct closing(int from, Struct lock, int to, long micros) {
         return writer(to).closing(id(lock), micros, writer(from).receipt(id(lock), micros));
     }
@@ -99,7 +125,10 @@ public final class LedgerFixture implements MoneyClock, JuryAnswers {
 
     /** Offers statements, and returns the events of those that entered. */
     public List<LedgerEvent.Accepted> receive(Struct... statements) {
-        Stream.of(statements).forEach(ledger::receive);
+        for (Struct statement : statements) {
+            ledger.receive(statement);
+            ledger.books().requireInvariants("the fixture");
+        }
         return ledger.takeEvents().stream()
                 .filter(LedgerEvent.Accepted.class::isInstance)
                 .map(LedgerEvent.Accepted.class::cast)
@@ -111,8 +140,13 @@ public final class LedgerFixture implements MoneyClock, JuryAnswers {
     }
 
     public void passMinutes(long minutes) {
-        seconds += 60 * minutes;
+        passSeconds(60 * minutes);
+    }
+
+    public void passSeconds(long more) {
+        seconds += more;
         ledger.advance();
+        ledger.books().requireInvariants("the fixture");
     }
 
     @Override

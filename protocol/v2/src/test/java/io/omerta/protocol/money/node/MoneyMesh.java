@@ -68,6 +68,7 @@ final class MoneyMesh {
     /** One peer, with its journal. */
     final class Node implements MoneyEffects {
         final int place;
+        final String name;
         final NodeIdentity identity;
         final List<StatementRefusal> refusals = new ArrayList<>();
         final TreeSet<PeerId> liars = new TreeSet<>();
@@ -95,6 +96,7 @@ final class MoneyMesh {
         @SuppressWarnings("NullAway.Init")
         Node(int place, NodeIdentity identity) {
             this.place = place;
+            this.name = "node " + place;
             this.identity = identity;
         }
 
@@ -157,7 +159,7 @@ final class MoneyMesh {
                 if (asks) {
                     money.question().ifPresent(this::ask);
                 }
-                announceSoon();
+                afterInput();
             }
             after(MoneyNode.TICK_MILLIS, this::tick);
         }
@@ -181,13 +183,18 @@ final class MoneyMesh {
             }
         }
 
+        private void afterInput() {
+            money.books().requireInvariants(name);
+            announceSoon();
+        }
+
         void announceSoon() {
             if (!isAnnouncing && money.hasNews()) {
                 isAnnouncing = true;
                 after(MoneyNode.NEWS_MILLIS, () -> {
                     isAnnouncing = false;
                     money.announce(nowMillis);
-                    announceSoon();
+                    afterInput();
                 });
             }
         }
@@ -196,7 +203,7 @@ final class MoneyMesh {
         Outcome hear(Struct statement) {
             money.advance(nowMillis);
             Outcome result = money.hear(statement);
-            announceSoon();
+            afterInput();
             return result;
         }
 
@@ -247,7 +254,7 @@ final class MoneyMesh {
         void receive(PeerId from, Parcel payload) {
             if (!isAsleep) {
                 money.receive(from, payload, nowMillis);
-                announceSoon();
+                afterInput();
             }
         }
 
