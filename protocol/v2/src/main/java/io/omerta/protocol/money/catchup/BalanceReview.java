@@ -43,6 +43,7 @@ final class BalanceReview {
     private final MoneyClock clock;
     private final PeerId self;
     private final Books books;
+    private final LaggingJurors lagging;
 
     BalanceReview(
             Ledger ledger,
@@ -59,11 +60,17 @@ final class BalanceReview {
         this.clock = clock;
         this.self = ledger.self();
         this.books = ledger.books();
+        this.lagging = new LaggingJurors(ledger, doubts, clock);
     }
 
     void receive(PeerId juror, PeerId account, Balance balance) {
         Doubt doubt = doubts.get(account);
-        if (doubt != null && !Objects.equals(balance.last(), doubt.outdated)) {
+        if (doubt == null) {
+            return;
+        }
+        boolean isOutdated = Objects.equals(balance.last(), doubt.outdated);
+        lagging.note(juror, account, balance.last(), isOutdated);
+        if (!isOutdated) {
             doubt.answers.put(juror, balance);
         }
     }
@@ -93,7 +100,8 @@ final class BalanceReview {
             // Once the node has taken a side in a double spend, no other last lock changes the account.
             boolean isAgreed = disputes.hasTakenSide(account);
             if (found != null && isComparable(account, found.last())) {
-                isAgreed = compare(account, doubt, found, pending.getOrDefault(account, 0L), awaited.contains(account));
+                isAgreed = compare(
+                        account, doubt, vote, found, pending.getOrDefault(account, 0L), awaited.contains(account));
             } else if (found != null && !isAgreed && openings.needs(account, found.last())) {
                 doubt.lacked = found.last();
                 lacked.add(found.last());
@@ -143,12 +151,16 @@ final class BalanceReview {
      * @param isAwaited whether a lock to the account waits outside the ledger, which may bring any amount
      * @return whether the balance now agrees with the jury's
      */
-    private boolean compare(PeerId account, Doubt doubt, Balance found, long pendingMicros, boolean isAwaited) {
+    private boolean compare(
+            PeerId account, Doubt doubt, BalanceVote vote, Balance found, long pendingMicros, boolean isAwaited) {
         long ours = lacksOnlyMoney(account, found.last())
                 ? books.own().freeAfterMicros(found.last())
                 : Math.max(0, books.own().freeMicros(account));
         long excess = Math.min(found.freeMicros(), BALANCE_MAX) - ours;
         long micros = excess < 0 ? deduction(account, doubt, excess) : addition(Math.max(0, excess - pendingMicros));
+        if (micros < 0 && restsOnLaggingJurors(account, doubt, vote)) {
+            micros = 0;
+        }
         boolean mayCountTwice = micros > 0 && (isAwaited || micros > books.unassignedMicros());
         long wait = Difference.waitSeconds(micros, isIncomplete(), doubt.isWatched(), mayCountTwice);
         if (doubt.difference.observe(micros, wait, clock.seconds())) {
@@ -165,6 +177,15 @@ final class BalanceReview {
         }
         // Disputed income is held already.
         return account.equals(self) ? Math.min(0, micros + disputes.micros()) : micros;
+    }
+
+    /** Only a ledger that has no sign of an error itself can call its jurors lagging. */
+    private boolean restsOnLaggingJurors(PeerId account, Doubt doubt, BalanceVote vote) {
+        if (!freshness.isCurrent(account) || openings.areRecent() || books.unassignedMicros() < 0) {
+            return false;
+        }
+        lagging.check(doubt.answers.keySet());
+        return !vote.finding(lagging.without(doubt.answers)).equals(vote.finding(doubt.answers));
     }
 
     /** A complete ledger never exceeds the money supply: after a double spend in a partition, each side has paid somebody else. */

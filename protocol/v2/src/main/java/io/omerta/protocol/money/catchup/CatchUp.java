@@ -312,6 +312,8 @@ public final class CatchUp {
             standIns.replay(absence);
         } else if (entry instanceof CatchUpEntry.Stale stale) {
             freshness.replay(stale);
+        } else if (entry instanceof CatchUpEntry.Agreed agreed) {
+            freshness.replay(agreed);
         } else {
             disputes.apply((CatchUpEntry.Dispute) entry);
         }

@@ -7,6 +7,7 @@ import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.Journal;
+import io.omerta.protocol.money.ledger.Absences;
 import io.omerta.protocol.money.ledger.LedgerView;
 import io.omerta.protocol.money.ledger.RestoreGuard;
 import io.omerta.protocol.money.risk.Risk;
@@ -27,7 +28,7 @@ final class Freshness {
 
     private static final int SILENT_TICKS = 30;
 
-    /** Accounts of the ledger on which the jury has agreed since the last start, or absence of a day. */
+    /** Accounts of the ledger on which the jury has agreed since the last absence of over a day. A restart keeps them. */
     private final Set<PeerId> agreed = new LinkedHashSet<>();
 
     private boolean isFirstSpan = true;
@@ -44,6 +45,7 @@ final class Freshness {
     private final MoneyClock clock;
     private final PeerId self;
     private final Books books;
+    private final Absences absences;
 
     Freshness(LedgerView ledger, RestoreGuard restore, Risk risk, Journal journal, MoneyClock clock) {
         this.restore = restore;
@@ -52,6 +54,7 @@ final class Freshness {
         this.clock = clock;
         this.self = ledger.self();
         this.books = ledger.books();
+        this.absences = ledger.absences();
     }
 
     /** The node is online after an absence. */
@@ -96,13 +99,14 @@ final class Freshness {
     }
 
     void agree(PeerId account) {
-        if (books.isKnown(account)) {
-            agreed.add(account);
+        if (absences.hasGap() && books.isKnown(account) && agreed.add(account)) {
+            journal.append(new CatchUpEntry.Agreed(clock.seconds(), account));
         }
     }
 
-    boolean isAgreed(PeerId account) {
-        return agreed.contains(account);
+    /** Whether the node can have missed no lock of an account: it has no gap, or the jury has agreed since. */
+    boolean isCurrent(PeerId account) {
+        return !absences.hasGap() || agreed.contains(account);
     }
 
     /** Ends the staleness for later starts too, once the jury has agreed on every account. */
@@ -113,7 +117,7 @@ final class Freshness {
     }
 
     boolean isStale(PeerId account) {
-        return clock.seconds() < staleUntilSeconds && !isAgreed(account);
+        return clock.seconds() < staleUntilSeconds && !agreed.contains(account);
     }
 
     /** Whether the ledger can still lack the effects of locks that expired during an absence. */
@@ -133,7 +137,12 @@ final class Freshness {
         returnedSeconds = entry.seconds();
     }
 
+    void replay(CatchUpEntry.Agreed entry) {
+        agreed.add(entry.account());
+    }
+
     void checkpoint(Checkpoint out) {
+        agreed.forEach(account -> out.add(new CatchUpEntry.Agreed(clock.seconds(), account)));
         if (needsRepair()) {
             out.add(entry());
         }

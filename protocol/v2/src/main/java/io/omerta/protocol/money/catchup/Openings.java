@@ -87,7 +87,7 @@ public final class Openings {
                 .flatMap(books::lock)
                 .filter(last -> lock.startSeconds() < last.startSeconds())
                 .isPresent();
-        return isOlder && (!ledger.absences().hasGap() || freshness.isAgreed(lock.account()));
+        return isOlder && freshness.isCurrent(lock.account());
     }
 
     /** An opening would end such a session unpaid, although the jury confirms its lock. */

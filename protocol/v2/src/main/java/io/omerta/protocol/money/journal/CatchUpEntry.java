@@ -20,6 +20,9 @@ public sealed interface CatchUpEntry extends JournalEntry {
     /** The node returned then with a stale ledger, and reports no unverified balance before {@code untilSeconds}. */
     record Stale(long seconds, long untilSeconds) implements CatchUpEntry {}
 
+    /** The jury has agreed with the ledger on an account. That holds until the next absence of over a day. */
+    record Agreed(long seconds, PeerId account) implements CatchUpEntry {}
+
     /** The consequences of a double spend in a partition. */
     sealed interface Dispute extends CatchUpEntry {}
 

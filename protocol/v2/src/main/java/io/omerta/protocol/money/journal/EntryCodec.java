@@ -236,7 +236,12 @@ public final class EntryCodec {
                     "MISSING",
                     SignatureEntry.Missing.class,
                     e -> at(e.seconds()).withBytes(e.lock()),
-                    f -> new SignatureEntry.Missing(f.seconds(), f.bytes())));
+                    f -> new SignatureEntry.Missing(f.seconds(), f.bytes())),
+            new Form<>(
+                    "AGREED",
+                    CatchUpEntry.Agreed.class,
+                    e -> at(e.seconds()).withPeer(e.account()),
+                    f -> new CatchUpEntry.Agreed(f.seconds(), f.peer())));
 
     private static final RecordCodec<JournalEntry> CODEC = new RecordCodec<>(
             new TypeDescriptor.StructOf(
