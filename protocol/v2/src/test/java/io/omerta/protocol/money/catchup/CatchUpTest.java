@@ -44,13 +44,17 @@ class CatchUpTest {
         jury.reports(1, null, 40 * CR);
         jury.offlineHours(50 * 24);
 
-        jury.runMinutes(14);
+        jury.runMinutes(4);
+        assertEquals(List.of(), jury.questions);
+        jury.runMinutes(2);
         assertFalse(jury.opensWith(first));
         assertTrue(jury.requested.contains(at.id(last)));
         assertEquals(List.of(FUNDS, 0L), List.of(at.freeMicros(0), at.freeMicros(1)));
 
         assertTrue(jury.opensWith(last));
-        jury.runMinutes(3);
+        jury.runMinutes(1);
+        assertEquals(List.of(0L, 0L), List.of(at.freeMicros(0), at.freeMicros(1)));
+        jury.runMinutes(1);
         assertEquals(List.of(60 * CR, 40 * CR), List.of(at.freeMicros(0), at.freeMicros(1)));
     }
 }

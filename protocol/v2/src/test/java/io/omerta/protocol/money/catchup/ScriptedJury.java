@@ -1,5 +1,7 @@
 package io.omerta.protocol.money.catchup;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.ledger.LedgerFixture;
@@ -65,6 +67,13 @@ final class ScriptedJury {
             catchUp.question().ifPresent(this::answer);
             at.ledger.retryWaiting();
         }
+    }
+
+    void runUntilAsked() {
+        for (int minute = 0; minute < 60 && questions.isEmpty(); minute++) {
+            runMinutes(1);
+        }
+        assertEquals(1, questions.size());
     }
 
     private void answer(Question question) {
