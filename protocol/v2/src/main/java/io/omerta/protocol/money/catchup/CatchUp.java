@@ -107,9 +107,7 @@ public final class CatchUp {
 
     /** After a gap, a new lock may follow one that is the last only here, and spend what was spent long ago. */
     public void accepted(MoneyLock lock) {
-        if (surveys()) {
-            doubts.survey(lock.provider());
-        }
+
         if (lock.keptUntilSeconds() < clock.seconds() && terms.has(MoneyRule.VOUCH)) {
             watchParties(lock); // its claims are no longer gossiped
         }
@@ -124,11 +122,6 @@ public final class CatchUp {
         doubts.watchParties(lock);
     }
 
-    /** An account that never signs again would keep what it had before a gap, such as a founder's whole grant. */
-    private boolean surveys() {
-        return absences.hasGap() && terms.has(MoneyRule.VOUCH);
-    }
-
     /** At each tick, after {@link #decide}: queues the hourly and daily comparisons. */
     public void schedule() {
         long now = clock.seconds();
@@ -138,7 +131,8 @@ public final class CatchUp {
             sweptSeconds = now;
             ledger.waiting().accounts().forEach(this::doubt);
             doubt(ledger.self());
-            if (surveys()) {
+            // An account that never signs again would keep what it had before the gap.
+            if (absences.hasGap() && terms.has(MoneyRule.VOUCH)) {
                 ledger.books().accounts().forEach(doubts::survey);
                 risk.presence().neighbours().forEach(doubts::survey);
             }
