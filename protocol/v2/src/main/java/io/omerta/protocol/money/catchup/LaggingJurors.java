@@ -20,9 +20,13 @@ final class LaggingJurors {
 
     private static final int JURORS_MAX = 64;
 
-    private record Lag(PeerId account, long sinceSeconds) {}
+    /** @param needsOpening whether the juror is so far behind that it has to open the account */
+    private record Lag(PeerId account, long sinceSeconds, boolean needsOpening) {}
 
     private final Map<PeerId, Lag> lags = new RecentlyUsed<>(JURORS_MAX);
+
+    /** Until then a juror that has opened an account may still lack what that account has paid. */
+    private final Map<PeerId, Long> incompleteUntilSeconds = new RecentlyUsed<>(JURORS_MAX);
 
     /** When each juror last caused a comparison of all accounts. */
     private final Map<PeerId, Long> checkedSeconds = new RecentlyUsed<>(JURORS_MAX);
@@ -42,10 +46,14 @@ final class LaggingJurors {
         Lag known = lags.get(juror);
         if (isOutdated || isSuperseded(account, last)) {
             if (known == null) {
-                lags.put(juror, new Lag(account, clock.seconds()));
+                lags.put(
+                        juror, new Lag(account, clock.seconds(), !ledger.books().isKnown(last)));
             }
         } else if (known != null && known.account().equals(account)) {
             lags.remove(juror);
+            if (known.needsOpening()) {
+                incompleteUntilSeconds.put(juror, clock.seconds() + Openings.RECENT_SECONDS);
+            }
             checkedSeconds.remove(juror); // it may still lag on another account
         }
     }
@@ -78,10 +86,13 @@ final class LaggingJurors {
     /** The answers of the other jurors. */
     Map<PeerId, Balance> without(Map<PeerId, Balance> answers) {
         Map<PeerId, Balance> current = new LinkedHashMap<>(answers);
-        current.keySet().removeIf(juror -> {
-            Lag lag = lags.get(juror);
-            return lag != null && clock.seconds() - lag.sinceSeconds() < PATIENCE_SECONDS;
-        });
+        current.keySet().removeIf(this::isLagging);
         return current;
+    }
+
+    private boolean isLagging(PeerId juror) {
+        Lag lag = lags.get(juror);
+        return (lag != null && clock.seconds() - lag.sinceSeconds() < PATIENCE_SECONDS)
+                || clock.seconds() < incompleteUntilSeconds.getOrDefault(juror, 0L);
     }
 }

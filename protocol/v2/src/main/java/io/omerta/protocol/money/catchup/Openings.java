@@ -20,7 +20,7 @@ import java.util.Objects;
  */
 public final class Openings {
     /** The lag of the opened lock, and that of a lock which spends what it pays. */
-    private static final long RECENT_SECONDS = 2 * Difference.LAG_SECONDS;
+    static final long RECENT_SECONDS = 2 * Difference.LAG_SECONDS;
 
     private long recentUntilSeconds;
 

@@ -213,7 +213,7 @@ class SpecialCasesTest {
         if (catchesUp) {
             jury.reports(0, lock, at.freeMicros(0));
         }
-        jury.runMinutes(catchesUp ? 180 : 28 * 60);
+        jury.runMinutes(catchesUp ? 5 * 60 : 28 * 60);
         assertEquals(0, at.freeMicros(1));
     }
 }
