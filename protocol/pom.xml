@@ -50,7 +50,7 @@
       <id>mutants</id>
       <properties>
         <mutants.classes>io.omerta.protocol.money.*,io.omerta.protocol.members.*,io.omerta.protocol.steward.*,io.omerta.protocol.supply.*</mutants.classes>
-        <mutants.tests>~io\.omerta\.protocol\.(?!.*(Exploration|Drawn)).*(money|members|steward|supply|Money|LocksWithGrace|PausedSessions|SilentWitnesses|LostDisk).*Test</mutants.tests>
+        <mutants.tests>~io\.omerta\.protocol\.(?!.*(benchmark|Exploration|Drawn)).*(money|members|steward|supply|Money|LocksWithGrace|PausedSessions|SilentWitnesses|LostDisk).*Test</mutants.tests>
       </properties>
       <build>
         <plugins>

@@ -43,10 +43,8 @@ public final class LedgerFixture implements MoneyClock, JuryAnswers {
     public LedgerFixture(int self, int graceDays) {
         IntStream.range(0, 10).forEach(identities::signer);
         graceSeconds = (long) graceDays * MoneyTerms.DAY;
-        NodeIdentity identity =
-                new NodeIdentity(identities.signer(self), hasher, identities.verifier(), ByteString.of(new byte[1]));
         MoneyTerms terms = MoneyTerms.of(Map.of(peer(0), FUNDS)).withGrace(graceSeconds, 0);
-        ledger = new Ledger(identity, terms, StatementStorage.HEAP, CarriedBalances.NONE, disk.journal, this);
+        ledger = new Ledger(identity(self), terms, StatementStorage.HEAP, CarriedBalances.NONE, disk.journal, this);
         signatures = new OwnSignatures(ledger, writer(self), this, disk.journal, this);
     }
 
@@ -55,6 +53,10 @@ public final class LedgerFixture implements MoneyClock, JuryAnswers {
         LedgerFixture fixture = new LedgerFixture(self, 0);
         fixture.ledger.onlineFrom(FOUNDED_SECONDS, 0);
         return fixture;
+    }
+
+    public NodeIdentity identity(int number) {
+        return new NodeIdentity(identities.signer(number), hasher, identities.verifier(), ByteString.of(new byte[1]));
     }
 
     public PeerId peer(int number) {
