@@ -3,11 +3,15 @@ package io.omerta.node.identity;
 import io.netty.util.NetUtil;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
+import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
@@ -22,6 +26,8 @@ public record BootstrapPeer(String peer, String host, int port) {
     private static final Pattern FORM =
             Pattern.compile("(?:([0-9a-fA-F]+)@)?(?:\\[([0-9a-fA-F:.%\\w]+)]|([^\\[\\]@:/\\s]+)):([0-9]{1,5})");
     private static final int PORT_MAX = 65535;
+    private static final int INHERITED_MEMBERS = 3;
+    private static final int INHERITED_ADDRESSES = 4;
 
     public BootstrapPeer {
         if (!peer.isEmpty() && peer.length() != 2 * PeerId.BYTES && !ShortPeerId.isWellFormed(peer)) {
@@ -66,6 +72,27 @@ public record BootstrapPeer(String peer, String host, int port) {
                 .flatMap(entry -> Stream.concat(
                         others.stream().filter(other -> other.address().equals(entry.address())), Stream.of(entry)));
         return Stream.concat(first, others.stream()).distinct().toList();
+    }
+
+    /**
+     * What an inviter without a public neighbour passes on of its own bootstrap peers, which a newcomer may reach although it does not.
+     * They get short ids, so that none is taken for the inviter. The last ones are kept, being closest to the founder.
+     */
+    public static List<BootstrapPeer> inherited(List<BootstrapPeer> bootstrap, PeerId inviter) {
+        Map<String, List<BootstrapPeer>> byMember = bootstrap.stream()
+                .filter(entry -> !entry.admits(inviter) && !entry.isLoopback())
+                .map(entry -> new BootstrapPeer(entry.shortId(), entry.host, entry.port))
+                .collect(Collectors.groupingBy(BootstrapPeer::peer, LinkedHashMap::new, Collectors.toList()));
+        return byMember.values().stream()
+                .skip(Math.max(0, byMember.size() - INHERITED_MEMBERS))
+                .flatMap(entries -> entries.stream().limit(INHERITED_ADDRESSES))
+                .toList();
+    }
+
+    private String shortId() {
+        return ShortPeerId.isWellFormed(peer)
+                ? peer
+                : ShortPeerId.of(PeerId.of(HexFormat.of().parseHex(peer))).hex();
     }
 
     /** As {@code host:port}. */

@@ -266,9 +266,13 @@ public final class MeshCore {
                 context.sent());
     }
 
-    /** Public neighbours through which a newcomer can reach this node. They have short ids, so that it does not take them for its inviter. */
-    public List<BootstrapPeer> entryPoints() {
-        return traversal.entryPoints();
+    /**
+     * Members through which a newcomer can reach this node: public neighbours, or else its own bootstrap peers. They have short ids, so
+     * that the newcomer does not take them for its inviter.
+     */
+    public List<BootstrapPeer> entryPoints(List<BootstrapPeer> bootstrap) {
+        List<BootstrapPeer> neighbours = traversal.entryPoints();
+        return neighbours.isEmpty() ? BootstrapPeer.inherited(bootstrap, context.identity.peerId()) : neighbours;
     }
 
     /** Why members that this node looks for are not connected. */

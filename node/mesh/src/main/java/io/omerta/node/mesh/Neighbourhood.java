@@ -37,6 +37,7 @@ final class Neighbourhood {
     private final OwnAddresses addresses;
     private final List<Seed> seeds = new ArrayList<>();
     private List<InetSocketAddress> announced = List.of();
+    private List<InetSocketAddress> local = List.of();
     private List<PeerId> relays = List.of();
     private @Nullable Announcement own;
     private long announcedAt;
@@ -79,6 +80,7 @@ final class Neighbourhood {
     }
 
     void setLocal(List<InetSocketAddress> local, long now) {
+        this.local = List.copyOf(local);
         addresses.setLocal(local);
         announceIfChanged(now);
     }
@@ -95,7 +97,7 @@ final class Neighbourhood {
     }
 
     void tick(long now) {
-        seeds.forEach(seed -> seed.tick(now, connections.all()));
+        seeds.forEach(seed -> seed.tick(now, connections.all(), local));
         acquaintances.tick(now);
         search.tick(now);
         forwarding.tick(now);

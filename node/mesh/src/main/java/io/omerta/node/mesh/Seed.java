@@ -77,7 +77,8 @@ final class Seed {
         }
     }
 
-    void tick(long now, Map<PeerId, Connection> connections) {
+    /** @param local the addresses of this node, which may equal those of a member in another LAN */
+    void tick(long now, Map<PeerId, Connection> connections, List<InetSocketAddress> local) {
         if (found == null && attempts.isDue(now)) {
             found = connections.keySet().stream()
                     .filter(this::belongsTo)
@@ -89,6 +90,8 @@ final class Seed {
         if (resting) {
             attempts.restart(now + SECOND + delay);
             silentSince = now;
+        } else if (local.contains(address)) {
+            resting = true;
         } else if (attempts.isDue(now)) {
             List<InetSocketAddress> paths =
                     attempts.needsTcp() ? List.of(address, context.tcp.to(address)) : List.of(address);

@@ -127,6 +127,10 @@ final class Seeds {
         });
     }
 
+    List<BootstrapPeer> members() {
+        return List.copyOf(members);
+    }
+
     List<String> unknownHosts() {
         return List.copyOf(unknownHosts);
     }

@@ -261,7 +261,9 @@ public final class UdpMesh implements Link {
 
         List<BootstrapPeer> neighbours = isLocal
                 ? List.of()
-                : look(core::entryPoints).exceptionally(closed -> List.of()).join();
+                : look(() -> core.entryPoints(seeds.members()))
+                        .exceptionally(closed -> List.of())
+                        .join();
         return BootstrapPeer.forInvite(
                 Stream.concat(given.stream(), own)
                         .map(at -> new BootstrapPeer(self.toHex(), at.host(), at.port()))

@@ -12,6 +12,7 @@ import io.omerta.node.noise.StaticKey;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -33,6 +34,7 @@ public final class MeshProgram implements Program, MeshEffects, Surroundings {
     private final int member;
     private final boolean older;
     private final Random random;
+    private final List<BootstrapPeer> bootstrap = new ArrayList<>();
     private final Set<Integer> sockets = new HashSet<>();
 
     public MeshProgram(Host host, int member, long seed, boolean older, byte[] remembered) {
@@ -66,6 +68,7 @@ public final class MeshProgram implements Program, MeshEffects, Surroundings {
         Map<String, Integer> counts = new HashMap<>();
         for (String entry : entries) {
             BootstrapPeer peer = BootstrapPeer.parse(entry);
+            bootstrap.add(peer);
             InetSocketAddress address = new InetSocketAddress(peer.host(), peer.port());
             if (older) {
                 core.bootstrap(host.now(), address, peer::admits);
@@ -80,7 +83,7 @@ public final class MeshProgram implements Program, MeshEffects, Surroundings {
         List<BootstrapPeer> own = Stream.concat(Stream.of(given), local.stream())
                 .map(address -> BootstrapPeer.parse(id(member).toHex() + "@" + AddressText.of(address)))
                 .toList();
-        return (older ? own.subList(0, 1) : BootstrapPeer.forInvite(own, core.entryPoints()))
+        return (older ? own.subList(0, 1) : BootstrapPeer.forInvite(own, core.entryPoints(bootstrap)))
                 .stream().map(BootstrapPeer::toString).toList();
     }
 

@@ -152,6 +152,32 @@ class SmallNetworksTest {
     }
 
     @Test
+    void aNodeDoesNotCallItsOwnLanAddressUntilItHasAnother() {
+        Computer ann = at(Site.Nat.SYMMETRIC);
+        Computer bob = at(Site.Nat.SYMMETRIC);
+        bob.program.bootstrap(List.of("192.168.1.1:9999"));
+        internet.run(60);
+        assertEquals(0, bob.core().status().sent().datagrams());
+        bob.moveTo(ann.site);
+        assertConnectedAfter(2);
+    }
+
+    @Test
+    void anInviteMadeWhileThePublicMemberIsOffWorksWhenItReturns() {
+        Computer server = at(Site.Nat.NONE);
+        Computer bob = at(Site.Nat.SYMMETRIC).invitedBy(server);
+        internet.run(10);
+        server.powerOff();
+        internet.run(60);
+        String invite = bob.program.invite(bob.publicAddress(), bob.addresses).toString();
+        assertFalse(invite.contains(MeshProgram.id(server.member).toHex()), "only the inviter has a full id");
+        at(Site.Nat.SYMMETRIC).invitedBy(bob);
+        internet.run(60);
+        server.start();
+        assertConnectedAfter(60);
+    }
+
+    @Test
     void aMemberBehindNatInvitesThroughItsPublicNeighbour() {
         Computer bob = at(Site.Nat.SYMMETRIC).invitedBy(at(Site.Nat.NONE));
         internet.run(10);
