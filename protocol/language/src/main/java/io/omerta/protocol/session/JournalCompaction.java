@@ -34,7 +34,29 @@ public final class JournalCompaction {
             Remainder earlier = Remainder.parse(entry);
             steps.add(new Step(entry, turn.touched, earlier == null ? remainder(turn, host.numbers()) : earlier));
         }
-        return rewritten(steps, kept(steps, host.liveSessions()));
+        Set<SessionKey> kept = kept(steps, host.liveSessions());
+        dropForgottenSessions(steps, kept, setup.limits().finishedMax());
+        return rewritten(steps, kept);
+    }
+
+    /** A host remembers only the last ended sessions. Those before the end of the journal and before each kept input suffice. */
+    private static void dropForgottenSessions(List<Step> steps, Set<SessionKey> kept, int rememberedMax) {
+        int room = rememberedMax;
+        for (int i = steps.size() - 1; i >= 0; i--) {
+            Step step = steps.get(i);
+            Remainder all = step.remainder();
+            int ended = all.ended().size();
+            if (step.touched().stream().anyMatch(kept::contains)) {
+                room = rememberedMax;
+            } else if (ended <= room) {
+                room -= ended;
+            } else {
+                Remainder last =
+                        new Remainder(all.numbers(), all.blocks(), all.ended().subList(ended - room, ended));
+                steps.set(i, new Step(step.entry(), step.touched(), last));
+                room = 0;
+            }
+        }
     }
 
     private static Remainder remainder(Turn turn, long numbers) {

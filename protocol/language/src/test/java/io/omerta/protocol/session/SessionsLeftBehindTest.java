@@ -56,7 +56,7 @@ class SessionsLeftBehindTest {
         }
     }
 
-    private static SessionHost.Setup setup() {
+    static SessionHost.Setup setup() {
         SimulatedIdentities identities = new SimulatedIdentities(1);
         NodeIdentity self =
                 new NodeIdentity(identities.signer(0), new Sha256Hasher(), identities.verifier(), ByteString.EMPTY);
