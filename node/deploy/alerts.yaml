@@ -32,3 +32,11 @@ groups:
         for: 5m
         labels: {severity: warning}
         annotations: {summary: "the ledger of {{ $labels.instance }} is outgrowing its heap; see omerta node status"}
+      - alert: OmertaLedgerInvariant
+        expr: omerta_ledger_invariant_broken == 1
+        labels: {severity: critical}
+        annotations: {summary: "the ledger of {{ $labels.instance }} breaks the invariant {{ $labels.invariant }}; see omerta node status"}
+      - alert: OmertaCompaction
+        expr: increase(omerta_compaction_failures_total[2h]) > 0
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} could not compact its journal; omerta node status says why"}

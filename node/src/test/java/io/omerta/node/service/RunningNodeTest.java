@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -145,17 +146,17 @@ class RunningNodeTest {
     }
 
     @Test
-    void theJournalIsCompactedWhenItIsLongAndLeadsToTheSameChain() throws IOException {
+    void aStartLeavesALongJournalAsItIs() throws IOException {
         NodeFolder folder = made("node");
         try (RunningNode node = start(folder, config(), 0)) {
             for (int i = 0; i < 50; i++) {
                 appendBlock(node);
             }
         }
-        long before = Files.size(folder.journal());
+        byte[] before = Files.readAllBytes(folder.journal());
         try (RunningNode node = start(folder, config().with(ConfigKey.JOURNAL_BYTES, 1_000L), 0)) {
             assertEquals(50, height(node));
-            assertTrue(Files.size(folder.journal()) < before, before + " bytes before");
+            assertArrayEquals(before, Arrays.copyOf(Files.readAllBytes(folder.journal()), before.length));
         }
     }
 

@@ -1,29 +1,22 @@
 package io.omerta.protocol.peer;
 
+import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.LazyEntries;
+import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.session.JournalCompaction;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongConsumer;
 
 /**
- * Drops the inputs of ended sessions from the beginning of a journal, with memory for what is kept and little more. Unlike {@link
- * Peer#compacted} it takes no restart for granted: what a running peer has written since may follow the result.
+ * Compacts everything in a journal but the ledger, with memory for what is kept and little more. Unlike {@link Peer#compacted} it
+ * assumes no restart: what a running peer has written since may follow the result. {@link LedgerSnapshot} does the same for the ledger.
  */
 public final class JournalThinning {
     private static final long BATCH_BYTES = 8 << 20;
 
     private final Peer.Setup setup;
     private final long batchBytes;
-    private final List<byte[]> others = new ArrayList<>();
-    private List<byte[]> sessions = new ArrayList<>();
-
-    /** The last entry of the member list, which replaces the earlier ones. */
-    private List<byte[]> members = List.of();
-
-    private long otherBytes;
-    private long keptBytes;
-    private long newBytes;
 
     /** @param setup of the peer, used by nobody else meanwhile */
     public JournalThinning(Peer.Setup setup) {
@@ -35,64 +28,56 @@ public final class JournalThinning {
         this.batchBytes = batchBytes;
     }
 
-    /**
-     * Takes the next entry.
-     *
-     * @throws IllegalArgumentException if it was written by a later version of the program
-     */
-    public void add(byte[] entry) {
-        if (PeerJournal.Part.MEMBERS.wrote(entry)) {
-            members = List.of(entry);
-            return;
-        }
-        List<byte[]> ofSession = PeerJournal.split(List.of(entry)).sessions();
-        if (ofSession.isEmpty()) {
-            others.add(entry);
-            otherBytes += entry.length;
-            return;
-        }
-        sessions.addAll(ofSession);
-        newBytes += entry.length;
-        // What is kept is taken again each time: so not before half as much has come.
-        if (newBytes >= Math.max(batchBytes, keptBytes / 2)) {
-            thin();
-        }
+    /** The ledger's entries, unchanged and not copied. */
+    public static List<byte[]> ledgerOf(List<byte[]> journal) {
+        return LazyEntries.filter(journal, PeerJournal.Part.MONEY::wrote);
     }
 
     /**
-     * Thins a whole journal. Entries of money are not copied: if they are lazy, they take no memory.
+     * The other entries, without the inputs of ended sessions and without expired gossip.
      *
-     * @param held is told {@link #heldBytes} as it changes, and may throw to give up
+     * @param held is told how many bytes of sessions are in memory, and may throw to give up
+     * @throws IllegalArgumentException if the journal was written by a later version of the program
      */
-    public List<byte[]> thinned(List<byte[]> journal, LongConsumer held) {
-        for (byte[] entry : journal) {
-            if (!PeerJournal.Part.MONEY.wrote(entry)) {
-                add(entry);
-                held.accept(heldBytes());
+    public List<byte[]> withoutLedger(List<byte[]> journal, long nowNanos, LongConsumer held) {
+        PeerJournal parts = PeerJournal.split(journal);
+        return new PeerJournal(
+                        sessions(parts.sessions(), held),
+                        gossip(parts.gossip(), nowNanos),
+                        SeenHead.withoutTheMiddle(parts.heads()),
+                        KeptBeacons.latest(parts.beacons()),
+                        List.of(),
+                        parts.raisedVersions(),
+                        parts.members())
+                .joined();
+    }
+
+    /** Not taken from the running peer, which also holds the proofs that its quota has kept out of the journal. */
+    private List<byte[]> gossip(List<byte[]> entries, long nowNanos) {
+        Peer peer = new Peer(setup, PeerObserver.none());
+        peer.on(nowNanos, new Input.Start(LazyEntries.map(entries, PeerJournal.Part.GOSSIP::entry)), new NoEffects());
+        return peer.gossip().checkpoint();
+    }
+
+    private List<byte[]> sessions(List<byte[]> entries, LongConsumer held) {
+        List<byte[]> kept = new ArrayList<>();
+        long keptBytes = 0;
+        long newBytes = 0;
+        for (byte[] entry : entries) {
+            kept.add(entry);
+            newBytes += entry.length;
+            // Each batch replays what is kept, so batches grow with it.
+            if (newBytes >= Math.max(batchBytes, keptBytes / 2)) {
+                kept = compacted(kept);
+                keptBytes = kept.stream().mapToLong(each -> each.length).sum();
+                newBytes = 0;
             }
+            held.accept(keptBytes + newBytes);
         }
-        return LazyEntries.concat(entries(), LazyEntries.filter(journal, PeerJournal.Part.MONEY::wrote));
+        return newBytes == 0 ? kept : compacted(kept);
     }
 
-    private void thin() {
-        sessions = JournalCompaction.compacted(new Peer(setup, PeerObserver.none()).sessionSetup(), sessions);
-        keptBytes = sessions.stream().mapToLong(entry -> entry.length).sum();
-        newBytes = 0;
-    }
-
-    /** Length of the entries that it holds now. */
-    public long heldBytes() {
-        return otherBytes + keptBytes + newBytes;
-    }
-
-    /** What stands for all entries so far. */
-    public List<byte[]> entries() {
-        if (newBytes > 0) {
-            thin();
-        }
-        List<byte[]> entries = new ArrayList<>(others);
-        entries.addAll(members);
-        sessions.forEach(entry -> entries.add(PeerJournal.Part.SESSIONS.entry(entry)));
-        return entries;
+    private List<byte[]> compacted(List<byte[]> sessions) {
+        return JournalCompaction.compacted(new Peer(setup, PeerObserver.none()).sessionSetup(), sessions);
     }
 }

@@ -33,6 +33,7 @@ import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One peer: its sessions, its gossip, the exchange of chains, and what it knows of others.
@@ -126,8 +127,21 @@ public final class Peer implements Machine {
 
     /** @param programs of the peer's transactions, which it may share with peers of its thread that have the same terms */
     public Peer(Setup setup, PeerObserver observer, UnaryOperator<NativeLibrary> senses, Programs programs) {
-        this.observer = observer;
-        this.parts = new PeerParts(setup, observer, senses, programs);
+        this(new PeerParts(setup, observer, senses, programs, null));
+    }
+
+    Peer(Setup setup, PeerObserver observer, ReplayedPeer.@Nullable Handover ledger) {
+        this(new PeerParts(
+                setup,
+                observer,
+                UnaryOperator.identity(),
+                Programs.of(setup.transactions(), setup.identity()),
+                ledger));
+    }
+
+    private Peer(PeerParts parts) {
+        this.observer = parts.observer;
+        this.parts = parts;
         this.chains = new ChainGossip(parts);
     }
 

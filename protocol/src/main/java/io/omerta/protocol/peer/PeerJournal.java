@@ -8,6 +8,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.SortedMap;
+import java.util.stream.IntStream;
 
 /**
  * The entries of a peer's journal, by the part that wrote them: one byte that says which, and the part's own entry.
@@ -38,10 +39,30 @@ record PeerJournal(
         VERSION(6),
         MEMBERS(7);
 
+        private static final Part[] ALL = values();
+
         private final byte tag;
 
         Part(int tag) {
             this.tag = (byte) tag;
+        }
+
+        private static Part of(byte[] entry) {
+            for (Part part : ALL) {
+                if (part.wrote(entry)) {
+                    return part;
+                }
+            }
+            throw new IllegalArgumentException("the journal has an entry that is not of this version of the program");
+        }
+
+        private List<byte[]> contents(List<byte[]> entries, byte[] tags) {
+            int[] own =
+                    IntStream.range(0, tags.length).filter(i -> tags[i] == tag).toArray();
+            return LazyEntries.of(own.length, i -> {
+                byte[] entry = entries.get(own[i]);
+                return Arrays.copyOfRange(entry, 1, entry.length);
+            });
         }
 
         boolean wrote(byte[] entry) {
@@ -82,26 +103,25 @@ record PeerJournal(
         return missing;
     }
 
-    /** @throws IllegalArgumentException if an entry is of no part, or of a later version */
+    /**
+     * Copies no entry, because a journal may be larger than the heap.
+     *
+     * @throws IllegalArgumentException if an entry is of no part, or of a later version
+     */
     static PeerJournal split(List<byte[]> entries) {
-        PeerJournal journal = new PeerJournal(
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>(),
-                new ArrayList<>(),
-                LazyEntries.map(
-                        LazyEntries.filter(entries, Part.MONEY::wrote),
-                        entry -> Arrays.copyOfRange(entry, 1, entry.length)),
-                new ArrayList<>(),
-                new ArrayList<>());
-        for (byte[] entry : entries) {
-            if (Part.MONEY.wrote(entry)) {
-                continue; // they may be larger than the heap
-            }
-            byte[] content = new byte[Math.max(0, entry.length - 1)];
-            System.arraycopy(entry, Math.min(1, entry.length), content, 0, content.length);
-            journal.of(entry.length == 0 ? 0 : entry[0]).add(content);
+        List<byte[]> all = LazyEntries.copyOf(entries);
+        byte[] tags = new byte[all.size()];
+        for (int i = 0; i < tags.length; i++) {
+            tags[i] = Part.of(all.get(i)).tag;
         }
+        PeerJournal journal = new PeerJournal(
+                Part.SESSIONS.contents(all, tags),
+                Part.GOSSIP.contents(all, tags),
+                Part.HEADS.contents(all, tags),
+                Part.BEACONS.contents(all, tags),
+                Part.MONEY.contents(all, tags),
+                Part.VERSION.contents(all, tags),
+                Part.MEMBERS.contents(all, tags));
         if (journal.versions.stream().anyMatch(version -> version.length != 1 || version[0] > VERSION)) {
             throw new IllegalArgumentException("the journal was written by a later version of the program");
         }
@@ -115,20 +135,6 @@ record PeerJournal(
 
     static byte[] versionEntry() {
         return Part.VERSION.entry(new byte[] {VERSION});
-    }
-
-    private List<byte[]> of(int tag) {
-        return switch (tag) {
-            case 1 -> sessions;
-            case 2 -> gossip;
-            case 3 -> heads;
-            case 4 -> beacons;
-
-            case 6 -> versions;
-            case 7 -> members;
-            default -> throw new IllegalArgumentException(
-                    "the journal has an entry that is not of this version of the program");
-        };
     }
 
     /** The entries of all parts, as the journal has them. The parts need not keep their order among each other. */

@@ -48,7 +48,12 @@ final class PeerParts {
     final ReserveGuard reserve;
     final Recovery recovery;
 
-    PeerParts(Peer.Setup setup, PeerObserver observer, UnaryOperator<NativeLibrary> senses, Programs programs) {
+    PeerParts(
+            Peer.Setup setup,
+            PeerObserver observer,
+            UnaryOperator<NativeLibrary> senses,
+            Programs programs,
+            ReplayedPeer.@Nullable Handover ledger) {
         NodeIdentity identity = setup.identity();
         PeerLimits limits = setup.limits();
         List<ResultForm> forms = ResultForms.of(setup.transactions());
@@ -73,7 +78,7 @@ final class PeerParts {
         this.v1 = new ProtocolV1(this);
         this.v2 = setup.money().isEmpty()
                 ? null
-                : new ProtocolV2(setup, setup.money().get(), reserve, observer);
+                : new ProtocolV2(setup, setup.money().get(), reserve, observer, ledger);
         this.versions = v2 == null ? List.of(v1) : List.of(v1, v2);
         NativeLibrary natives = NativeLibrary.empty();
         Programs transactions = ShippedTransactions.withRoomForLocks(programs);

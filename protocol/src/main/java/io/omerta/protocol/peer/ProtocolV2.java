@@ -16,6 +16,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** Protocol v2 within a peer: connects its ledger to frames, the journal, timers and sessions. */
 final class ProtocolV2 implements ProtocolVersion {
@@ -38,6 +39,7 @@ final class ProtocolV2 implements ProtocolVersion {
     private final ReserveGuard reserve;
     private final ComputePort machines;
     private final long fromMillis;
+    private final int replayedEntries;
 
     /** Neighbours that have not said anything of money yet, and since when they are there. */
     private final TreeMap<PeerId, Long> silent = new TreeMap<>();
@@ -48,8 +50,14 @@ final class ProtocolV2 implements ProtocolVersion {
     private boolean isAnnouncing;
     private boolean isStarted;
 
-    ProtocolV2(Peer.Setup setup, MoneySetup money, ReserveGuard reserve, PeerObserver observer) {
-        this.node = new MoneyNode(setup.identity(), money, observer.ofMoney());
+    ProtocolV2(
+            Peer.Setup setup,
+            MoneySetup money,
+            ReserveGuard reserve,
+            PeerObserver observer,
+            ReplayedPeer.@Nullable Handover ledger) {
+        this.node = ledger == null ? new MoneyNode(setup.identity(), money, observer.ofMoney()) : ledger.node();
+        this.replayedEntries = ledger == null ? 0 : ledger.entries();
         this.members = new MemberNode(setup.identity());
         this.observer = observer;
         this.checkups = new Checkups(
@@ -168,7 +176,12 @@ final class ProtocolV2 implements ProtocolVersion {
 
     @Override
     public void start(PeerJournal journal, PeerTurn turn) {
-        node.start(journal.money(), turn.nowMillis());
+        if (replayedEntries == 0) {
+            node.start(journal.money(), turn.nowMillis());
+        } else {
+            node.replay(journal.money().subList(replayedEntries, journal.money().size()));
+            node.advance(turn.nowMillis());
+        }
         members.start(journal.members(), new MemberTurn(turn, node));
         isStarted = true;
         turn.startTimer(TICK_TIMER, MoneyNode.TICK_MILLIS);

@@ -56,10 +56,11 @@ class JournalThinningTest {
                         .orElse(0L));
     }
 
-    private static List<byte[]> thinned(PeerNode node, List<byte[]> journal, int cut) {
+    static List<byte[]> thinned(PeerNode node, List<byte[]> journal, int cut) {
         JournalThinning thinning = new JournalThinning(node.setup(), 20_000);
 
-        List<byte[]> entries = new ArrayList<>(thinning.thinned(journal.subList(0, cut), held -> {}));
+        List<byte[]> entries = new ArrayList<>(JournalThinning.ledgerOf(journal.subList(0, cut)));
+        entries.addAll(thinning.withoutLedger(journal.subList(0, cut), 0, held -> {}));
         entries.addAll(journal.subList(cut, journal.size()));
         return entries;
     }
@@ -128,6 +129,8 @@ class JournalThinningTest {
                 new JournalThinning(MoneyOfPeersTest.mesh().nodes.get(0).setup());
 
         assertThrows(
-                IllegalArgumentException.class, () -> thinning.add(PeerJournal.Part.VERSION.entry(new byte[] {5})));
+                IllegalArgumentException.class,
+                () -> thinning.withoutLedger(
+                        List.of(PeerJournal.Part.VERSION.entry(new byte[] {Byte.MAX_VALUE})), 0, held -> {}));
     }
 }

@@ -138,7 +138,7 @@ class MoneyOfPeersTest {
         List<byte[]> journal = node.journal.readAll();
         for (List<byte[]> shorter : List.of(
                 Peer.compacted(node.setup(), mesh.nowNanos, journal),
-                new JournalThinning(node.setup()).thinned(journal, bytes -> {}))) {
+                JournalThinningTest.thinned(node, journal, journal.size()))) {
             assertEquals(1, PeerJournal.split(shorter).members().size());
             node.journal.replace(shorter);
             node.run();

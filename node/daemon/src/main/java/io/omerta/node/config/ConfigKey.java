@@ -148,7 +148,7 @@ public record ConfigKey<T>(
             "journal.compact_above",
             "size",
             "64 MiB",
-            "Journal size above which finished sessions are dropped.",
+            "Size above which the journal is compacted whenever it has doubled.",
             false,
             Quantity::bytes);
 

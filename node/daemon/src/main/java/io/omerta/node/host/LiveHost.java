@@ -176,6 +176,31 @@ public final class LiveHost implements AutoCloseable {
         return answer;
     }
 
+    /** Like {@link #look}, at a moment when the journal holds exactly what the machine has appended. */
+    public <T> CompletableFuture<T> lookWhenSynced(Supplier<T> question) {
+        return look(() -> {
+            awaitSync();
+            held.release(durableEntries, carrier);
+            return question.get();
+        });
+    }
+
+    private void awaitSync() {
+        commit.write();
+        synchronized (lock) {
+            try {
+                while (phase != Phase.HALTED && durableEntries < appendedEntries) {
+                    lock.wait();
+                }
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            if (phase == Phase.HALTED || durableEntries < appendedEntries) {
+                throw new IllegalStateException(setup.name() + ": " + Rejection.NOT_RUNNING.label());
+            }
+        }
+    }
+
     /** The number of outgoing messages that wait for the journal to reach the disk. Fails as {@link #look} does. */
     public CompletableFuture<Integer> heldMessages() {
         return look(held::size);

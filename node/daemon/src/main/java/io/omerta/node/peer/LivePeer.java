@@ -9,6 +9,7 @@ import io.omerta.node.link.LinkListener;
 import io.omerta.node.recording.RecordedPorts;
 import io.omerta.node.recording.Recorder;
 import io.omerta.node.recording.Replay;
+import io.omerta.node.store.ScratchFiles;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.InMemoryJournal;
 import io.omerta.protocol.chain.Journal;
@@ -23,12 +24,12 @@ import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.peer.AddressBook;
 import io.omerta.protocol.peer.ChainRecovery;
-import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.Recall;
+import io.omerta.protocol.peer.ReplayedPeer;
 import io.omerta.protocol.peer.RestoredJournal;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
@@ -121,19 +122,25 @@ public final class LivePeer implements AutoCloseable {
             return new Replay.Subject(peer, peer::fingerprint);
         }
 
-        /** A journal that leads to the same state, without what had ended when it was last written: no clock is believed for that. */
-        public List<byte[]> compacted(List<byte[]> journal) {
-            return Peer.compacted(apart(), lastWrittenMillis(journal) * 1_000_000, journal);
-        }
-
-        /** For a journal that the peer is still writing. */
-        public JournalThinning thinning() {
-            return new JournalThinning(apart());
+        /** The same peer, with scratch files that can be closed. */
+        public Self using(ScratchFiles files) {
+            return new Self(
+                    identity,
+                    chain,
+                    terms,
+                    limits,
+                    believedMicros,
+                    rateMicros,
+                    provenMillis,
+                    choices,
+                    files.track(storage));
         }
 
         /** The time that a peer with this journal has written last. */
         public long lastWrittenMillis(List<byte[]> journal) {
-            return writtenMillis(past(journal));
+            try (ScratchFiles files = new ScratchFiles()) {
+                return writtenMillis(using(files).past(journal));
+            }
         }
 
         /** The peer as a journal has left it, to be looked at. */
@@ -145,7 +152,7 @@ public final class LivePeer implements AutoCloseable {
 
         /**
          * A journal that leads to the same chain, and to no session: what is left of a peer that may have forgotten something. As of
-         * when it was last written, like {@link #compacted}.
+         * when it was last written: no clock is trusted for that.
          */
         public List<byte[]> restored(List<byte[]> journal) {
             return RestoredJournal.of(apart(), lastWrittenMillis(journal) * 1_000_000, journal, List.of());
@@ -157,7 +164,7 @@ public final class LivePeer implements AutoCloseable {
         }
 
         /** For work on a journal: without a recording, neighbours or machines. */
-        private Peer.Setup apart() {
+        public Peer.Setup apart() {
             return setup(
                     RecordedPorts.unrecorded(), new PeerNumbers(identity.peerId(), NUMBERS_MAX), NoMachines.INSTANCE);
         }
@@ -227,7 +234,7 @@ public final class LivePeer implements AutoCloseable {
      * @param peer acts, or is what the past has left, for others to look at
      * @param recollection runs in place of the peer, or null
      */
-    private record Life(Peer peer, LiveHost host, @Nullable ChainRecovery recollection) {
+    private record Life(Peer peer, LiveHost host, @Nullable ChainRecovery recollection, ScratchFiles files) {
         <T> T answer(Function<Peer, T> question) {
             synchronized (peer) {
                 return question.apply(peer);
@@ -248,6 +255,12 @@ public final class LivePeer implements AutoCloseable {
 
     /** Held while the peer begins to act: it cannot end meanwhile. */
     private final Object beginning = new Object();
+
+    /** Completes when the acting peer has taken over from the listening one. */
+    private final CompletableFuture<Void> acts = new CompletableFuture<>();
+
+    /** Whether the listening peer must not be read any more; guarded by that peer. */
+    private boolean isPastRetired;
 
     private volatile Life life;
     private volatile @Nullable Link link;
@@ -289,22 +302,31 @@ public final class LivePeer implements AutoCloseable {
     }
 
     private Life acting() {
+        return acting(setup -> new Peer(setup, book), new ScratchFiles());
+    }
+
+    private Life acting(Function<Peer.Setup, Peer> create, ScratchFiles files) {
         if (self.terms().metered() != null) {
             append(Peer.journalOfMoney(ports.journal().readAll(), self.believedMicros(), nowMillis()));
         }
         Recorder recorder = ports.recorder();
         RecordedPorts recorded = recorder == null ? RecordedPorts.unrecorded() : recorder.ports();
-        Peer peer = new Peer(self.setup(recorded, numbers, ports.compute()), book);
+        Peer peer = create.apply(self.using(files).setup(recorded, numbers, ports.compute()));
         Machine machine = recorder == null ? peer : recorder.recorded(peer, peer::fingerprint);
-        return new Life(peer, host(ports.clock(), ports.journal(), ports.listener(), machine), null);
+        return new Life(peer, host(ports.clock(), ports.journal(), ports.listener(), machine), null, files);
     }
 
     private Life listening(Caution caution) {
-        Peer past = new Peer(unrecorded(), PeerObserver.none());
-        past.on(ports.clock().wallNanos(), new Input.Start(ports.journal().readAll()), new NoEffects());
+        ScratchFiles files = new ScratchFiles();
+        ReplayedPeer replayed = new ReplayedPeer(
+                unrecorded(files),
+                book.ofMoney(),
+                ports.clock().wallNanos(),
+                ports.journal().readAll());
+        Peer past = replayed.peer();
         ChainRecovery recollection = new ChainRecovery(
                 ChainRecovery.Setup.of(
-                        unrecorded(),
+                        unrecorded(files),
                         past,
                         nowMillis(),
                         caution.isCopy(),
@@ -318,7 +340,7 @@ public final class LivePeer implements AutoCloseable {
         HostListener listener = new HostListener() {
             @Override
             public void emitted(String event, byte[] detail) {
-                Thread next = new Thread(() -> conclude(recollection, caution), "peer begins");
+                Thread next = new Thread(() -> conclude(recollection, replayed, caution), "peer begins");
                 next.setDaemon(true);
                 next.start();
             }
@@ -330,11 +352,11 @@ public final class LivePeer implements AutoCloseable {
         };
         // It only measures how long it waits, and the clock may be set meanwhile.
         return new Life(
-                past, host(ports.clock().steady(), new InMemoryJournal(), listener, recollection), recollection);
+                past, host(ports.clock().steady(), new InMemoryJournal(), listener, recollection), recollection, files);
     }
 
-    private Peer.Setup unrecorded() {
-        return self.setup(RecordedPorts.unrecorded(), numbers, NoMachines.INSTANCE);
+    private Peer.Setup unrecorded(ScratchFiles files) {
+        return self.using(files).setup(RecordedPorts.unrecorded(), numbers, NoMachines.INSTANCE);
     }
 
     private LiveHost host(HostClock clock, Journal journal, HostListener listener, Machine machine) {
@@ -353,7 +375,7 @@ public final class LivePeer implements AutoCloseable {
     }
 
     /** The neighbours have told what they know. */
-    private void conclude(ChainRecovery recollection, Caution caution) {
+    private void conclude(ChainRecovery recollection, ReplayedPeer replayed, Caution caution) {
         life.host().close();
         if (recollection.state() == ChainRecovery.State.FORKED) {
             caution.forked().accept(recollection);
@@ -362,29 +384,53 @@ public final class LivePeer implements AutoCloseable {
         try {
             synchronized (beginning) {
                 if (!ended) {
-                    begin(recollection);
+                    begin(recollection, replayed);
                     caution.begun().accept(recollection);
                 }
             }
         } catch (RuntimeException | Error e) { // there is no other thread that would tell
+            acts.completeExceptionally(e);
             ports.listener().failed(e);
         }
     }
 
-    private void begin(ChainRecovery recollection) {
+    private void begin(ChainRecovery recollection, ReplayedPeer replayed) {
+        Life past = life;
+        // A recording is replayed from the journal alone, so it has to begin that way.
+        boolean handsOver = !recollection.isCopy()
+                && ports.recorder() == null
+                && replayed.canHandOverAt(ports.clock().wallNanos());
+        if (handsOver) {
+            retire(past);
+            append(replayed.unwritten());
+        }
         if (recollection.isCopy()) {
-            List<byte[]> journal = ports.journal().readAll();
-            ports.journal()
-                    .replace(RestoredJournal.of(unrecorded(), ports.clock().wallNanos(), journal, recollection));
+            try (ScratchFiles files = new ScratchFiles()) {
+                List<byte[]> journal = ports.journal().readAll();
+                ports.journal()
+                        .replace(RestoredJournal.of(
+                                unrecorded(files), ports.clock().wallNanos(), journal, recollection));
+            }
         } else {
             append(Peer.journalOfSigned(recollection.statements(), nowMillis()));
         }
-        Life next = acting();
+        Life next = handsOver ? acting(setup -> replayed.successor(setup, book), past.files()) : acting();
         synchronized (this) {
             life = next;
             neighbours.forEach(peer -> tell(new PeerCommand.NeighbourJoined(peer).toInput()));
             waiting.forEach(this::tell);
             waiting.clear();
+        }
+        acts.complete(null);
+        if (!handsOver) {
+            retire(past);
+            past.files().close();
+        }
+    }
+
+    private void retire(Life past) {
+        synchronized (past.peer()) {
+            isPastRetired = true;
         }
     }
 
@@ -469,10 +515,27 @@ public final class LivePeer implements AutoCloseable {
     public <T> CompletableFuture<T> look(Function<Peer, T> question) {
         Life now = life;
         CompletableFuture<T> answer = now.host().look(() -> now.answer(question));
-        // Between listening and acting no host runs, but there is still the past.
         return now.recollection() == null
                 ? answer
-                : answer.handle((given, failure) -> failure == null ? given : now.answer(question));
+                : answer.exceptionallyCompose(failure -> lookWithoutHost(now, question));
+    }
+
+    /** Between listening and acting no host runs. */
+    private <T> CompletableFuture<T> lookWithoutHost(Life past, Function<Peer, T> question) {
+        synchronized (past.peer()) {
+            if (!isPastRetired) {
+                return CompletableFuture.completedFuture(question.apply(past.peer()));
+            }
+        }
+        return acts.thenCompose(begun -> look(question));
+    }
+
+    /** See {@link LiveHost#lookWhenSynced}. Fails while the peer listens. */
+    public <T> CompletableFuture<T> lookWhenSynced(Function<Peer, T> question) {
+        Life now = life;
+        return now.recollection() == null
+                ? now.host().lookWhenSynced(() -> now.answer(question))
+                : CompletableFuture.failedFuture(new IllegalStateException("the peer does not act yet"));
     }
 
     public LinkTraffic traffic() {
@@ -493,6 +556,7 @@ public final class LivePeer implements AutoCloseable {
     @Override
     public void close() {
         end().close();
+        life.files().close();
         disconnect();
     }
 
@@ -513,6 +577,7 @@ public final class LivePeer implements AutoCloseable {
     /** Stops at once, as in a crash. */
     public void halt() {
         end().halt();
+        life.files().close();
         disconnect();
     }
 

@@ -1,82 +1,266 @@
 package io.omerta.node.service;
 
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.host.HostClock;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
+import io.omerta.node.store.CompactionStep;
 import io.omerta.node.store.FileJournal;
+import io.omerta.node.store.JournalException;
+import io.omerta.node.store.ScratchFiles;
 import io.omerta.node.store.ShrinkingJournal;
+import io.omerta.protocol.host.LazyEntries;
+import io.omerta.protocol.peer.JournalThinning;
+import io.omerta.protocol.peer.Peer;
+import java.io.IOException;
+import java.time.Duration;
 import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
-/** Keeps the journal of a node so short that the next start has memory for it. */
-final class JournalCare implements ShrinkingJournal.Listener {
-    /** Compacting takes some times as much memory as what is kept is long. */
-    private static final int HEAP_PARTS = 8;
+/** Decides when a running node compacts its journal, does it on a thread of its own, and turns failures into warnings. */
+final class JournalCare implements AutoCloseable {
+    private static final Duration POLL = Duration.ofSeconds(1);
 
-    /** More than the largest supported ledger needs. A longer journal is compacted whatever the configuration says. */
-    private static final long LONG_BYTES = 1_200L << 20;
+    /** A node that has just started first catches up, and forgets the locks that expired meanwhile. */
+    private static final Duration SETTLING = Duration.ofMinutes(2);
 
+    private static final Duration RETRY = Duration.ofHours(1);
+
+    /** A longer journal could become full before a running node has compacted it. */
+    private static final long NEARLY_FULL_BYTES = ShrinkingJournal.FULL_BYTES - (100 << 20);
+
+    /** The disk warning comes so much before a compaction can fail. */
+    private static final long DISK_MARGIN_BYTES = 512 << 20;
+
+    private final ShrinkingJournal journal;
     private final Supplier<LivePeer.Self> self;
-    private final long bytesMax;
+    private final long thresholdBytes;
+    private final LongSupplier freeBytes;
+    private final HostClock clock;
     private final EventLog log;
+    private final CountDownLatch closed = new CountDownLatch(1);
+    private final AtomicLong compactions = new AtomicLong();
+    private final AtomicLong failures = new AtomicLong();
+    private volatile Optional<String> failure = Optional.empty();
+    private volatile long pauseNanos;
+    private volatile CompletableFuture<Void> ended = CompletableFuture.completedFuture(null);
 
     /** @param self gives the peer with a verifier of its own each time, for use on another thread */
-    JournalCare(Supplier<LivePeer.Self> self, long bytesMax, EventLog log) {
+    JournalCare(
+            FileJournal file,
+            Supplier<LivePeer.Self> self,
+            long thresholdBytes,
+            LongSupplier freeBytes,
+            HostClock clock,
+            EventLog log) {
+        this.journal = new ShrinkingJournal(file, thresholdBytes, freeBytes);
         this.self = self;
-        this.bytesMax = Math.min(bytesMax, LONG_BYTES);
+        this.thresholdBytes = thresholdBytes;
+        this.freeBytes = freeBytes;
+        this.clock = clock;
         this.log = log;
     }
 
-    /** Drops all that has ended if the journal is long, and gives one that drops ended sessions while the node runs. */
-    ShrinkingJournal begin(FileJournal journal) {
-        long before = journal.bytes();
-        if (before > bytesMax) {
-            log.info("compacting the journal", "bytes", "" + before);
-            journal.replace(self.get().compacted(thinned(journal.snapshot(), Long.MAX_VALUE)));
-            shortened(before, journal.bytes());
+    ShrinkingJournal journal() {
+        return journal;
+    }
+
+    /** The only compaction at a start: without it, a node that has stopped with a full journal could never run again. */
+    void makeRoom() {
+        if (journal.bytes() > NEARLY_FULL_BYTES) {
+            log.info("compacting the journal, which is nearly full", "bytes", "" + journal.bytes());
+            compactStopped();
         }
-        return new ShrinkingJournal(
-                journal, bytesMax, snapshot -> thinned(snapshot, spareBytes()), JournalCare::inBackground, this);
     }
 
-    private static long spareBytes() {
-        return Runtime.getRuntime().maxMemory() / HEAP_PARTS;
+    /** Compacts as of the last entry, since no neighbour has confirmed the clock. */
+    void compactStopped() {
+        try (ScratchFiles files = new ScratchFiles();
+                ShrinkingJournal.Draft draft = journal.draft(this::report)) {
+            LivePeer.Self own = self.get().using(files);
+            List<byte[]> all = draft.replaced();
+            List<byte[]> thinned = LazyEntries.concat(
+                    new JournalThinning(own.apart()).withoutLedger(all, 0, bytes -> {}), JournalThinning.ledgerOf(all));
+            draft.add(Peer.compacted(own.apart(), 1_000_000 * own.lastWrittenMillis(thinned), thinned));
+            draft.commit();
+        } catch (JournalException e) {
+            fail(e);
+        }
     }
 
-    /** @param heldBytesMax a node that runs does not risk its memory for this */
-    private List<byte[]> thinned(FileJournal.Snapshot snapshot, long heldBytesMax) {
-        return self.get().thinning().thinned(snapshot.entries(), heldBytes -> {
-            if (heldBytes > heldBytesMax) {
-                throw new IllegalStateException("more than " + (heldBytesMax >> 20) + " MiB of it are in use at once; "
-                        + "restart the node soon, with OMERTA_JAVA_OPTS=-Xmx"
-                        + (4 * Runtime.getRuntime().maxMemory() >> 20) + "m");
-            }
+    /** @param isLedgerSound is asked between two inputs; a ledger that is not keeps its history */
+    AutoCloseable watch(LivePeer peer, Predicate<Peer> isLedgerSound) {
+        long startBytes = journal.bytes();
+        ended = CompletableFuture.runAsync(() -> run(peer, isLedgerSound, startBytes), task -> {
+            Thread thread = new Thread(task, "journal compaction");
+            thread.setDaemon(true);
+            thread.start();
         });
+        return this;
     }
 
-    private static void inBackground(Runnable task) {
-        Thread thread = new Thread(task, "journal shrinks");
-        thread.setDaemon(true);
-        thread.start();
+    private void run(LivePeer peer, Predicate<Peer> isLedgerSound, long startBytes) {
+        long settledNanos = after(SETTLING);
+        long retryNanos = after(Duration.ZERO);
+        boolean lackedRoom = false;
+        while (awaitPoll()) {
+            if (peer.listening().isPresent()) {
+                settledNanos = after(SETTLING);
+            } else if (journal.isDue()
+                    && (hasCome(settledNanos) || journal.bytes() - startBytes > thresholdBytes)
+                    && (hasCome(retryNanos) || (lackedRoom && journal.hasRoom()))) {
+                lackedRoom = !journal.hasRoom();
+                retryNanos = after(compact(peer, isLedgerSound) ? Duration.ZERO : RETRY);
+            }
+        }
     }
 
-    @Override
-    public void shortened(long fromBytes, long toBytes) {
-        log.info("journal compacted", "from bytes", "" + fromBytes, "to bytes", "" + toBytes);
-        warning(toBytes).ifPresent(log::warn);
+    private long after(Duration time) {
+        return clock.elapsedNanos() + time.toNanos();
     }
 
-    /** Asks for a restart in time, because only a start drops expired statements. */
-    static Optional<String> warning(long journalBytes) {
-        return journalBytes <= LONG_BYTES
+    private boolean hasCome(long nanos) {
+        return clock.elapsedNanos() - nanos >= 0;
+    }
+
+    private boolean awaitPoll() {
+        try {
+            return !closed.await(POLL.toNanos(), TimeUnit.NANOSECONDS);
+        } catch (InterruptedException e) {
+            return false;
+        }
+    }
+
+    /** Compacts now, and returns whether the journal was replaced. */
+    boolean compact(LivePeer peer, Predicate<Peer> isLedgerSound) {
+        long before = journal.bytes();
+        try {
+            try {
+                replace(peer, isLedgerSound);
+                failure = Optional.empty();
+            } catch (Compaction.MismatchException e) {
+                fail("the journal keeps the ledger's whole history, because in its checkpoint " + e.getMessage()
+                        + "; nothing is lost, but please report this defect");
+                replace(peer, unsound -> false);
+            }
+        } catch (RuntimeException | VirtualMachineError e) { // a read error in a mapped file is an InternalError
+            if (!isClosed()) {
+                fail(e);
+            }
+            return false;
+        } finally {
+            if (before > FileJournal.COPIED_BYTES_MAX) {
+                System.gc(); // only this unmaps a deleted file, and so frees its disk space
+            }
+        }
+        compactions.incrementAndGet();
+        log.info(
+                "journal compacted",
+                "from bytes",
+                "" + before,
+                "to bytes",
+                "" + journal.bytes(),
+                "pause ms",
+                "" + pauseNanos / 1_000_000);
+        return true;
+    }
+
+    private void replace(LivePeer peer, Predicate<Peer> isLedgerSound) {
+        try (ScratchFiles files = new ScratchFiles();
+                Compaction compaction = peer.lookWhenSynced(paused -> begin(paused, isLedgerSound))
+                        .join()) {
+            compaction.finish(self.get().using(files).apart(), this::isClosed);
+        }
+    }
+
+    private Compaction begin(Peer peer, Predicate<Peer> isLedgerSound) {
+        long began = clock.elapsedNanos();
+        boolean keepsLedger = !isLedgerSound.test(peer);
+        Compaction compaction = Compaction.begin(journal.draft(this::report), peer, keepsLedger);
+        pauseNanos = clock.elapsedNanos() - began;
+        return compaction;
+    }
+
+    private void report(CompactionStep step) {
+        log.log(
+                ConfigKey.LogLevel.DEBUG,
+                "compacting the journal",
+                "draft",
+                step.name().toLowerCase(Locale.ROOT));
+    }
+
+    private void fail(Throwable thrown) {
+        if (thrown.getCause() != null) {
+            fail(thrown.getCause());
+        } else {
+            fail("the journal could not be compacted and is unchanged; the node will try again: "
+                    + (thrown instanceof IOException e
+                            ? FileTrouble.describe(e)
+                            : Objects.toString(thrown.getMessage(), thrown.toString())));
+        }
+    }
+
+    private void fail(String warning) {
+        failure = Optional.of(warning);
+        failures.incrementAndGet();
+        log.warn(warning);
+    }
+
+    List<String> warnings() {
+        return Stream.of(failure, diskWarning(freeBytes.getAsLong(), journal.bytes()), lengthWarning(journal.bytes()))
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    static Optional<String> diskWarning(long freeBytes, long journalBytes) {
+        long wanted = 2 * journalBytes + DISK_MARGIN_BYTES;
+        return freeBytes >= wanted
+                ? Optional.empty()
+                : Optional.of("the disk has only " + (freeBytes >> 20)
+                        + " MiB free, and the node stops when it is full; keep " + (wanted >> 20)
+                        + " MiB free for the journal and its compaction");
+    }
+
+    static Optional<String> lengthWarning(long journalBytes) {
+        return journalBytes <= ShrinkingJournal.FULL_BYTES / 5 * 4
                 ? Optional.empty()
                 : Optional.of("the journal has " + (journalBytes >> 20) + " MiB, and the node stops at "
                         + (ShrinkingJournal.FULL_BYTES >> 20)
-                        + " MiB; restart it before then to drop expired statements");
+                        + " MiB; the other warnings and the log say why it does not shrink");
     }
 
+    long compactions() {
+        return compactions.get();
+    }
+
+    long failures() {
+        return failures.get();
+    }
+
+    /** How long the peer stood still for the last compaction. */
+    long pauseNanos() {
+        return pauseNanos;
+    }
+
+    private boolean isClosed() {
+        return closed.getCount() == 0;
+    }
+
+    /** Cancels a compaction and waits for its draft to be gone. An interrupt would close the journal's channel. */
     @Override
-    public void failed(Throwable cause) {
-        log.warn("the journal cannot be compacted, and goes on as it is", "why", String.valueOf(cause.getMessage()));
+    public void close() {
+        closed.countDown();
+        ended.join();
     }
 }

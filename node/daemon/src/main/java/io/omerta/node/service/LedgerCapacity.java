@@ -12,11 +12,12 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
     /** A session takes 2.4 kB of the journal's 2 GiB, and the journal may double between compactions. */
     private static final double LOCKS_MAX = 400_000;
 
-    /** A node that starts holds its ledger twice: as it was while listening, and as it acts. */
+    /** A node holds its ledger twice while it verifies a checkpoint, and while it is restored. */
     private static final long BYTES_PER_LOCK = 2_300;
 
     private static final long BYTES_PER_ACCOUNT = 1_000;
     private static final double WARNING_SHARE = 0.8;
+    private static final double SECOND_COPY_SHARE_MAX = 1.25;
 
     static LedgerCapacity of(Peer peer) {
         long heapBytes = Runtime.getRuntime().maxMemory();
@@ -31,6 +32,11 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
         return Math.max(heapShare(), locks / LOCKS_MAX);
     }
 
+    /** Whether the heap has room for a second copy. */
+    boolean fitsTwice() {
+        return heapShare() <= SECOND_COPY_SHARE_MAX;
+    }
+
     private double heapShare() {
         return (locks * BYTES_PER_LOCK + accounts * BYTES_PER_ACCOUNT) / (heapBytes / 2.0);
     }
@@ -42,7 +48,7 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
         if (heapShare() < WARNING_SHARE) {
             return Optional.of(String.format(
                     Locale.ROOT,
-                    "the ledger holds %,d of the %,.0f locks that a journal supports; the network needs a shorter grace period (\"omerta node money --grace DAYS\")",
+                    "the ledger holds %,d of the %,.0f locks that a journal supports; members must make fewer payments and longer rentals, or found a new network with a shorter grace period (\"omerta node init --grace DAYS\")",
                     locks,
                     LOCKS_MAX));
         }

@@ -121,6 +121,7 @@ final class NodeAdmin implements AdminSocket.Handler {
                 "peers_connected",
                 mesh.peers().stream().filter(MeshStatus.Peer::connected).count());
         node.connectivity().lines().forEach(answer.putArray("connection")::add);
+        LedgerStatus.of(node).ifPresent(ledger -> answer.put("ledger", ledger.summary()));
         answer.put("chain_height", chain.height());
         answer.put("sessions_open", node.peer().book().open());
         answer.put("accusations_proved", node.peer().book().proofs());

@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.rent.api.RentalServices;
+import io.omerta.protocol.money.Invariant;
 import io.omerta.protocol.peer.Traffic;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;
@@ -20,6 +21,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.DoubleSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.ToLongBiFunction;
+import java.util.stream.Stream;
 
 /** What a node counts and measures of itself. */
 final class NodeMetrics {
@@ -41,9 +43,11 @@ final class NodeMetrics {
                 .register(registry);
     }
 
-    void watch(LongSupplier journalBytes, RentalServices office) {
+    void watch(RentalServices office) {
         build();
         traffic();
+        invariants(node.invariants());
+        journal(node.journalCare());
         CounterWithCallback.builder()
                 .name("omerta_tunnel_bytes")
                 .help("Bytes through the tunnels of VMs, rented or provided")
@@ -73,7 +77,6 @@ final class NodeMetrics {
                 "omerta_ledger_capacity_ratio",
                 "Size of the ledger, as a share of what the heap supports",
                 this::ledgerShare);
-        gauge("omerta_journal_bytes", "Length of the journal", journalBytes::getAsLong);
         gauge("omerta_disk_free_bytes", "Free space on the disk of the node's folder", this::freeBytes);
         gauge("omerta_peers_connected", "Peers that can be reached", () -> node.meshStatus().peers().stream()
                 .filter(MeshStatus.Peer::connected)
@@ -117,6 +120,26 @@ final class NodeMetrics {
                 .labelNames("transaction", "role", "state")
                 .callback(each -> sessions().forEach((labels, count) -> each.call(count, labels.split(" "))))
                 .register(registry);
+    }
+
+    private void invariants(LedgerWatch watch) {
+        GaugeWithCallback.builder()
+                .name("omerta_ledger_invariant_broken")
+                .help("1 if a check since the start has found this invariant of the ledger broken")
+                .labelNames("invariant")
+                .callback(each -> Stream.of(Invariant.values())
+                        .forEach(invariant -> each.call(watch.isBroken(invariant) ? 1 : 0, invariant.key())))
+                .register(registry);
+    }
+
+    private void journal(JournalCare care) {
+        gauge("omerta_journal_bytes", "Length of the journal", care.journal()::bytes);
+        counter("omerta_compactions", "Compactions of the journal", care::compactions);
+        counter("omerta_compaction_failures", "Compactions that were skipped or given up", care::failures);
+        gauge(
+                "omerta_compaction_pause_seconds",
+                "How long the protocol engine paused for the last compaction",
+                () -> care.pauseNanos() / NANOS_PER_SECOND);
     }
 
     private void traffic() {

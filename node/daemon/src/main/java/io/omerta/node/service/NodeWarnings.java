@@ -20,6 +20,7 @@ final class NodeWarnings {
 
     static List<String> of(RunningNode node) {
         List<String> warnings = new ArrayList<>(new NodeRestore(node).warnings());
+        warnings.addAll(node.invariants().warnings());
         changedTerms(node)
                 .or(() -> missedSwitch(node))
                 .ifPresentOrElse(warnings::add, () -> warnings.addAll(differences(node)));
@@ -33,8 +34,9 @@ final class NodeWarnings {
         new NodeMembers(node).warning().ifPresent(warnings::add);
         warnings.addAll(node.names().warnings());
         node.look(peer -> missingWitnesses(peer, node)).ifPresent(warnings::add);
+        LedgerStatus.of(node).flatMap(LedgerStatus::warning).ifPresent(warnings::add);
         node.look(LedgerCapacity::of).warning().ifPresent(warnings::add);
-        JournalCare.warning(node.journalBytes()).ifPresent(warnings::add);
+        warnings.addAll(node.journalCare().warnings());
         node.unconfined().ifPresent(warnings::add);
         warnings.addAll(node.providerWarnings());
         new NodeSupply(node).warning().ifPresent(warnings::add);

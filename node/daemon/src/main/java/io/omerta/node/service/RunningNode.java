@@ -19,7 +19,6 @@ import io.omerta.node.rent.api.RentalServices;
 import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
-import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.node.supply.Steward;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.wallet.WrongClock;
@@ -74,7 +73,8 @@ public final class RunningNode implements AutoCloseable {
     private final Optional<String> unconfined;
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final Identity identity;
-    private final ShrinkingJournal journal;
+    private final JournalCare care;
+    private final LedgerWatch invariants;
     private final Beginning beginning;
     private final LivePeer peer;
     private final Succession succession;
@@ -91,6 +91,7 @@ public final class RunningNode implements AutoCloseable {
         this.config = start.config();
         this.log = start.log();
         this.clock = new GuardedClock(start.clock());
+        this.invariants = new LedgerWatch(log);
         this.names = start.folder().names();
         this.neighbours = new Neighbours(names, log, this::meetTwin);
         this.providing = new Providing(start, () -> config, names);
@@ -105,7 +106,14 @@ public final class RunningNode implements AutoCloseable {
             }
             this.identity = folder.identity(start.passphrase(), new SecureRandom());
             LivePeer.Self self = PeerSetup.self(folder, identity, config);
-            this.journal = new JournalCare(this::ownPeer, config.get(ConfigKey.JOURNAL_BYTES), log).begin(file);
+            this.care = new JournalCare(
+                    file,
+                    this::ownPeer,
+                    config.get(ConfigKey.JOURNAL_BYTES),
+                    () -> NodeExamination.freeBytes(folder),
+                    clock,
+                    log);
+            care.makeRoom();
             this.office = opened(RentalServices.open(providing.setup(neighbours), book));
             opened(providing.watch(office, book, this::stop));
             book.onFirst(PeerRefusal.ANOTHER_SELF.label(), this::doubt);
@@ -120,7 +128,7 @@ public final class RunningNode implements AutoCloseable {
                     "peer",
                     names.text(peer)));
             LivePeer.Ports ports = new LivePeer.Ports(
-                    journal,
+                    care.journal(),
                     config.get(ConfigKey.RECORDING) ? opened(PeerSetup.recorder(folder, config)) : null,
                     office,
                     clock,
@@ -145,6 +153,8 @@ public final class RunningNode implements AutoCloseable {
                     () -> acting.complete(null),
                     ended::end));
             NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
+            opened(invariants.watch(peer, LedgerWatch.PERIOD));
+            opened(care.watch(peer, invariants::check));
             new NodeMembers(this).follow();
             this.succession = new Succession(beganMillis, beginning.patience().copyMillis());
             this.gate = peer.connect(listener -> new ReturnGate<>(gateSetup(self), listener, this::openMesh));
@@ -160,7 +170,7 @@ public final class RunningNode implements AutoCloseable {
             this.community = opened(
                     new Community(peer, mesh, new NeighbourTerms(peer, mesh, neighbours, names, log), folder, log));
             book.findConflictsWith(this::conflict);
-            new NodeMetrics(registry, this).watch(journal::bytes, office);
+            new NodeMetrics(registry, this).watch(office);
             opened(new NameExchange(mesh, names, providing::unknownNames, log)
                     .start(identity.peerId(), config.get(ConfigKey.NAME), neighbours));
             config.get(ConfigKey.HTTP).ifPresent(where -> opened(NodeHttp.open(where, registry, this)));
@@ -249,8 +259,16 @@ public final class RunningNode implements AutoCloseable {
         return office.warnings();
     }
 
-    long journalBytes() {
-        return journal.bytes();
+    JournalCare journalCare() {
+        return care;
+    }
+
+    LedgerWatch invariants() {
+        return invariants;
+    }
+
+    PrometheusRegistry metrics() {
+        return registry;
     }
 
     Providing providing() {

@@ -13,7 +13,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
+import java.nio.file.attribute.BasicFileAttributes;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FileJournal implements Journal, Closeable {
     /** A longer file is not read into the heap, which may be smaller than it. */
-    private static final int COPIED_BYTES_MAX = 16 << 20;
+    public static final int COPIED_BYTES_MAX = 16 << 20;
 
     /** Records that are appended together go to the system in pieces of up to this length. */
     static final int GATHERED_BYTES_MAX = 64 << 10;
@@ -35,16 +35,14 @@ public final class FileJournal implements Journal, Closeable {
     private final ByteBuffer gathered = ByteBuffer.allocate(GATHERED_BYTES_MAX);
     private final Path file;
     private FileChannel channel;
-    private FileLock lock;
     private int checksum;
     private boolean failed;
     private boolean doubtful;
     private @Nullable SyncedMark mark;
 
-    private FileJournal(Path file, FileChannel channel, FileLock lock) {
+    private FileJournal(Path file, FileChannel channel) {
         this.file = file;
         this.channel = channel;
-        this.lock = lock;
     }
 
     /**
@@ -138,18 +136,25 @@ public final class FileJournal implements Journal, Closeable {
     }
 
     private static FileJournal locked(Path file) throws IOException {
+        Object before = fileKey(file);
         FileChannel channel =
                 FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
         try {
-            FileLock lock = channel.tryLock();
-            if (lock != null) {
-                return new FileJournal(file, channel, lock);
+            // A running node that compacts its journal releases the lock on the old file.
+            if (channel.tryLock() != null && (before == null || before.equals(fileKey(file)))) {
+                return new FileJournal(file, channel);
             }
         } catch (OverlappingFileLockException heldHere) {
             // The answer is the same whoever holds it.
         }
         channel.close();
         throw JournalException.inUse(file);
+    }
+
+    private static @Nullable Object fileKey(Path file) throws IOException {
+        return Files.exists(file)
+                ? Files.readAttributes(file, BasicFileAttributes.class).fileKey()
+                : null;
     }
 
     /** Finds the end of the journal; gives whether it is one of an earlier version. */
@@ -252,40 +257,23 @@ public final class FileJournal implements Journal, Closeable {
         return snapshot().entries();
     }
 
-    /** The entries that a journal had at one moment. For any thread, whatever is appended or replaced meanwhile. */
-    public interface Snapshot {
-        /** @throws JournalException if the file was damaged since it was opened */
-        void forEach(Consumer<byte[]> taker);
-
-        /** The same as a list. Those of a long file stay on disk until they are read. */
-        default List<byte[]> entries() {
-            List<byte[]> entries = new ArrayList<>();
-            forEach(entries::add);
-            return entries;
-        }
-    }
-
-    private record Content(Path file, ByteBuffer bytes) implements Snapshot {
-        @Override
-        public void forEach(Consumer<byte[]> taker) {
-            JournalScan scan = JournalScan.of(bytes, taker);
+    /** The bytes that a journal had at one moment. For any thread, whatever is appended or replaced meanwhile. */
+    record Snapshot(Path file, ByteBuffer bytes) {
+        /** Those of a long file stay on disk until they are read. */
+        List<byte[]> entries() {
+            EntryOffsets offsets = new EntryOffsets();
+            JournalScan scan = JournalScan.of(bytes, offsets);
             if (scan.damage() != null) {
                 throw JournalException.damaged(file, scan.goodBytes(), scan.entries(), scan.damage());
             }
-        }
-
-        @Override
-        public List<byte[]> entries() {
-            EntryOffsets offsets = new EntryOffsets();
-            forEach(offsets);
             return offsets.entriesOf(bytes);
         }
     }
 
-    public Snapshot snapshot() {
+    Snapshot snapshot() {
         requireUsable();
         try {
-            return new Content(file, content(channel));
+            return new Snapshot(file, content(channel));
         } catch (IOException e) {
             throw fail("read the journal", e);
         }
@@ -294,26 +282,79 @@ public final class FileJournal implements Journal, Closeable {
     /** Writes a second file and renames it, so that there is a whole journal under the name at every moment. */
     @Override
     public void replace(List<byte[]> entries) {
+        FileJournal draft = newDraft();
+        try {
+            draft.appendAll(entries);
+            replaceWith(draft, 0, step -> {});
+        } finally {
+            draft.discard();
+        }
+    }
 
+    /** An empty journal beside this one, to be {@linkplain #discard discarded} in the end. Its failures do not affect this one. */
+    FileJournal newDraft() {
         requireUsable();
         Path next = successor(file);
         try {
             Files.deleteIfExists(next);
-            FileJournal successor = locked(next);
-            boolean unused = successor.begin(false);
-            successor.appendAll(entries);
-            successor.sync();
-            if (mark != null) { // or after a crash the shorter journal would seem to lack its end
-                mark.write(Math.min(mark.read(), successor.bytes()));
-            }
-            DurableFile.rename(next, file);
-            release();
-            channel = successor.channel;
-            lock = successor.lock;
-            checksum = successor.checksum;
-            markSynced();
+            FileJournal draft = locked(next);
+            draft.checksum = JournalFormat.seed(JournalFormat.mark());
+            draft.gathered.put(JournalFormat.mark());
+            return draft;
         } catch (IOException e) {
-            throw fail("replace the journal", e);
+            throw JournalException.unopened(next, e);
+        }
+    }
+
+    /** Continues in a draft's file. After a failure before the rename, this journal is unchanged and usable. */
+    void replaceWith(FileJournal draft, long compactedBytes, Consumer<CompactionStep> progress) {
+        requireUsable();
+        draft.sync();
+        progress.accept(CompactionStep.COMPLETED);
+        try {
+            if (mark != null) {
+                mark.lowerTo(draft.bytes());
+            }
+            progress.accept(CompactionStep.MARKED);
+            DurableFile.rename(draft.file, file);
+        } catch (IOException e) {
+            boolean isUnchanged = e instanceof NoSuchFileException || Files.exists(draft.file);
+            throw (isUnchanged ? draft : this).fail("replace the journal", e);
+        }
+        // The draft takes the old file, and closes it.
+        FileChannel old = channel;
+        channel = draft.channel;
+        checksum = draft.checksum;
+        draft.channel = old;
+        progress.accept(CompactionStep.RENAMED);
+        try {
+            markSynced();
+            if (mark != null) {
+                mark.writeCompacted(compactedBytes);
+            }
+        } catch (IOException e) {
+            throw fail("record the length of the journal", e);
+        }
+        progress.accept(CompactionStep.DONE);
+    }
+
+    /** Closes a draft, and removes it unless it has become the journal. */
+    void discard() {
+        try {
+            channel.close();
+            Files.deleteIfExists(file);
+        } catch (IOException e) {
+            // The next draft or start removes it.
+        }
+    }
+
+    /** The length after the last compaction; 0 if it is unknown, or was that of another file. */
+    long compactedBytes() {
+        try {
+            long recorded = mark == null ? 0 : mark.readCompacted();
+            return recorded < 0 || recorded > bytes() ? 0 : recorded;
+        } catch (IOException e) {
+            throw JournalException.unopened(file, e);
         }
     }
 
@@ -330,15 +371,10 @@ public final class FileJournal implements Journal, Closeable {
     /** Releases the file. What was not synced may be lost with the next crash. */
     @Override
     public void close() throws IOException {
-        release();
+        channel.close();
         if (mark != null) {
             mark.close();
         }
-    }
-
-    private void release() throws IOException {
-        lock.release();
-        channel.close();
     }
 
     private void writeGathered() throws IOException {

@@ -20,11 +20,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Keeps a node's statements in a scratch file, with no heap for each. The journal has them too, but compaction moves its entries while
  * the node runs. The file is unlinked as soon as it is open, so no crash leaves it behind and no backup contains it; its space is freed
- * with this object. While it cannot be written, statements stay on the heap. Not thread-safe.
+ * when it is closed. While it cannot be written, or would take the last room from the journal, statements stay on the heap. Not thread-safe.
  *
  * <p>A slot holds a checksum and a statement. A handle is its offset and the statement's length, or the complement of a heap handle.
  */
-public final class FileStatementStore implements StatementStore {
+public final class FileStatementStore implements StatementStore, AutoCloseable {
     private static final int LENGTH_BITS = 16;
     private static final int LENGTH_MAX = (1 << LENGTH_BITS) - 1;
     private static final int SLOT_STEP_BYTES = 64;
@@ -43,6 +43,9 @@ public final class FileStatementStore implements StatementStore {
 
     private @Nullable RandomAccessFile file;
     private long endBytes;
+
+    /** The file may grow to this length before the free space is checked again. */
+    private long allowedBytes;
 
     FileStatementStore(Path folder, Opener opener) {
         this.folder = folder;
@@ -81,6 +84,12 @@ public final class FileStatementStore implements StatementStore {
         }
         ArrayDeque<Long> slots = freeSlots(statement.length);
         long offset = slots.isEmpty() ? endBytes : slots.element();
+        if (offset >= allowedBytes) {
+            if (folder.toFile().getUsableSpace() < ShrinkingJournal.RESERVE_BYTES) {
+                return ~heap.put(ByteString.ofOwned(statement));
+            }
+            allowedBytes = offset + ShrinkingJournal.CHECKED_BYTES;
+        }
         file.seek(offset);
         file.write(ByteBuffer.allocate(Integer.BYTES + statement.length)
                 .putInt(checksum(offset, statement))
@@ -120,6 +129,17 @@ public final class FileStatementStore implements StatementStore {
             heap.release(~handle);
         } else {
             freeSlots(length(handle)).add(handle >> LENGTH_BITS);
+        }
+    }
+
+    @Override
+    public void close() {
+        try {
+            if (file != null) {
+                file.close();
+            }
+        } catch (IOException e) {
+            // Nothing in it is needed any more.
         }
     }
 

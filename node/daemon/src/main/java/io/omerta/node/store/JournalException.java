@@ -57,7 +57,16 @@ public final class JournalException extends RuntimeException {
     static JournalException full(long bytes) {
         return new JournalException(
                 "the journal has reached its limit at " + (bytes >> 20)
-                        + " MiB; start the node again, which drops expired statements",
+                        + " MiB; start the node again, which compacts it",
+                -1,
+                true,
+                null);
+    }
+
+    static JournalException noRoom(long freeBytes, long neededBytes) {
+        return new JournalException(
+                "the disk has " + (freeBytes >> 20) + " MiB free, and a compaction needs " + ((neededBytes >> 20) + 1)
+                        + " MiB; free some space",
                 -1,
                 true,
                 null);

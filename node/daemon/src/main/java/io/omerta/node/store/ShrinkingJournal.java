@@ -2,75 +2,61 @@ package io.omerta.node.store;
 
 import io.omerta.protocol.chain.Journal;
 import io.omerta.protocol.host.LazyEntries;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.Executor;
-import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
+import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
- * A journal that is shortened while it is written. Another thread works on what was there when it had grown long; the writer puts
- * the result in its place at a later sync. Not for use by several threads, but for {@link #bytes}.
+ * A journal that one thread compacts while another appends. A {@link Draft} gets the entries that replace those up to its creation. Its
+ * commit adds all later ones and renames it; until then the journal does not depend on it.
  */
 public final class ShrinkingJournal implements Journal {
-    /** Is told on the writer's thread what has come of it. */
-    public interface Listener {
-        void shortened(long fromBytes, long toBytes);
-
-        /** The journal stays as it is, and goes on. */
-        void failed(Throwable cause);
-    }
-
     /** Nothing is appended to a longer journal. The last batch must still end below 2 GiB, or no start could open and compact it. */
     public static final long FULL_BYTES = 1_900L << 20;
 
+    /** Drafts and scratch files leave this much of the disk to the journal. */
+    static final long RESERVE_BYTES = 32 << 20;
+
+    /** They check the free space after this many bytes. */
+    static final long CHECKED_BYTES = 1 << 20;
+
     private final FileJournal file;
+    private final long thresholdBytes;
     private final long fullBytes;
-    private final long bytesMax;
-    private final Function<FileJournal.Snapshot, List<byte[]>> shortening;
-    private final Executor worker;
-    private final Listener listener;
-    private final List<byte[]> since = new ArrayList<>();
-    private @Nullable CompletableFuture<List<byte[]>> shorter;
-    private long dueBytes;
+    private final LongSupplier freeBytes;
+    private boolean hasDraft;
+    private volatile long compactedBytes;
     private volatile long bytes;
 
     /**
-     * @param bytesMax length from which it is shortened, and again whenever it has grown by half
-     * @param shortening gives entries that any later ones may follow
+     * @param thresholdBytes a shorter journal is not compacted
+     * @param freeBytes on the journal's disk
      */
-    public ShrinkingJournal(
-            FileJournal file,
-            long bytesMax,
-            Function<FileJournal.Snapshot, List<byte[]>> shortening,
-            Executor worker,
-            Listener listener) {
-        this(file, bytesMax, FULL_BYTES, shortening, worker, listener);
+    public ShrinkingJournal(FileJournal file, long thresholdBytes, LongSupplier freeBytes) {
+        this(file, thresholdBytes, FULL_BYTES, freeBytes);
     }
 
-    ShrinkingJournal(
-            FileJournal file,
-            long bytesMax,
-            long fullBytes,
-            Function<FileJournal.Snapshot, List<byte[]>> shortening,
-            Executor worker,
-            Listener listener) {
+    ShrinkingJournal(FileJournal file, long thresholdBytes, long fullBytes, LongSupplier freeBytes) {
         this.file = file;
+        this.thresholdBytes = thresholdBytes;
         this.fullBytes = fullBytes;
-        this.bytesMax = bytesMax;
-        this.shortening = shortening;
-        this.worker = worker;
-        this.listener = listener;
-        rest();
+        this.freeBytes = freeBytes;
+        measure();
     }
 
-    private void rest() {
-        shorter = null;
-        since.clear();
+    private void measure() {
         bytes = file.bytes();
-        dueBytes = bytes <= bytesMax / 3 * 2 ? bytesMax : bytes / 2 * 3;
+        compactedBytes = file.compactedBytes();
+    }
+
+    /** Whether it is above the threshold and has doubled since its last compaction, or has come halfway to being full. */
+    public boolean isDue() {
+        return bytes > Math.min(Math.max(thresholdBytes, 2 * compactedBytes), (compactedBytes + fullBytes) / 2);
+    }
+
+    /** Its length at the last sync. */
+    public long bytes() {
+        return bytes;
     }
 
     @Override
@@ -80,53 +66,118 @@ public final class ShrinkingJournal implements Journal {
 
     /** @throws JournalException if the journal is full */
     @Override
-    public void appendAll(List<byte[]> entries) {
+    public synchronized void appendAll(List<byte[]> entries) {
         if (bytes > fullBytes) {
             throw JournalException.full(bytes);
         }
         file.appendAll(entries);
-        if (shorter != null) {
-            entries.forEach(entry -> since.add(entry.clone()));
-        }
     }
 
     @Override
-    public void sync() {
+    public synchronized void sync() {
         file.sync();
         bytes = file.bytes();
-        if (shorter == null && bytes > dueBytes) {
-            FileJournal.Snapshot snapshot = file.snapshot();
-            shorter = CompletableFuture.supplyAsync(() -> shortening.apply(snapshot), worker);
-        } else if (shorter != null && shorter.isDone()) {
-            finish(shorter);
-        }
-    }
-
-    private void finish(CompletableFuture<List<byte[]>> done) {
-        Throwable failure = done.handle((entries, cause) -> cause).join();
-        if (failure == null) {
-            long before = bytes;
-            replace(LazyEntries.concat(done.join(), since));
-            listener.shortened(before, bytes);
-        } else {
-            rest();
-            listener.failed(Objects.requireNonNullElse(failure.getCause(), failure));
-        }
     }
 
     @Override
-    public List<byte[]> readAll() {
+    public synchronized List<byte[]> readAll() {
         return file.readAll();
     }
 
     @Override
-    public void replace(List<byte[]> entries) {
+    public synchronized void replace(List<byte[]> entries) {
+        requireNoDraft();
         file.replace(entries);
-        rest();
+        measure();
     }
 
-    /** Its length at the last sync. */
-    public long bytes() {
-        return bytes;
+    /** Whether a compaction may begin. Its draft, and the scratch file for verifying that, take about half the journal's length each. */
+    public boolean hasRoom() {
+        return freeBytes.getAsLong() >= bytes + RESERVE_BYTES;
+    }
+
+    /**
+     * Begins to replace all entries so far.
+     *
+     * @throws JournalException if the disk has no room
+     */
+    public synchronized Draft draft(Consumer<CompactionStep> progress) {
+        requireNoDraft();
+        if (!hasRoom()) {
+            throw JournalException.noRoom(freeBytes.getAsLong(), bytes + RESERVE_BYTES);
+        }
+        Draft draft = new Draft(file.snapshot(), file.newDraft(), progress);
+        hasDraft = true;
+        progress.accept(CompactionStep.CREATED);
+        return draft;
+    }
+
+    private void requireNoDraft() {
+        if (hasDraft) {
+            throw new IllegalStateException("the journal is being compacted");
+        }
+    }
+
+    /** The next journal, for one thread at a time. Its methods throw {@link JournalException}; it must be closed in any case. */
+    public final class Draft implements AutoCloseable {
+        private final FileJournal.Snapshot replaced;
+        private final FileJournal next;
+        private final Consumer<CompactionStep> progress;
+        private long uncheckedBytes = CHECKED_BYTES;
+
+        private Draft(FileJournal.Snapshot replaced, FileJournal next, Consumer<CompactionStep> progress) {
+            this.replaced = replaced;
+            this.next = next;
+            this.progress = progress;
+        }
+
+        /** The journal's entries when this draft was created. */
+        public List<byte[]> replaced() {
+            return replaced.entries();
+        }
+
+        public void add(List<byte[]> entries) {
+            next.appendAll(LazyEntries.map(entries, this::requireRoomFor));
+            progress.accept(CompactionStep.WRITTEN);
+        }
+
+        /** What was added, read back from the file. Reading fails like writing when the disk fills up, as a replay needs room too. */
+        public List<byte[]> written() {
+            return LazyEntries.map(next.readAll(), this::requireRoomFor);
+        }
+
+        private byte[] requireRoomFor(byte[] entry) {
+            uncheckedBytes += entry.length;
+            if (uncheckedBytes >= CHECKED_BYTES) {
+                uncheckedBytes = 0;
+                long free = freeBytes.getAsLong();
+                if (free < RESERVE_BYTES) {
+                    throw JournalException.noRoom(free, 2 * bytes + RESERVE_BYTES);
+                }
+            }
+            return entry;
+        }
+
+        /** Makes this the journal. */
+        public void commit() {
+            int replacedEntries = replaced().size();
+            long ownBytes = next.bytes();
+            next.sync();
+            progress.accept(CompactionStep.SYNCED);
+            synchronized (ShrinkingJournal.this) {
+                List<byte[]> all = file.readAll();
+                add(LazyEntries.of(all.size() - replacedEntries, i -> all.get(replacedEntries + i)));
+                file.replaceWith(next, ownBytes, progress);
+                measure();
+            }
+        }
+
+        @Override
+        public void close() {
+            next.discard();
+            synchronized (ShrinkingJournal.this) {
+                hasDraft = false;
+            }
+        }
     }
 }

@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.store.ShrinkingJournal;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
@@ -20,12 +21,11 @@ class LedgerCapacityTest {
     }
 
     @Test
-    void aLongJournalAsksForARestartButTheLargestLedgerAloneDoesNot() {
-        assertEquals(Optional.empty(), JournalCare.warning(400_000L * 2_400));
-        assertEquals(
-                Optional.of(
-                        "the journal has 1300 MiB, and the node stops at 1900 MiB; restart it before then to drop expired statements"),
-                JournalCare.warning(1_300L << 20));
+    void aLongJournalIsAWarningButTheLargestLedgerAloneIsNot() {
+        assertEquals(Optional.empty(), JournalCare.lengthWarning((400_000L * 2_400 + ShrinkingJournal.FULL_BYTES) / 2));
+        assertTrue(JournalCare.lengthWarning(1_600L << 20)
+                .orElseThrow()
+                .contains("1600 MiB, and the node stops at 1900 MiB"));
     }
 
     @Test
@@ -33,6 +33,6 @@ class LedgerCapacityTest {
         assertTrue(new LedgerCapacity(350_000, 20_000, 64L << 30)
                 .warning()
                 .orElseThrow()
-                .contains("grace period"));
+                .contains("omerta node init --grace"));
     }
 }

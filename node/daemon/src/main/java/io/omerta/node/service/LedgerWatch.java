@@ -1,0 +1,54 @@
+package io.omerta.node.service;
+
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.ops.EventLog;
+import io.omerta.node.peer.LivePeer;
+import io.omerta.protocol.money.Invariant;
+import io.omerta.protocol.money.InvariantViolation;
+import io.omerta.protocol.peer.Peer;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentSkipListMap;
+
+/** Checks the ledger's invariants at the start and every hour. A violation is a defect of the program; it is reported until the node stops. */
+final class LedgerWatch {
+    static final Duration PERIOD = Duration.ofHours(1);
+
+    private final EventLog log;
+
+    /** The first violation of each invariant. */
+    private final Map<Invariant, String> broken = new ConcurrentSkipListMap<>();
+
+    LedgerWatch(EventLog log) {
+        this.log = log;
+    }
+
+    AutoCloseable watch(LivePeer peer, Duration period) {
+        return new Recurring("ledger invariants", Duration.ZERO, period, () -> {
+            var unused = peer.look(this::check);
+        });
+    }
+
+    /** Checks now, between two inputs, and returns whether no invariant was ever broken. */
+    boolean check(Peer peer) {
+        peer.money().ifPresent(money -> money.books().checkInvariants().forEach(this::report));
+        return broken.isEmpty();
+    }
+
+    private void report(InvariantViolation violation) {
+        String warning = violation.message()
+                + "; the node goes on, but its balances may be wrong. Keep a copy of its journal, report this defect, and restart the node to rebuild the ledger";
+        if (broken.putIfAbsent(violation.invariant(), warning) == null) {
+            log.log(ConfigKey.LogLevel.ERROR, warning);
+        }
+    }
+
+    boolean isBroken(Invariant invariant) {
+        return broken.containsKey(invariant);
+    }
+
+    List<String> warnings() {
+        return List.copyOf(broken.values());
+    }
+}

@@ -1,0 +1,50 @@
+package io.omerta.node.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.node.service.JournalClub.Member;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class LedgerStatusIT {
+    private static LedgerStatus status(Member member) {
+        return LedgerStatus.of(member.peer.money().orElseThrow(), peer -> "ann");
+    }
+
+    @Test
+    void aLateMemberSaysWhatItLacksUntilItHasCaughtUp(@TempDir Path folder) throws IOException {
+        JournalClub club = new JournalClub(folder, 3, 1, Long.MAX_VALUE);
+        Member payer = club.members.get(0);
+        Member late = club.members.get(2);
+        club.members.subList(0, 2).forEach(Member::start);
+        for (int hours : new int[] {1, 1, 100}) {
+            club.pass(Duration.ofHours(hours));
+            payer.pay(club.members.get(1), JournalClub.CREDIT);
+        }
+        club.pass(Duration.ofHours(3));
+        late.start();
+        assertEquals("unverified; the node is offline", status(late).summary());
+
+        late.isAnswered = false;
+        club.pass(Duration.ofHours(1));
+        assertTrue(
+                status(late)
+                        .summary()
+                        .matches("incomplete; .*earlier payments: [12]; no trusted peer has reported balances yet"),
+                status(late)::summary);
+        assertTrue(status(late).warning().orElseThrow().contains("at ann"));
+
+        late.isAnswered = true;
+        club.pass(Duration.ofHours(6));
+        for (Member member : club.members) {
+            assertEquals("no known gaps", status(member).summary());
+            assertEquals(Optional.empty(), status(member).warning());
+            member.stop();
+        }
+    }
+}

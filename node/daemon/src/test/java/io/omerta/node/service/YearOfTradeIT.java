@@ -1,0 +1,202 @@
+package io.omerta.node.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.node.service.JournalClub.Member;
+import io.omerta.node.store.CompactionStep;
+import io.omerta.node.store.CrashImage;
+import io.omerta.node.store.ShrinkingJournal;
+import io.omerta.protocol.chain.Block;
+import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.peer.JournalThinning;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Random;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Ten members rent and pay, and compact their journals as they go. Two are servers; the others are laptops that are on for five hours a
+ * day and take holidays. The first server never restarts. Every second compaction of the others crashes, at one step after the other.
+ */
+class YearOfTradeIT {
+    private static final int DAYS = Integer.getInteger("omerta.trade.days", 6);
+    private static final boolean IS_LONG = DAYS >= 60;
+    private static final int GRACE_DAYS = IS_LONG ? 14 : 1;
+    private static final int SERVERS = 2;
+    private static final int HOURS_ON = 5;
+    private static final int DEALS_PER_DAY = 10;
+
+    @TempDir
+    private Path temporary;
+
+    private final Random random = new Random(Long.getLong("omerta.trade.seed", 1));
+    private final Set<CompactionStep> crashedAt = EnumSet.noneOf(CompactionStep.class);
+    private final int[] backOnDay = new int[10];
+    private final int[] firstHour = new int[10];
+
+    /** The first server's journal after a compaction, and all that it had written by then. */
+    private record Size(long journalBytes, long ledgerBytes, long writtenBytes) {}
+
+    private final List<Size> sizes = new ArrayList<>();
+    private JournalClub club;
+    private int compactions;
+    private int crashes;
+
+    @Test
+    void journalsLevelOffAndKeepTheBalancesOfAnUncompactedReplay() throws IOException {
+        club = new JournalClub(temporary, 10, GRACE_DAYS, IS_LONG ? 4 << 20 : 300_000);
+        club.members.forEach(Member::start);
+        for (int day = 0; day < DAYS; day++) {
+            plan(day);
+            for (int hour = 0; hour < 24; hour++) {
+                live(day, hour);
+            }
+        }
+        Member server = club.members.get(0);
+        assertTrue(blocks(server).size() > DAYS, "it has traded");
+        for (Member member : club.members) {
+            assertStoredAsUncompacted(member);
+            member.stop();
+        }
+
+        System.out.printf(
+                "%d compactions, %d crashes; the first server wrote %,d bytes%n",
+                compactions, crashes, server.writtenBytes);
+        assertEquals(EnumSet.allOf(CompactionStep.class), crashedAt);
+        assertLevelsOff(sizes.get(sizes.size() / 2), sizes.get(sizes.size() - 1));
+    }
+
+    /** What still grows is the node's own chain, and the bounded list that ties its locks to their sessions. */
+    private static void assertLevelsOff(Size middle, Size last) {
+        long written = last.writtenBytes() - middle.writtenBytes();
+        assertTrue(last.ledgerBytes() - middle.ledgerBytes() < written / 100, middle + " " + last);
+        if (IS_LONG) { // the list of ended sessions takes three weeks to fill
+            assertTrue(last.journalBytes() - middle.journalBytes() < written / 200, middle + " " + last);
+        }
+    }
+
+    private void plan(int day) {
+        for (int laptop = SERVERS; laptop < backOnDay.length; laptop++) {
+            firstHour[laptop] = 8 + random.nextInt(11);
+            if (backOnDay[laptop] <= day && random.nextInt(6 * GRACE_DAYS + 6) == 0) {
+                backOnDay[laptop] = day + 1 + random.nextInt(2 * GRACE_DAYS + 1);
+            }
+        }
+    }
+
+    private void live(int day, int hour) throws IOException {
+        for (Member laptop : club.members.subList(SERVERS, 10)) {
+            int hoursOn = hour - firstHour[laptop.index];
+            boolean isOn = day >= backOnDay[laptop.index] && hoursOn >= 0 && hoursOn < HOURS_ON;
+            if (isOn && !laptop.isRunning) {
+                laptop.resume();
+            } else if (!isOn && laptop.isRunning) {
+                laptop.suspend();
+            }
+        }
+        club.pass(Duration.ofMinutes(10));
+        List<Member> online = new ArrayList<>(
+                club.members.stream().filter(member -> member.isRunning).toList());
+        Collections.shuffle(online, random);
+        boolean deals = hour >= 11 && hour < 11 + DEALS_PER_DAY;
+        if (deals && hour % 2 == 0) {
+            online.get(0).rent(online.get(1), Duration.ofMinutes(5 + random.nextInt(30)));
+        } else if (deals) {
+            online.get(0).pay(online.get(1), (1 + random.nextInt(9)) * JournalClub.CREDIT);
+        }
+        Duration before = Duration.ofSeconds(random.nextInt(2_400));
+        club.pass(before);
+        Member next = online.get(0);
+        next.sync();
+        if (next.journal.isDue()) {
+            compact(next, day);
+        } else {
+            club.pass(Duration.ofMinutes(10));
+        }
+        club.pass(Duration.ofMinutes(40).minus(before));
+    }
+
+    /** Takes ten minutes. */
+    private void compact(Member member, int day) throws IOException {
+        assertStoredAsUncompacted(member);
+        club.pass(Duration.ofMinutes(2));
+        CompactionStep[] steps = CompactionStep.values();
+        CompactionStep crash = ++compactions % 2 == 0 && member.index > 0 ? steps[crashes++ % steps.length] : null;
+        Path image = temporary.resolve("crash-" + crashes);
+        member.sync();
+        ShrinkingJournal.Draft draft = member.journal.draft(step -> {
+            if (step == crash && !Files.exists(image)) {
+                CrashImage.copy(member.folder, image);
+                crashedAt.add(step);
+                member.isRunning = false;
+            }
+        });
+        try (Compaction compaction = Compaction.begin(draft, member.peer, false)) {
+            club.pass(Duration.ofMinutes(8));
+            member.sync();
+            compaction.finish(member.setup, () -> false);
+        }
+        if (crash != null) {
+            Hash head = member.peer.chain().headHash();
+            member.stop();
+            Files.delete(member.folder.resolve("journal"));
+            member.folder = image;
+            member.start();
+            assertEquals(head, member.peer.chain().headHash(), "after a crash at " + crash);
+        } else if (member.index == 0) {
+            measure(member, day);
+        }
+    }
+
+    private void measure(Member member, int day) {
+        long ledger = JournalThinning.ledgerOf(member.journal.readAll()).stream()
+                .mapToLong(entry -> entry.length)
+                .sum();
+        long chain = blocks(member).stream()
+                .mapToLong(block -> block.body().encodedBytes())
+                .sum();
+        sizes.add(new Size(member.journal.bytes(), ledger, member.writtenBytes));
+        int locks = member.stored().heldLocks();
+        assertTrue(locks <= DEALS_PER_DAY * (GRACE_DAYS + 2) + club.members.size(), locks + " locks on day " + day);
+        System.out.printf(
+                "day %d: journal %,d bytes, ledger %,d, own chain %,d in %d blocks%n",
+                day, member.journal.bytes(), ledger, chain, blocks(member).size());
+    }
+
+    private static List<Block> blocks(Member member) {
+        return member.peer.chain().history().toList();
+    }
+
+    private void assertStoredAsUncompacted(Member member) {
+        member.sync();
+        MoneyNode running = member.peer.money().orElseThrow();
+        long seconds = running.books().settledSeconds();
+        MoneyNode stored = member.stored();
+        for (Member other : club.members) {
+            String where =
+                    "account " + other.index + " at member " + member.index + " after " + compactions + " compactions";
+            assertEquals(account(member.uncompacted, other.id, seconds), account(stored, other.id, seconds), where);
+            assertEquals(account(running, other.id, seconds), account(stored, other.id, seconds), where + ", running");
+            long trust = member.uncompacted.belief().believedMicros(other.id, seconds);
+            assertEquals(trust, stored.belief().believedMicros(other.id, seconds), trust / 1e3, "trust in " + where);
+        }
+    }
+
+    private static List<Object> account(MoneyNode ledger, PeerId owner, long seconds) {
+        Books books = ledger.books();
+        books.advance(seconds);
+        return List.of(books.own().freeMicros(owner), books.firm().freeMicros(owner), books.lastCounted(owner));
+    }
+}

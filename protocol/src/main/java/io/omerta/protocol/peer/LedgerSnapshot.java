@@ -1,0 +1,70 @@
+package io.omerta.protocol.peer;
+
+import io.omerta.protocol.host.LazyEntries;
+import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.node.MoneyObserver;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The accounts of a running peer's ledger at one moment, against which its checkpoint is verified before it replaces anything. */
+public final class LedgerSnapshot {
+    private record Account(long confirmedMicros, long firmMicros, Optional<Hash> lastLock) {
+        static final Account EMPTY = new Account(0, 0, Optional.empty());
+
+        static Account of(Books books, PeerId owner) {
+            return new Account(books.own().freeMicros(owner), books.firm().freeMicros(owner), books.lastCounted(owner));
+        }
+
+        @Override
+        public String toString() {
+            return confirmedMicros + " micro-credits (" + firmMicros + " firm)"
+                    + lastLock.map(lock -> " after lock " + lock.toHex().substring(0, 16))
+                            .orElse("");
+        }
+    }
+
+    private final Map<PeerId, Account> accounts = new TreeMap<>();
+    private final long settledSeconds;
+
+    private LedgerSnapshot(Books books) {
+        Stream.concat(books.accounts(), books.terms().grantsMicros().keySet().stream())
+                .toList()
+                .forEach(owner -> accounts.put(owner, Account.of(books, owner)));
+        this.settledSeconds = books.settledSeconds();
+    }
+
+    /**
+     * Takes a snapshot between two inputs. The ledger's behaviour does not change.
+     *
+     * @param writer gets journal entries that replace all of the ledger's so far; they can be read only during the call
+     */
+    public static LedgerSnapshot take(MoneyNode money, Consumer<List<byte[]>> writer) {
+        writer.accept(LazyEntries.map(money.snapshot(), PeerJournal.Part.MONEY::entry));
+        return new LedgerSnapshot(money.books());
+    }
+
+    /** Replays the written entries into a second ledger, on any thread, and describes the first account that differs. */
+    public Optional<String> differenceFrom(Peer.Setup setup, List<byte[]> written) {
+        MoneyNode replayed = new MoneyNode(setup.identity(), setup.money().orElseThrow(), MoneyObserver.none());
+        replayed.replay(PeerJournal.split(written).money());
+        Books books = replayed.books();
+        books.advance(settledSeconds);
+        for (PeerId owner :
+                Stream.concat(accounts.keySet().stream(), books.accounts()).toList()) {
+            Account expected = accounts.getOrDefault(owner, Account.EMPTY);
+            Account found = Account.of(books, owner);
+            if (!found.equals(expected)) {
+                return Optional.of("account " + owner.toHex().substring(0, 16) + " would have " + found + " instead of "
+                        + expected);
+            }
+        }
+        return Optional.empty();
+    }
+}
