@@ -16,7 +16,6 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,10 +47,7 @@ final class Announcer {
     private final SetComparison comparison;
     private final NeighbourDraws draws;
     private final BiConsumer<PeerId, Parcel> out;
-    private final Map<PeerId, Neighbour> neighbours = new LinkedHashMap<>();
-
-    /** The same in the order of their ids. */
-    private final List<Neighbour> sorted = new ArrayList<>();
+    private final Neighbours neighbours = new Neighbours();
 
     private final RecentStatements recent = new RecentStatements();
     private final Requests requests = new Requests();
@@ -73,10 +69,9 @@ final class Announcer {
     }
 
     void join(Neighbour neighbour) {
-        Neighbour known = neighbours.putIfAbsent(neighbour.peer, neighbour);
+        Neighbour known = neighbours.get(neighbour.peer);
         if (known == null) {
-            sorted.add(neighbour);
-            sorted.sort(Comparator.comparing(one -> one.peer));
+            neighbours.add(neighbour);
         } else {
             // It may have restarted, with another program.
             known.isLazy = false;
@@ -85,9 +80,9 @@ final class Announcer {
     }
 
     void leave(PeerId neighbour) {
-        Neighbour left = neighbours.remove(neighbour);
+        Neighbour left = neighbours.get(neighbour);
         if (left != null) {
-            sorted.remove(left);
+            neighbours.remove(neighbour);
             requests.leave(left);
         }
     }
@@ -99,7 +94,7 @@ final class Announcer {
 
     /** Whether {@link #announce} has work to do, now or within seconds. */
     boolean hasAnnouncements() {
-        isAnyDue = isAnyDue && sorted.stream().anyMatch(neighbour -> neighbour.isDue);
+        isAnyDue = isAnyDue && neighbours.all().stream().anyMatch(neighbour -> neighbour.isDue);
         return isAnyDue || hasNewLock || requests.hasLazyOffer();
     }
 
@@ -109,7 +104,7 @@ final class Announcer {
         recent.add(mark, added, nowMillis);
         List<Neighbour> announcers = requests.arrived(mark);
         boolean isUrgent = urgency == Urgency.ALL || neighbours.size() <= FEW_NEIGHBOURS;
-        for (Neighbour neighbour : sorted) {
+        for (Neighbour neighbour : neighbours.all()) {
             if (!neighbour.isLazy || !announcers.contains(neighbour)) {
                 neighbour.queue(mark, isUrgent, nowMillis);
                 isAnyDue |= neighbour.isDue;
@@ -130,20 +125,20 @@ final class Announcer {
 
     private void sendToAll(StatementMessage message) {
         Parcel parcel = StatementMessage.CODEC.parcel(message);
-        sorted.forEach(neighbour -> out.accept(neighbour.peer, parcel));
+        neighbours.all().forEach(neighbour -> out.accept(neighbour.peer, parcel));
     }
 
     /** Sends the marks that do not wait for the greeting, and asks for what is overdue. */
     void announce(long nowMillis) {
         if (hasNewLock) {
-            List<Neighbour> candidates = new ArrayList<>(sorted);
+            List<Neighbour> candidates = new ArrayList<>(neighbours.all());
             candidates.removeIf(neighbour -> neighbour.isDue || neighbour.isSilent(nowMillis));
             draws.eager(candidates).forEach(neighbour -> neighbour.isDue = true);
         }
         hasNewLock = false;
         isAnyDue = false;
         Map<List<Mark>, Parcel> encoded = new LinkedHashMap<>();
-        for (Neighbour neighbour : sorted) {
+        for (Neighbour neighbour : neighbours.all()) {
             List<Mark> marks = neighbour.isDue ? neighbour.takeAnnouncement() : List.of();
             if (!marks.isEmpty()) {
                 out.accept(
@@ -163,7 +158,7 @@ final class Announcer {
         recent.expire(nowMillis);
         List<Neighbour> partners = partners(requests.dropFailed(nowMillis) || mayLack, nowMillis);
         Map<List<Mark>, Parcel> encoded = new LinkedHashMap<>();
-        for (Neighbour neighbour : sorted) {
+        for (Neighbour neighbour : neighbours.all()) {
             List<Mark> marks = neighbour.takeGreeting();
             if (partners.contains(neighbour)) {
                 neighbour.hasGap = false;
@@ -181,7 +176,7 @@ final class Announcer {
     private List<Neighbour> partners(boolean mayLack, long nowMillis) {
         List<Neighbour> withGap = new ArrayList<>(0);
         boolean areAllLazy = neighbours.size() > FEW_NEIGHBOURS;
-        for (Neighbour neighbour : sorted) {
+        for (Neighbour neighbour : neighbours.all()) {
             areAllLazy &= neighbour.isLazy;
             if (neighbour.hasGap && neighbour.isLazy && !neighbour.isSilent(nowMillis)) {
                 withGap.add(neighbour);
@@ -189,10 +184,10 @@ final class Announcer {
         }
         ticks = (ticks + 1) % COMPARISON_TICKS;
         repairTicks = mayLack || !withGap.isEmpty() ? REPAIR_TICKS : Math.max(0, repairTicks - 1);
-        if (neighbours.isEmpty() || (areAllLazy && ticks != 0 && repairTicks == 0)) {
+        if (neighbours.size() == 0 || (areAllLazy && ticks != 0 && repairTicks == 0)) {
             return List.of();
         }
-        List<Neighbour> partners = new ArrayList<>(draws.partners(sorted));
+        List<Neighbour> partners = new ArrayList<>(draws.partners(neighbours.all()));
         if (!withGap.isEmpty() && Collections.disjoint(partners, withGap)) {
             partners.addAll(draws.partners(withGap));
         }

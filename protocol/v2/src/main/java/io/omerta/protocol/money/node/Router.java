@@ -76,8 +76,9 @@ final class Router {
 
     /** The clock has moved. */
     void advance() {
-        online.endIfLapsed();
-        routeRiskEvents();
+        if (online.endIfLapsed()) {
+            routeRiskEvents();
+        }
         ledger.advance();
     }
 

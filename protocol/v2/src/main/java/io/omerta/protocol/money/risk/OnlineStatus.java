@@ -45,11 +45,13 @@ public final class OnlineStatus {
         record(new OnlineEntry.StillOnline(clock.seconds()));
     }
 
-    /** Ends an interval that was not extended in time. Must run before the ledger advances, or an hour could end in the gap. */
-    public void endIfLapsed() {
-        if (isOnline && clock.seconds() - lastOnlineSeconds > GAP_SECONDS) {
+    /** Ends an interval that was not extended in time; true if so. Must run before the ledger advances, or an hour could end in the gap. */
+    public boolean endIfLapsed() {
+        boolean hasLapsed = isOnline && clock.seconds() - lastOnlineSeconds > GAP_SECONDS;
+        if (hasLapsed) {
             end(books.settledSeconds(), true);
         }
+        return hasLapsed;
     }
 
     /** Ends the interval that was open when the node stopped. */
