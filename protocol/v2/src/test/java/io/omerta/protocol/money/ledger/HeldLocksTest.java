@@ -24,6 +24,7 @@ import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -347,5 +348,24 @@ class HeldLocksTest {
     void aLockCanSpendTheWholeBalance() {
         assertEquals(Outcome.WAITS, ledger.receive(at.lock(0, null, 1, FUNDS - 9_999)));
         assertEquals(Outcome.NEW, ledger.receive(at.lock(0, null, 1, FUNDS - 10_000)));
+    }
+
+    @Test
+    void aPostdatedLockKeepsNoThirdSuccessorOut() {
+        Value later = new Value.Timestamp(1_000 * (at.seconds() + 60));
+        at.receive(first, at.amended(0, at.lock(0, null, 2, CR), "start", later));
+        assertEquals(Outcome.WAITS, ledger.receive(at.amended(0, first, "start", later)));
+        assertEquals(Outcome.NEW, ledger.receive(at.lock(0, null, 3, CR)));
+    }
+
+    @Test
+    void anUncoveredLockIsConfirmedOnceMoneyArrivesAfterARestart() {
+        at.receive(first);
+        correct(-FUNDS);
+        at.passMinutes(130);
+        Ledger next = restarted();
+        assertEquals(3, next.books().uncovered(at.id(first)));
+        next.books().correct(at.peer(0), FUNDS);
+        assertTrue(next.books().firm().counts(at.id(first)));
     }
 }

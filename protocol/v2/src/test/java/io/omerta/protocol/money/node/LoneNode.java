@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.node;
 
 import static io.omerta.protocol.money.ledger.LedgerFixture.CR;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.host.Parcel;
@@ -8,11 +9,14 @@ import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.gossip.StatementMessage;
 import io.omerta.protocol.money.ledger.LedgerFixture;
 import io.omerta.protocol.money.ledger.StatementRefusal;
+import io.omerta.protocol.session.NativeCall;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +34,7 @@ final class LoneNode implements MoneyEffects, MoneyObserver {
                     at.ledger.books().terms(), new TreeMap<>(Map.of(at.peer(9), 20 * CR)), 2 * CR, MoneyChoices.DEFAULT)
             .withFromMillis(nowMillis());
     MoneyNode money;
+    Hash session = Hash.ofWords(1, 0, 0, 0);
 
     private final NodeIdentity identity;
 
@@ -76,11 +81,12 @@ final class LoneNode implements MoneyEffects, MoneyObserver {
         money.books().requireInvariants("the node");
     }
 
-    /** Calls a native function that needs no session. */
+    /** Calls a native function in {@link #session}. */
     Value call(String name, Value... arguments) {
         List<Value> result = new ArrayList<>();
         money.natives().added(NativeLibrary.empty()).changed("omerta.money", name, function -> {
-            result.add(function.call(null, List.of(arguments)));
+            result.add(function.call(
+                    new NativeCall(identity.peerId(), session, nowMillis(), null, null), List.of(arguments)));
             return function;
         });
         money.books().requireInvariants(name);
@@ -125,5 +131,27 @@ final class LoneNode implements MoneyEffects, MoneyObserver {
     @Override
     public void declined(PeerId consumer, Decline reason) {
         observed.add(reason);
+    }
+
+    /** Checks the node now, after a restart, and after a restart from a checkpoint. */
+    void acrossRestarts(Runnable check) {
+        check.run();
+        restart();
+        check.run();
+        List<byte[]> checkpoint = money.checkpoint();
+        journal.clear();
+        journal.addAll(checkpoint);
+        restart();
+        check.run();
+    }
+
+    /** Runs while peer 9 gives this answer to every question. */
+    void runWithJury(int minutes, ValueList words, ValueList balances) {
+        for (int i = 0; i < minutes; i++) {
+            runMinutes(1);
+            money.question()
+                    .ifPresent(
+                            question -> assertEquals(Value.Bool.TRUE, call("hear_word", at.peer(9), words, balances)));
+        }
     }
 }

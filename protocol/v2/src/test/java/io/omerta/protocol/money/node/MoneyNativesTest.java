@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Decline;
+import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.ledger.LedgerFixture;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.StatementWriter;
@@ -194,5 +195,98 @@ class MoneyNativesTest {
         consumer.runMinutes(62);
         consumer.restart();
         assertEquals(trust, consumer.money.weightMicros(at.peer(1)));
+    }
+
+    @Test
+    void aLockAndItsClosingAreTakenOnlyInTheirFirstSession() {
+        Struct closing = at.closing(0, lock, 1, CR);
+        for (LoneNode party : List.of(consumer, provider)) {
+            assertEquals(NO, party.call("hear_lock", forged));
+            assertEquals(YES, party.call("hear_lock", lock));
+            assertEquals(YES, party.call("hear_closing", closing));
+            party.session = id;
+            party.acrossRestarts(() -> assertEquals(
+                    List.of(NO, NO), List.of(party.call("hear_lock", lock), party.call("hear_closing", closing))));
+        }
+        LoneNode meter = new LoneNode(2);
+        assertEquals(NO, meter.call("hear_lock", forged));
+        assertEquals(YES, meter.call("hear_lock", lock));
+        meter.session = id;
+        assertEquals(YES, meter.call("hear_lock", lock));
+    }
+
+    @Test
+    void oneValidOwnLockCanWaitForItsWitnesses() {
+        Struct first = at.lock(0, null, 1, CR, 1, 2, 3, 4, 5);
+        Struct next = at.lock(0, first, 1, CR);
+        consumer.receive(first);
+        provider.receive(first);
+        assertEquals(NO, consumer.call("hear_lock", at.lock(0, first, 1, CR, 2)));
+        assertEquals(YES, consumer.call("hear_lock", next));
+        consumer.session = id;
+        assertEquals(NO, consumer.call("hear_lock", at.lock(0, first, 2, CR)));
+        assertEquals(at.writer(1).witnessed(at.id(next)).get("signature"), provider.call("witness_lock", next.get(0)));
+        assertEquals(1, provider.money.signedBy(at.peer(0)).size());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, 120000000, 0", "0, 120000060, 60000", "9, 1200000000, 0", "9, 1200000060, 60000"})
+    void aProviderAsksForAMinuteThatNeitherAllowanceNorTrustCovers(int peer, long rate, long aheadMillis) {
+        provider.runMinutes(0);
+        assertEquals(number(aheadMillis), provider.call("ahead_asked", at.peer(peer), number(rate)));
+    }
+
+    @Test
+    void sessionsReadTheSettingsAndReportHealthChecks() {
+        assertEquals(number(2 * CR), provider.call("hourly_rate"));
+        assertEquals(number(10), provider.call("forgiven_percent"));
+        assertEquals(number(0), provider.call("lock_grace", at.peer(2), number(CR), new Value.Timestamp(0)));
+        ValueList silent = ValueList.of(at.peer(2));
+        assertEquals(silent, provider.call("note_health", ValueList.EMPTY, silent, number(1)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"0, true", "1, false"})
+    void anAnswerAboveTheLargestAmountIsRefused(long excess, boolean isTaken) {
+        Struct word = Struct.of(MoneyForms.WORD.shape(), id, number(0), number(MoneyTerms.AMOUNT_MAX + excess), NONE);
+        assertEquals(isTaken ? YES : NO, provider.call("hear_word", at.peer(9), ValueList.of(word), ValueList.EMPTY));
+    }
+
+    @Test
+    void aRefusalNamesItsFirstReason() {
+        provider.money.trust(at.peer(0), CR);
+        Struct next = at.lock(0, lock, 1, CR);
+        Struct conflicting = at.lock(0, null, 2, CR);
+        Struct postdated = at.amended(0, next, "start", new Value.Timestamp(provider.nowMillis() + 600_000));
+        provider.call("would_begin", next.get(0));
+        provider.receive(lock);
+        provider.call("would_begin", at.lock(0, lock, 1, FUNDS).get(0));
+        provider.call("would_begin", conflicting.get(0));
+        provider.receive(postdated);
+        provider.call("begins", at.id(postdated));
+        provider.receive(conflicting);
+        provider.call("begins", id);
+        provider.call("begins", at.id(postdated));
+        provider.call("would_begin", at.lock(0, postdated, 1, CR).get(0));
+        assertEquals(
+                List.of(
+                        Decline.NO_PREVIOUS_LOCK,
+                        Decline.NO_MONEY,
+                        Decline.CONFLICT,
+                        Decline.NOT_STARTED,
+                        Decline.CONFLICT,
+                        Decline.CONVICTED,
+                        Decline.CONVICTED),
+                provider.observed.stream().filter(Decline.class::isInstance).toList());
+    }
+
+    @Test
+    void unpaidServiceStaysAtRiskWithItsConsumer() {
+        provider.money.trust(at.peer(0), 8 * CR);
+        provider.receive(lock);
+        provider.call("book_risk", id);
+        provider.skipSeconds(31L * DAY);
+        provider.acrossRestarts(() ->
+                assertEquals(2 * CR, Wallet.of(provider.money).trusted().get(1).lostMicros()));
     }
 }
