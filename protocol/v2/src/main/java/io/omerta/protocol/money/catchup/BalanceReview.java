@@ -51,6 +51,7 @@ final class BalanceReview {
             Openings openings,
             Freshness freshness,
             Disputes disputes,
+            LaggingJurors lagging,
             MoneyClock clock) {
         this.ledger = ledger;
         this.doubts = doubts;
@@ -60,7 +61,7 @@ final class BalanceReview {
         this.clock = clock;
         this.self = ledger.self();
         this.books = ledger.books();
-        this.lagging = new LaggingJurors(ledger, doubts, clock);
+        this.lagging = lagging;
     }
 
     void receive(PeerId juror, PeerId account, Balance balance) {

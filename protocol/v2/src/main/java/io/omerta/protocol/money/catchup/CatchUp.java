@@ -61,6 +61,7 @@ public final class CatchUp {
     private final StandIns standIns;
     private final Disputes disputes;
     private final Openings openings;
+    private final LaggingJurors lagging;
     private final BalanceReview review;
 
     public CatchUp(Ledger ledger, RestoreGuard restore, Risk risk, Answers answers, Journal journal, MoneyClock clock) {
@@ -76,7 +77,8 @@ public final class CatchUp {
         this.standIns = new StandIns(ledger.books(), risk, freshness, journal, clock);
         this.disputes = new Disputes(ledger, risk, journal, clock);
         this.openings = new Openings(ledger, restore, doubts, freshness, clock);
-        this.review = new BalanceReview(ledger, doubts, openings, freshness, disputes, clock);
+        this.lagging = new LaggingJurors(ledger, doubts, journal, clock);
+        this.review = new BalanceReview(ledger, doubts, openings, freshness, disputes, lagging, clock);
         this.comparedAllSeconds = risk.trust().settings().foundedSeconds();
     }
 
@@ -308,6 +310,8 @@ public final class CatchUp {
             freshness.replay(stale);
         } else if (entry instanceof CatchUpEntry.Agreed agreed) {
             freshness.replay(agreed);
+        } else if (entry instanceof CatchUpEntry.Lagging lag) {
+            lagging.apply(lag);
         } else {
             disputes.apply((CatchUpEntry.Dispute) entry);
         }
@@ -318,5 +322,6 @@ public final class CatchUp {
         doubts.checkpoint(out);
         standIns.checkpoint(out);
         freshness.checkpoint(out);
+        lagging.checkpoint(out);
     }
 }

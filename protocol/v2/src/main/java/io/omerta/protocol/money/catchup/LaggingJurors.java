@@ -3,12 +3,17 @@ package io.omerta.protocol.money.catchup;
 import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.journal.CatchUpEntry.Lag;
+import io.omerta.protocol.money.journal.CatchUpEntry.Lagging;
+import io.omerta.protocol.money.journal.Checkpoint;
+import io.omerta.protocol.money.journal.Journal;
 import io.omerta.protocol.money.ledger.Ledger;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /**
  * Jurors that name a last lock which this ledger has left behind. They lack the payments after it, so their lower balances prove nothing.
@@ -20,41 +25,38 @@ final class LaggingJurors {
 
     private static final int JURORS_MAX = 64;
 
-    /** @param needsOpening whether the juror is so far behind that it has to open the account */
-    private record Lag(PeerId account, long sinceSeconds, boolean needsOpening) {}
+    private static final int LAGS_MAX = 4_096;
 
-    private final Map<PeerId, Lag> lags = new RecentlyUsed<>(JURORS_MAX);
+    private record Subject(PeerId juror, PeerId account) {}
 
-    /** Until then a juror that has opened an account may still lack what that account has paid. */
-    private final Map<PeerId, Long> incompleteUntilSeconds = new RecentlyUsed<>(JURORS_MAX);
+    /** The latest change of each lag, oldest first. Journalled, or each restart would renew the patience. */
+    private final Map<Subject, Lagging> lags = new LinkedHashMap<>();
 
     /** When each juror last caused a comparison of all accounts. */
     private final Map<PeerId, Long> checkedSeconds = new RecentlyUsed<>(JURORS_MAX);
 
     private final Ledger ledger;
     private final DoubtedAccounts doubts;
+    private final Journal journal;
     private final MoneyClock clock;
 
-    LaggingJurors(Ledger ledger, DoubtedAccounts doubts, MoneyClock clock) {
+    LaggingJurors(Ledger ledger, DoubtedAccounts doubts, Journal journal, MoneyClock clock) {
         this.ledger = ledger;
         this.doubts = doubts;
+        this.journal = journal;
         this.clock = clock;
     }
 
     /** A juror has named the last lock of an account. */
     void note(PeerId juror, PeerId account, Hash last, boolean isOutdated) {
-        Lag known = lags.get(juror);
+        Lagging known = lags.get(new Subject(juror, account));
+        boolean wasBehind = known != null && known.lag() != Lag.REOPENED;
         if (isOutdated || isSuperseded(account, last)) {
-            if (known == null) {
-                lags.put(
-                        juror, new Lag(account, clock.seconds(), !ledger.books().isKnown(last)));
+            if (!wasBehind) {
+                record(juror, account, ledger.books().isKnown(last) ? Lag.BEHIND : Lag.FAR_BEHIND);
             }
-        } else if (known != null && known.account().equals(account)) {
-            lags.remove(juror);
-            if (known.needsOpening()) {
-                incompleteUntilSeconds.put(juror, clock.seconds() + Openings.RECENT_SECONDS);
-            }
-            checkedSeconds.remove(juror); // it may still lag on another account
+        } else if (known != null && (wasBehind || !isInForce(known))) {
+            record(juror, account, known.lag() == Lag.FAR_BEHIND ? Lag.REOPENED : Lag.NONE);
         }
     }
 
@@ -65,15 +67,16 @@ final class LaggingJurors {
                         || last.equals(ledger.reader().beginning(account)));
     }
 
-    /** Queues the accounts that show whether these jurors lag: the one on which each did, or all of them once a day. */
+    /** Queues the accounts that show whether these jurors lag: those on which they did, and all of them once a day. */
     void check(Set<PeerId> jurors) {
+        inForce()
+                .filter(lag -> jurors.contains(lag.juror()))
+                .map(Lagging::account)
+                .forEach(doubts::add);
         boolean isAnyUnchecked = false;
         for (PeerId juror : jurors) {
-            Lag lag = lags.get(juror);
             Long checked = checkedSeconds.get(juror);
-            if (lag != null) {
-                doubts.add(lag.account());
-            } else if (checked == null || clock.seconds() - checked > MoneyTerms.DAY) {
+            if (checked == null || clock.seconds() - checked > MoneyTerms.DAY) {
                 checkedSeconds.put(juror, clock.seconds());
                 isAnyUnchecked = true;
             }
@@ -83,16 +86,40 @@ final class LaggingJurors {
         }
     }
 
-    /** The answers of the other jurors. */
+    /** The answers of the jurors that do not lag. */
     Map<PeerId, Balance> without(Map<PeerId, Balance> answers) {
         Map<PeerId, Balance> current = new LinkedHashMap<>(answers);
-        current.keySet().removeIf(this::isLagging);
+        inForce().map(Lagging::juror).forEach(current::remove);
         return current;
     }
 
-    private boolean isLagging(PeerId juror) {
-        Lag lag = lags.get(juror);
-        return (lag != null && clock.seconds() - lag.sinceSeconds() < PATIENCE_SECONDS)
-                || clock.seconds() < incompleteUntilSeconds.getOrDefault(juror, 0L);
+    private Stream<Lagging> inForce() {
+        return lags.values().stream().filter(this::isInForce);
+    }
+
+    private boolean isInForce(Lagging entry) {
+        return clock.seconds() - entry.seconds()
+                < (entry.lag() == Lag.REOPENED ? Openings.RECENT_SECONDS : PATIENCE_SECONDS);
+    }
+
+    private void record(PeerId juror, PeerId account, Lag lag) {
+        Lagging entry = new Lagging(clock.seconds(), juror, account, lag);
+        journal.append(entry);
+        apply(entry);
+    }
+
+    void apply(Lagging entry) {
+        Subject subject = new Subject(entry.juror(), entry.account());
+        lags.remove(subject);
+        if (entry.lag() != Lag.NONE) {
+            lags.put(subject, entry);
+        }
+        if (lags.size() > LAGS_MAX) {
+            lags.remove(lags.keySet().iterator().next());
+        }
+    }
+
+    void checkpoint(Checkpoint out) {
+        lags.values().forEach(out::add);
     }
 }

@@ -23,6 +23,20 @@ public sealed interface CatchUpEntry extends JournalEntry {
     /** The jury has agreed with the ledger on an account. That holds until the next absence of over a day. */
     record Agreed(long seconds, PeerId account) implements CatchUpEntry {}
 
+    /** How far a juror is behind on an account. The order is stored. */
+    enum Lag {
+        NONE,
+        /** It names an earlier lock of this ledger. */
+        BEHIND,
+        /** It names none that this ledger has, and may have to open the account. */
+        FAR_BEHIND,
+        /** It was far behind and names the last lock now, but may still lack what the account has paid. */
+        REOPENED
+    }
+
+    /** A juror's lag on an account changed. */
+    record Lagging(long seconds, PeerId juror, PeerId account, Lag lag) implements CatchUpEntry {}
+
     /** The consequences of a double spend in a partition. */
     sealed interface Dispute extends CatchUpEntry {}
 

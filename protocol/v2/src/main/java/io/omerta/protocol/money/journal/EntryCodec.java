@@ -241,7 +241,15 @@ public final class EntryCodec {
                     "AGREED",
                     CatchUpEntry.Agreed.class,
                     e -> at(e.seconds()).withPeer(e.account()),
-                    f -> new CatchUpEntry.Agreed(f.seconds(), f.peer())));
+                    f -> new CatchUpEntry.Agreed(f.seconds(), f.peer())),
+            new Form<>(
+                    "LAGGING",
+                    CatchUpEntry.Lagging.class,
+                    e -> at(e.seconds())
+                            .withPeer(e.juror())
+                            .withPeer(e.account())
+                            .withNumber(e.lag().ordinal()),
+                    EntryCodec::readLag));
 
     private static final RecordCodec<JournalEntry> CODEC = new RecordCodec<>(
             new TypeDescriptor.StructOf(
@@ -346,5 +354,14 @@ public final class EntryCodec {
 
     private static SignatureEntry.Gap readGap(StoredFields fields) {
         return new SignatureEntry.Gap(fields.seconds(), fields.bytes().length() == Hash.BYTES ? fields.hash() : null);
+    }
+
+    private static CatchUpEntry.Lagging readLag(StoredFields fields) {
+        CatchUpEntry.Lag[] lags = CatchUpEntry.Lag.values();
+        if (fields.peers().size() != 2 || fields.number() < 0 || fields.number() >= lags.length) {
+            throw new IllegalArgumentException("the entry holds no lag");
+        }
+        return new CatchUpEntry.Lagging(
+                fields.seconds(), fields.peer(), fields.peers().get(1), lags[(int) fields.number()]);
     }
 }

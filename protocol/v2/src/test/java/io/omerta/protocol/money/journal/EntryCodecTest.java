@@ -89,7 +89,8 @@ class EntryCodecTest {
             row(new SignatureEntry.Asked(9, List.of(ANN, BOB), false), "ASKED", "", 0, ANN, BOB),
             row(new SignatureEntry.Released(9, true), "RELEASED", "", 1),
             row(new SignatureEntry.Missing(9, TEXT), "MISSING", "0a0b", 0),
-            row(new CatchUpEntry.Agreed(9, ANN), "AGREED", "", 0, ANN));
+            row(new CatchUpEntry.Agreed(9, ANN), "AGREED", "", 0, ANN),
+            row(new CatchUpEntry.Lagging(9, ANN, BOB, CatchUpEntry.Lag.FAR_BEHIND), "LAGGING", "", 2, ANN, BOB));
 
     private static Row row(JournalEntry entry, String kind, String hex, long number, PeerId... peers) {
         return new Row(entry, kind, hex, number, List.of(peers));
