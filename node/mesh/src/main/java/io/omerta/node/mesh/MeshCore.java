@@ -267,12 +267,11 @@ public final class MeshCore {
     }
 
     /**
-     * Members through which a newcomer can reach this node: public neighbours, or else its own bootstrap peers. They have short ids, so
+     * Members through which a newcomer can reach this node: neighbours and, if none is public, its bootstrap peers. They have short ids, so
      * that the newcomer does not take them for its inviter.
      */
     public List<BootstrapPeer> entryPoints(List<BootstrapPeer> bootstrap) {
-        List<BootstrapPeer> neighbours = traversal.entryPoints();
-        return neighbours.isEmpty() ? BootstrapPeer.inherited(bootstrap, context.identity.peerId()) : neighbours;
+        return traversal.entryPoints(bootstrap);
     }
 
     /** Why members that this node looks for are not connected. */

@@ -190,12 +190,19 @@ final class Traversal {
                         .allMatch(seen -> seen.getPort() == local.get(0).getPort());
     }
 
-    List<BootstrapPeer> entryPoints() {
-
-        return client.preferred(connections.reached()).stream()
-                .filter(peer -> peer.isDirect() && client.seemsPublic(peer))
-                .limit(ENTRY_POINTS)
-                .flatMap(this::entries)
+    /** Public neighbours first. Others fill up, because a small network cannot tell a public member from one behind a NAT. */
+    List<BootstrapPeer> entryPoints(List<BootstrapPeer> bootstrap) {
+        List<Connection> direct = client.preferred(connections.reached()).stream()
+                .filter(Connection::isDirect)
+                .toList();
+        boolean hasPublic = direct.stream()
+                .anyMatch(peer ->
+                        client.seemsPublic(peer) && entries(peer).findAny().isPresent());
+        return Stream.concat(
+                        direct.stream().limit(ENTRY_POINTS).flatMap(this::entries),
+                        hasPublic
+                                ? Stream.empty()
+                                : BootstrapPeer.inherited(bootstrap, context.identity.peerId()).stream())
                 .toList();
     }
 

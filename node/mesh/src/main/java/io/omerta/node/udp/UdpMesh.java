@@ -249,7 +249,7 @@ public final class UdpMesh implements Link {
 
     /**
      * The addresses for an invite: the given ones, the public ones that are known, this computer's LAN and IPv6 addresses, and those of
-     * a few public neighbours. An invite for a loopback address is meant for this computer and gets no others.
+     * a few other members. An invite for a loopback address is meant for this computer and gets no others.
      */
     public List<BootstrapPeer> inviteAddresses(List<BootstrapPeer> given, List<InetSocketAddress> known) {
         boolean isLocal = !given.isEmpty() && given.stream().allMatch(BootstrapPeer::isLoopback);

@@ -178,6 +178,18 @@ class SmallNetworksTest {
     }
 
     @Test
+    void anInviteNamesANeighbourThatIsNotYetKnownToBePublic() {
+        Computer founder = at(Site.Nat.RENUMBERING);
+        founder.site.forwarding = Site.Forwarding.UDP;
+        at(Site.Nat.NONE).invitedBy(founder);
+        internet.run(60);
+        Computer office = at(Site.Nat.SYMMETRIC);
+        office.site.blocksUdp = true;
+        office.invitedBy(founder);
+        assertConnectedAfter(30);
+    }
+
+    @Test
     void aMemberBehindNatInvitesThroughItsPublicNeighbour() {
         Computer bob = at(Site.Nat.SYMMETRIC).invitedBy(at(Site.Nat.NONE));
         internet.run(10);
