@@ -1,17 +1,23 @@
 package io.omerta.mesh;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InviteLink;
+import java.io.IOException;
+import java.net.BindException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 /** The builder's network settings and the path query, on loopback. */
 class MeshSettingsIT {
@@ -38,6 +44,27 @@ class MeshSettingsIT {
                 assertEquals(Optional.empty(), client.path(client.id()));
             }
             assertEquals(Optional.empty(), client.path(server.id()));
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void closingFreesTheTcpPort() throws Exception {
+        Mesh mesh = local().start();
+        int port = mesh.port();
+        assertFalse(isFree(port));
+        mesh.close();
+        while (!isFree(port)) {
+            Thread.sleep(50);
+        }
+    }
+
+    private static boolean isFree(int port) throws IOException {
+        try {
+            new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
+            return true;
+        } catch (BindException inUse) {
+            return false;
         }
     }
 

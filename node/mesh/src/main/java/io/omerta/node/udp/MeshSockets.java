@@ -230,10 +230,13 @@ final class MeshSockets implements TcpFallback.Receiver {
         tcp.flush();
     }
 
-    /** Sends what was written and stops delivering. The event loop closes the other sockets when it shuts down. */
+    /** Sends what was written and closes all sockets. An event loop that is shut down by one of its own tasks leaves them open. */
     void close() {
         core = null;
         flush();
+        tcp.close();
+        sources.update(List.of());
+        List.copyOf(further.keySet()).forEach(this::closeSocket);
         ChannelFuture unused = channel.close();
     }
 }

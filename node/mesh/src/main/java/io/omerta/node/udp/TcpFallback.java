@@ -68,6 +68,7 @@ final class TcpFallback {
     private final Map<InetSocketAddress, Pipe> pipes = new LinkedHashMap<>();
 
     private final Queue<Pipe> unflushed = new ArrayDeque<>();
+    private volatile @Nullable Channel server;
 
     TcpFallback(
             EventLoopGroup loop, InetAddress local, int datagramBytesMax, LongSupplier clockNanos, Receiver receiver) {
@@ -78,9 +79,9 @@ final class TcpFallback {
         this.receiver = receiver;
     }
 
-    /** Accepts connections until the event loop shuts down. */
+    /** Accepts connections until {@link #close}. */
     ChannelFuture listen(int port) {
-        return new ServerBootstrap()
+        ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
                 .childOption(ChannelOption.WRITE_BUFFER_WATER_MARK, QUEUE_BYTES)
@@ -91,6 +92,15 @@ final class TcpFallback {
                     }
                 })
                 .bind(local, port);
+        server = bound.channel();
+        return bound;
+    }
+
+    void close() {
+        List.copyOf(pipes.values()).forEach(Pipe::close);
+        if (server != null && server.isOpen()) {
+            ChannelFuture unused = server.close();
+        }
     }
 
     private void accept(NioSocketChannel channel) {
