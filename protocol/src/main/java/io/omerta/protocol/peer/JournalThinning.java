@@ -6,7 +6,7 @@ import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.session.JournalCompaction;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.LongConsumer;
+import java.util.function.LongPredicate;
 
 /**
  * Compacts everything in a journal but the ledger, with memory for what is kept and little more. Unlike {@link Peer#compacted} it
@@ -36,13 +36,13 @@ public final class JournalThinning {
     /**
      * The other entries, without the inputs of ended sessions and without expired gossip.
      *
-     * @param held is told how many bytes of sessions are in memory, and may throw to give up
+     * @param fits whether so many bytes of sessions may be in memory; if not, the remaining ones stay as they are
      * @throws IllegalArgumentException if the journal was written by a later version of the program
      */
-    public List<byte[]> withoutLedger(List<byte[]> journal, long nowNanos, LongConsumer held) {
+    public List<byte[]> withoutLedger(List<byte[]> journal, long nowNanos, LongPredicate fits) {
         PeerJournal parts = PeerJournal.split(journal);
         return new PeerJournal(
-                        sessions(parts.sessions(), held),
+                        sessions(parts.sessions(), fits),
                         gossip(parts.gossip(), nowNanos),
                         SeenHead.withoutTheMiddle(parts.heads()),
                         KeptBeacons.latest(parts.beacons()),
@@ -59,11 +59,12 @@ public final class JournalThinning {
         return peer.gossip().checkpoint();
     }
 
-    private List<byte[]> sessions(List<byte[]> entries, LongConsumer held) {
+    private List<byte[]> sessions(List<byte[]> entries, LongPredicate fits) {
         List<byte[]> kept = new ArrayList<>();
         long keptBytes = 0;
         long newBytes = 0;
-        for (byte[] entry : entries) {
+        for (int i = 0; i < entries.size(); i++) {
+            byte[] entry = entries.get(i);
             kept.add(entry);
             newBytes += entry.length;
             // Each batch replays what is kept, so batches grow with it.
@@ -72,7 +73,10 @@ public final class JournalThinning {
                 keptBytes = kept.stream().mapToLong(each -> each.length).sum();
                 newBytes = 0;
             }
-            held.accept(keptBytes + newBytes);
+            if (!fits.test(keptBytes + newBytes)) {
+                int next = i + 1;
+                return LazyEntries.concat(kept, LazyEntries.of(entries.size() - next, k -> entries.get(next + k)));
+            }
         }
         return newBytes == 0 ? kept : compacted(kept);
     }

@@ -15,16 +15,20 @@ import java.util.stream.Stream;
 
 /** The accounts of a running peer's ledger at one moment, against which its checkpoint is verified before it replaces anything. */
 public final class LedgerSnapshot {
-    private record Account(long confirmedMicros, long firmMicros, Optional<Hash> lastLock) {
-        static final Account EMPTY = new Account(0, 0, Optional.empty());
+    private record Account(long confirmedMicros, long firmMicros, long pendingMicros, Optional<Hash> lastLock) {
+        static final Account EMPTY = new Account(0, 0, 0, Optional.empty());
 
-        static Account of(Books books, PeerId owner) {
-            return new Account(books.own().freeMicros(owner), books.firm().freeMicros(owner), books.lastCounted(owner));
+        static Account of(Books books, Map<PeerId, Long> pending, PeerId owner) {
+            return new Account(
+                    books.own().freeMicros(owner),
+                    books.firm().freeMicros(owner),
+                    pending.getOrDefault(owner, 0L),
+                    books.lastCounted(owner));
         }
 
         @Override
         public String toString() {
-            return confirmedMicros + " micro-credits (" + firmMicros + " firm)"
+            return confirmedMicros + " micro-credits (" + firmMicros + " firm, " + pendingMicros + " pending)"
                     + lastLock.map(lock -> " after lock " + lock.toHex().substring(0, 16))
                             .orElse("");
         }
@@ -34,9 +38,10 @@ public final class LedgerSnapshot {
     private final long settledSeconds;
 
     private LedgerSnapshot(Books books) {
+        Map<PeerId, Long> pending = books.pendingMicros();
         Stream.concat(books.accounts(), books.terms().grantsMicros().keySet().stream())
                 .toList()
-                .forEach(owner -> accounts.put(owner, Account.of(books, owner)));
+                .forEach(owner -> accounts.put(owner, Account.of(books, pending, owner)));
         this.settledSeconds = books.settledSeconds();
     }
 
@@ -56,10 +61,11 @@ public final class LedgerSnapshot {
         replayed.replay(PeerJournal.split(written).money());
         Books books = replayed.books();
         books.advance(settledSeconds);
+        Map<PeerId, Long> pending = books.pendingMicros();
         for (PeerId owner :
                 Stream.concat(accounts.keySet().stream(), books.accounts()).toList()) {
             Account expected = accounts.getOrDefault(owner, Account.EMPTY);
-            Account found = Account.of(books, owner);
+            Account found = Account.of(books, pending, owner);
             if (!found.equals(expected)) {
                 return Optional.of("account " + owner.toHex().substring(0, 16) + " would have " + found + " instead of "
                         + expected);

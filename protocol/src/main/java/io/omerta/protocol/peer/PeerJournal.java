@@ -149,7 +149,7 @@ record PeerJournal(
         List<byte[]> upToMoney = LazyEntries.concat(entries, LazyEntries.map(money, Part.MONEY::entry));
         entries.clear();
         gossip.forEach(entry -> entries.add(Part.GOSSIP.entry(entry)));
-        sessions.forEach(entry -> entries.add(Part.SESSIONS.entry(entry)));
-        return LazyEntries.concat(upToMoney, entries);
+        return LazyEntries.concat(
+                LazyEntries.concat(upToMoney, entries), LazyEntries.map(sessions, Part.SESSIONS::entry));
     }
 }

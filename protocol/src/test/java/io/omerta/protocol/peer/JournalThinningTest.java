@@ -60,7 +60,7 @@ class JournalThinningTest {
         JournalThinning thinning = new JournalThinning(node.setup(), 20_000);
 
         List<byte[]> entries = new ArrayList<>(JournalThinning.ledgerOf(journal.subList(0, cut)));
-        entries.addAll(thinning.withoutLedger(journal.subList(0, cut), 0, held -> {}));
+        entries.addAll(thinning.withoutLedger(journal.subList(0, cut), 0, held -> true));
         entries.addAll(journal.subList(cut, journal.size()));
         return entries;
     }
@@ -108,6 +108,11 @@ class JournalThinningTest {
         long kept = sessionBytes(thinned(consumer, journal, journal.size()));
         assertTrue(kept < sessionBytes(journal) / 10, kept + " bytes of " + sessionBytes(journal));
         assertRestoredAlike(mesh);
+
+        List<byte[]> partly = new ArrayList<>(JournalThinning.ledgerOf(journal));
+        partly.addAll(new JournalThinning(consumer.setup(), 20_000).withoutLedger(journal, 0, held -> held < 30_000));
+        assertTrue(sessionBytes(partly) > kept, "the heap did not suffice");
+        assertEquals(restored(mesh, consumer, journal), restored(mesh, consumer, partly));
     }
 
     @Test
@@ -131,6 +136,6 @@ class JournalThinningTest {
         assertThrows(
                 IllegalArgumentException.class,
                 () -> thinning.withoutLedger(
-                        List.of(PeerJournal.Part.VERSION.entry(new byte[] {Byte.MAX_VALUE})), 0, held -> {}));
+                        List.of(PeerJournal.Part.VERSION.entry(new byte[] {Byte.MAX_VALUE})), 0, held -> true));
     }
 }

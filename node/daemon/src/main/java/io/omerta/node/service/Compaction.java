@@ -7,6 +7,7 @@ import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.LedgerSnapshot;
 import io.omerta.protocol.peer.Peer;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +33,7 @@ final class Compaction implements AutoCloseable {
     private final long nowNanos;
     private @Nullable LedgerSnapshot ledger;
     private boolean hasHeapToVerify;
+    private boolean lacksHeapToThin;
 
     private Compaction(ShrinkingJournal.Draft draft, long nowNanos) {
         this.draft = draft;
@@ -72,7 +74,7 @@ final class Compaction implements AutoCloseable {
                 throw new MismatchException(difference);
             });
         }
-        draft.add(new JournalThinning(setup).withoutLedger(replaced, nowNanos, Compaction::requireHeapFor));
+        draft.add(new JournalThinning(setup).withoutLedger(replaced, nowNanos, this::hasHeapFor));
         draft.commit();
     }
 
@@ -85,13 +87,21 @@ final class Compaction implements AutoCloseable {
         });
     }
 
-    private static void requireHeapFor(long sessionBytes) {
-        long heapBytes = Runtime.getRuntime().maxMemory();
-        if (sessionBytes > heapBytes / HEAP_PARTS) {
-            throw new IllegalStateException(
-                    "open sessions and the node's chain take more than " + (heapBytes / HEAP_PARTS >> 20)
-                            + " MiB; restart the node with OMERTA_JAVA_OPTS=-Xmx" + (4 * heapBytes >> 20) + "m");
-        }
+    private boolean hasHeapFor(long sessionBytes) {
+        lacksHeapToThin |= sessionBytes > Runtime.getRuntime().maxMemory() / HEAP_PARTS;
+        return !lacksHeapToThin;
+    }
+
+    /** What a finished compaction has had to leave in the journal. */
+    Optional<String> warning() {
+        long heapMib = Runtime.getRuntime().maxMemory() >> 20;
+        return lacksHeapToThin
+                ? Optional.of(
+                        "the journal keeps ended sessions, because the open ones and the node's chain take more than "
+                                + heapMib / HEAP_PARTS
+                                + " MiB; if that lasts, restart the node with OMERTA_JAVA_OPTS=-Xmx" + 4 * heapMib
+                                + "m")
+                : Optional.empty();
     }
 
     @Override

@@ -91,7 +91,8 @@ final class JournalCare implements AutoCloseable {
             LivePeer.Self own = self.get().using(files);
             List<byte[]> all = draft.replaced();
             List<byte[]> thinned = LazyEntries.concat(
-                    new JournalThinning(own.apart()).withoutLedger(all, 0, bytes -> {}), JournalThinning.ledgerOf(all));
+                    new JournalThinning(own.apart()).withoutLedger(all, 0, bytes -> true),
+                    JournalThinning.ledgerOf(all));
             draft.add(Peer.compacted(own.apart(), 1_000_000 * own.lastWrittenMillis(thinned), thinned));
             draft.commit();
         } catch (JournalException e) {
@@ -147,12 +148,11 @@ final class JournalCare implements AutoCloseable {
         long before = journal.bytes();
         try {
             try {
-                replace(peer, isLedgerSound);
-                failure = Optional.empty();
+                replace(peer, isLedgerSound).ifPresentOrElse(this::fail, () -> failure = Optional.empty());
             } catch (Compaction.MismatchException e) {
                 fail("the journal keeps the ledger's whole history, because in its checkpoint " + e.getMessage()
                         + "; nothing is lost, but please report this defect");
-                replace(peer, unsound -> false);
+                replace(peer, unsound -> false).ifPresent(log::warn);
             }
         } catch (RuntimeException | VirtualMachineError e) { // a read error in a mapped file is an InternalError
             if (!isClosed()) {
@@ -176,11 +176,13 @@ final class JournalCare implements AutoCloseable {
         return true;
     }
 
-    private void replace(LivePeer peer, Predicate<Peer> isLedgerSound) {
+    /** Returns a warning if the journal is longer than it needs to be. */
+    private Optional<String> replace(LivePeer peer, Predicate<Peer> isLedgerSound) {
         try (ScratchFiles files = new ScratchFiles();
                 Compaction compaction = peer.lookWhenSynced(paused -> begin(paused, isLedgerSound))
                         .join()) {
             compaction.finish(self.get().using(files).apart(), this::isClosed);
+            return compaction.warning();
         }
     }
 

@@ -32,7 +32,11 @@ final class LedgerWatch {
 
     /** Checks now, between two inputs, and returns whether no invariant was ever broken. */
     boolean check(Peer peer) {
-        peer.money().ifPresent(money -> money.books().checkInvariants().forEach(this::report));
+        try {
+            peer.money().ifPresent(money -> money.books().checkInvariants().forEach(this::report));
+        } catch (RuntimeException e) {
+            report(new InvariantViolation(Invariant.MONEY_ADDS_UP, "the ledger cannot be added up: " + e));
+        }
         return broken.isEmpty();
     }
 

@@ -99,10 +99,13 @@ public final class FileStatementStore implements StatementStore, AutoCloseable {
             }
             allowedBytes = offset + ShrinkingJournal.CHECKED_BYTES;
         }
-        writeSlot(file, offset, ByteBuffer.allocate(Integer.BYTES + statement.length)
-                .putInt(checksum(offset, statement))
-                .put(statement)
-                .array());
+        writeSlot(
+                file,
+                offset,
+                ByteBuffer.allocate(Integer.BYTES + statement.length)
+                        .putInt(checksum(offset, statement))
+                        .put(statement)
+                        .array());
         if (slots.poll() == null) {
             endBytes += slotBytes(statement.length);
         }

@@ -29,7 +29,8 @@ class FileStatementStoreTest {
 
     @ParameterizedTest
     @CsvSource({"5000, 100, 250000", "30000, 3000, 3000000"})
-    void randomStatementsComeBackAndTheirSpaceIsUsedAgain(int written, int heldMax, long bytesMax, @TempDir Path folder) throws IOException {
+    void randomStatementsComeBackAndTheirSpaceIsUsedAgain(int written, int heldMax, long bytesMax, @TempDir Path folder)
+            throws IOException {
         StatementStore store = visible(folder.resolve("file"));
         SplittableRandom random = new SplittableRandom(1);
         List<Map.Entry<Long, ByteString>> held = new ArrayList<>();

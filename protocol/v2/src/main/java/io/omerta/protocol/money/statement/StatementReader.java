@@ -49,7 +49,8 @@ public final class StatementReader {
                 && accepted.value() instanceof Struct struct) {
             for (int i = 0; i < CODECS.size(); i++) {
                 // A failed check builds a message, so only the matching form is tried.
-                if (MoneyForms.STATEMENTS.get(i).shape().equals(struct.shape()) && CODECS.get(i).check(struct) == null) {
+                if (MoneyForms.STATEMENTS.get(i).shape().equals(struct.shape())
+                        && CODECS.get(i).check(struct) == null) {
                     return Optional.of(struct);
                 }
             }
