@@ -3,7 +3,8 @@ schema_version: 2
 name: s08-believed-liars
 title: Trusted witnesses sign double spends repeatedly
 description: |
-  Five identities have each traded 10 credits with every node. They then witness double spends of eight accounts in turn.
+  Five identities have each traded 10 credits with every node. They then witness double spends of eight accounts, in turn or
+  all at once.
 replications: 20
 attack:
   id: S8
@@ -11,7 +12,8 @@ attack:
   idea: |
     The same trust is spent eight times.
   defence: |
-    Trust stays at risk until the provider can rely on the lock. The five can take their trades with the victim, once.
+    The first conflict convicts the five. Until it arrives, their trust is at risk and covers no second lock. They can take their
+    trades with the victim, once.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:
@@ -38,4 +40,6 @@ workload:
       - {type: lock, at: 5 h, times: 8, every: 40 min, lock: "rival-{n}", by: "thief-{n}", after: "first-{n}", to: [mule], amount: 30 cr, told: [node_1]}
 variants:
   - {name: all-rules}
-  - {name: nothing-is-booked, set: {workload.without: [book]}}
+  - name: all-at-once
+    set: &at-once {"workload.attack.moves[1].every": 1 s, "workload.attack.moves[2].every": 1 s}
+  - {name: nothing-is-booked, set: {<<: *at-once, workload.without: [book]}}

@@ -12,7 +12,7 @@ attack:
   idea: |
     The money is real, but the provider never gets it.
   defence: |
-    One allowance covers all strangers. Once it is used up they wait two hours; trusted consumers are not affected.
+    One allowance covers all strangers. Once it is used up, the provider begins early only for trusted consumers.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:

@@ -44,4 +44,6 @@ variants:
     set: {workload.attack.accounts: [{name: "thief-{n}", times: 10, money: 10 cr}, {name: "ally-{n}", times: 5, dealt: 0.02 cr, dealt_days: 730}]}
   - name: five-years
     set: {workload.attack.accounts: [{name: "thief-{n}", times: 10, money: 10 cr}, {name: "ally-{n}", times: 5, dealt: 0.02 cr, dealt_days: 1825}]}
-  - {name: nothing-is-booked, set: {workload.without: [book]}}
+  - name: all-at-once
+    set: &at-once {"workload.attack.moves[1].every": 1 s, "workload.attack.moves[2].every": 1 s}
+  - {name: nothing-is-booked, set: {<<: *at-once, workload.without: [book]}}

@@ -5,6 +5,7 @@ title: A conflict reaches the provider just after its hour
 description: |
   A provider serves a trusted consumer and confirms its lock. A moment later it receives a conflicting lock, which others received
   in time. In the second variant the attacker chooses the times: with gossip of 29 minutes, nearly two hours can pass.
+  The control uses a stranger, because a trusted consumer is also stopped by its conviction.
 replications: 50
 attack:
   id: S23
@@ -12,8 +13,7 @@ attack:
   idea: |
     The provider thinks that it is safe, and goes on for ten hours.
   defence: |
-    A provider that receives a conflict before it can rely on the lock stops, unless half of its jury confirms the lock. It loses
-    under two hours.
+    A provider that receives a conflict before it can rely on the lock stops. It loses under two hours.
   happened:
     - {id: somebody-sold, metric: payments.sold, over: any, at_least: 1}
   resisted:
@@ -39,6 +39,8 @@ workload:
 variants:
   - {name: all-rules}
   - {name: worst-times, set: {workload.attack.tries: 12}}
-  - {name: serve-on, set: {workload.without: [rely]}}
+  - name: stranger
+    set: &stranger {"workload.attack.accounts[0].dealt": 0 cr, workload.allowance: 2 cr}
+  - {name: serve-on, set: {<<: *stranger, workload.without: [rely]}}
 expect:
   - {id: an-hour-at-most, variant: all-rules, metric: payments.worst_loss, over: every, at_most: 2.1}

@@ -51,6 +51,11 @@ class ArchitectureTest {
     }
 
     @TestFactory
+    Stream<DynamicTest> providersAndJurorsDecideInOnePlace() {
+        return SingleDecisions.rules().stream().map(ArchitectureTest::test);
+    }
+
+    @TestFactory
     Stream<DynamicTest> oneDurableWriterReplacesANodesFiles() {
         return DurableWrites.rules().stream().map(ArchitectureTest::test);
     }

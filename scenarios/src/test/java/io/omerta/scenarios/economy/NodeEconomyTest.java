@@ -56,13 +56,29 @@ class NodeEconomyTest {
     }
 
     @Test
-    void aStrangerWaitsTwoHoursOnceTheAllowanceIsUsedUp() {
-        assertEquals(
-                2,
-                value(
-                        once(PAIR, "G1.sells.machines=2", "economy.jobs+={at: 1441 min, consumer: 0, hours: 1}"),
-                        "trade.wait_max"),
-                0.001);
+    void aStrangersRequestFailsOnceTheAllowanceIsUsedUp() {
+        ReplicationFindings run =
+                once(PAIR, "G1.sells.machines=2", "economy.jobs+={at: 1441 min, consumer: 0, hours: 1}");
+
+        assertEquals(50, value(run, "trade.no_seller"));
+        assertEquals(2 / 60.0, value(run, "trade.wait_max"), 0.001);
+    }
+
+    /** The second job takes the allowance shortly before the first one's session of 21 hours ends. */
+    @Test
+    void aRenewalWaitsTwoHoursInstead() {
+        ReplicationFindings run = once(PAIR, "G1.sells.machines=2", "economy.jobs+={at: 44 h, consumer: 0, hours: 3}");
+
+        assertEquals(100, value(run, "trade.served"));
+        assertEquals(2, value(run, "trade.wait_max"), 0.001);
+    }
+
+    @Test
+    void aShortJobAddsTrustOnlyTwoHoursAfterItsLock() {
+        String jobs = "economy.jobs=[{at: 24 h, consumer: 0, hours: 0.5}, {at: %s h, consumer: 0, hours: 0.25}]";
+
+        assertEquals(120, value(once(PAIR, jobs.formatted("25.75")), "trade.wait"));
+        assertEquals(60, value(once(PAIR, jobs.formatted("26.25")), "trade.wait"));
     }
 
     @Test

@@ -29,7 +29,11 @@ public final class ModelChanges {
 
     private record Change(Predicate<Scenario> affects, String reason) {
         static Change ofWorkload(Predicate<WorkloadSpec> affects, String reason) {
-            return new Change(scenario -> affects.test(scenario.mesh().workload()), reason);
+            return ofMesh(scenario -> affects.test(scenario.mesh().workload()), reason);
+        }
+
+        static Change ofMesh(Predicate<Scenario> affects, String reason) {
+            return new Change(scenario -> scenario.subject() instanceof Subject.Mesh && affects.test(scenario), reason);
         }
     }
 
@@ -46,7 +50,7 @@ public final class ModelChanges {
             Change.ofWorkload(
                     workload -> workload instanceof SessionsSpec sessions && sessions.isMetered(),
                     "a consumer now pays only the advance for a VM that it never reached"),
-            new Change(
+            Change.ofMesh(
                     ModelChanges::hasQueuesOrThrottles,
                     "the link model has changed: queues are served at departure, edges keep to their rate, and crashes, partitions and throttles act on what is queued"),
             Change.ofWorkload(
@@ -54,7 +58,14 @@ public final class ModelChanges {
                             || (workload instanceof ModelledWorkload modelled
                                     && modelled.type().equals("plan"))
                             || (workload instanceof SessionsSpec sessions && sessions.isMetered()),
-                    "protocol v2 has new money rules for when a payment is confirmed and how a dispute ends"));
+                    "protocol v2 has new money rules for when a payment is confirmed and how a dispute ends"),
+            Change.ofWorkload(
+                    PaymentsSpec.class::isInstance,
+                    "providers and jurors in payments now decide as nodes do, so a proven double spender is refused"),
+            new Change(
+                    scenario -> scenario.subject() instanceof Subject.Economy economy
+                            && economy.study().type().equals("nodes"),
+                    "providers in the node economy now decide as nodes do, so a stranger's request fails once the allowance is used up"));
 
     private ModelChanges() {}
 
@@ -84,7 +95,7 @@ public final class ModelChanges {
         }
         return REVISIONS.stream()
                 .skip(Integer.parseInt(recorded))
-                .filter(change -> withNetworks(scenario).anyMatch(change.affects()))
+                .filter(change -> withVariants(scenario).anyMatch(change.affects()))
                 .map(Change::reason)
                 .toList();
     }
@@ -96,13 +107,15 @@ public final class ModelChanges {
                         .anyMatch(fault -> fault instanceof NodeFault atNodes && atNodes.rateFactor() != 1);
     }
 
-    private static Stream<Scenario> withNetworks(Scenario scenario) {
-        return Stream.concat(Stream.of(scenario), scenario.variants().stream().map(Variant::scenario))
-                .filter(each -> each.subject() instanceof Subject.Mesh);
+    private static Stream<Scenario> withVariants(Scenario scenario) {
+        return Stream.concat(Stream.of(scenario), scenario.variants().stream().map(Variant::scenario));
     }
 
     private static List<WorkloadSpec> workloads(Scenario scenario) {
-        return withNetworks(scenario).map(each -> each.mesh().workload()).toList();
+        return withVariants(scenario)
+                .filter(each -> each.subject() instanceof Subject.Mesh)
+                .map(each -> each.mesh().workload())
+                .toList();
     }
 
     /** One sentence for each correction before revision 1 that the recorded run of this scenario predates. */

@@ -50,6 +50,16 @@ class ModelChangesTest {
     }
 
     @Test
+    void theProviderPolicyIsNamedForPaymentsAndTheNodeEconomy() {
+        Scenario payments =
+                Runs.scenario("schema_version: 2\nnetwork: {preset: omerta, nodes: 8}\nworkload: {type: payments}");
+        Scenario economy = Runs.scenario(
+                "schema_version: 2\neconomy: {type: nodes, groups: [{name: all, count: 2, sells: {price: 2 cr}, buys: {per_day: 1}}]}");
+        assertTrue(ModelChanges.sinceRevision(payments, "5").get(0).contains("double spender"));
+        assertTrue(ModelChanges.sinceRevision(economy, "0").get(0).contains("allowance"));
+    }
+
+    @Test
     void aRunOfAnUnknownRevisionAsksForAnUpgrade() {
         for (String revision : List.of("" + (ModelChanges.revision() + 1), "2b")) {
             assertTrue(ModelChanges.sinceRevision(scenario, revision).get(0).endsWith("upgrade omerta"));

@@ -3,6 +3,7 @@ package io.omerta.sim.economics.nodes;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Spending;
+import io.omerta.protocol.money.risk.ProviderPolicy;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.economics.nodes.api.Offer;
 import io.omerta.sim.economics.nodes.api.Trader;
@@ -74,6 +75,10 @@ final class Identity extends Holder implements Offer {
         this.random = streams.stream("decisions");
         this.jobs = streams.stream("jobs");
         this.outages = streams.stream("outages");
+    }
+
+    ProviderPolicy policy() {
+        return new ProviderPolicy(belief, change -> {});
     }
 
     boolean hasOffer() {

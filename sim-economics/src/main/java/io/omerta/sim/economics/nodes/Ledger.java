@@ -6,6 +6,7 @@ import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Spending;
+import io.omerta.protocol.money.risk.ProviderPolicy;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.BeyondLimit;
@@ -35,12 +36,13 @@ final class Ledger {
 
     private static final long MONEY_MAX_MICROS = 1L << 60;
 
-    private record Payment(Identity payer, Identity payee, Hash lock) {}
+    private record Payment(Identity payer, Identity payee, MoneyLock lock) {}
 
     private final EventKernel kernel;
     private final Books books;
     private final List<Holder> accounts = new ArrayList<>();
     private final int confirmedType;
+    private final int trustedType;
     private long createdMicros;
     private long locks;
     private long digest;
@@ -59,6 +61,9 @@ final class Ledger {
         this.confirmedType = kernel.eventType(
                 "economy: payment confirmed",
                 (target, source, a, b, c, body) -> confirmed((Payment) Objects.requireNonNull(body)));
+        this.trustedType = kernel.eventType(
+                "economy: payment adds trust",
+                (target, source, a, b, c, body) -> addTrust((Payment) Objects.requireNonNull(body)));
     }
 
     /** Stands in for a hash or a key: nothing is signed here, so it only has to be unique. */
@@ -82,6 +87,10 @@ final class Ledger {
     Books books() {
         books.advance(nowSeconds());
         return books;
+    }
+
+    IncomingLock view(MoneyLock lock) {
+        return new IncomingLock(lock, books(), nowSeconds());
     }
 
     List<Holder> accounts() {
@@ -193,21 +202,31 @@ final class Ledger {
         add(payee, micros);
         if (payer instanceof Identity from && payee instanceof Identity to) {
             long at = kernel.now() + (MoneyTerms.HOUR + 1) * VirtualTime.SECOND;
-            kernel.schedule(at, 1, confirmedType, to.number, from.number, micros, 0, new Payment(from, to, lock.id()));
+            kernel.schedule(at, 1, confirmedType, to.number, from.number, micros, 0, new Payment(from, to, lock));
         }
     }
 
-    /** Both sides now trust each other for what the ledger says was paid. */
+    /** The payer now trusts the payee for what the ledger says was paid. */
     private void confirmed(Payment payment) {
-        long micros = books().own().paidMicros(payment.lock());
+        long micros = books().own().paidMicros(payment.lock().id());
         long now = nowSeconds();
         payment.payer().belief.deal(payment.payee().id, micros, now);
-        payment.payee().belief.deal(payment.payer().id, micros, now);
+        long wait = payment.lock().startSeconds() + ProviderPolicy.TRUST_AFTER_SECONDS - now;
+        if (wait > 0) {
+            kernel.schedule(
+                    kernel.now() + wait * VirtualTime.SECOND, 1, trustedType, payment.payee().number, 0, 0, 0, payment);
+        } else {
+            addTrust(payment);
+        }
         Spending spending = payment.payer().spending;
         spending.add(micros, now);
         if (spending.days().size() > MoneyTerms.STAMP_DAYS) {
             spending.micros(now); // drops the days that no longer count
         }
+    }
+
+    private void addTrust(Payment payment) {
+        payment.payee().policy().paid(view(payment.lock()));
     }
 
     /** A lock that is closed at once; false if witnesses hold it up. */
@@ -239,6 +258,7 @@ final class Ledger {
     /** Lets every lock lapse and every deposit return, then compares all accounts. Nothing can be paid afterwards. */
     Check audit() {
         books.advance(nowSeconds() + (MoneyTerms.STAMP_DAYS + MoneyTerms.GRACE_DAYS_MAX + 2L) * MoneyTerms.DAY);
+        books.requireInvariants("the economy");
         long sum = 0;
         int differing = 0;
         for (Holder holder : accounts) {

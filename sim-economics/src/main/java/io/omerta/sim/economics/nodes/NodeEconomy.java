@@ -24,6 +24,10 @@ final class NodeEconomy implements ReplicationModel {
     private static final int CLOSING_DAYS = 4;
 
     private static final int FOLD_DAYS = 7;
+
+    /** A check reads every account. */
+    private static final int INVARIANT_DAYS = 13 * FOLD_DAYS;
+
     private static final int SPREE_MACHINES = 16;
     private static final double SPREE_HOURS = 4;
 
@@ -112,6 +116,9 @@ final class NodeEconomy implements ReplicationModel {
         isDailyTurn = false;
         if (day % FOLD_DAYS == 0) {
             ledger.books().fold();
+        }
+        if (day % INVARIANT_DAYS == 0) {
+            ledger.books().requireInvariants("the economy");
         }
         return ledger.digest();
     }

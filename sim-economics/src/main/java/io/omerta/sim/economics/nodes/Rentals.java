@@ -6,6 +6,7 @@ import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
+import io.omerta.protocol.money.risk.ProviderPolicy;
 import io.omerta.sim.economics.nodes.api.Job;
 import io.omerta.sim.economics.nodes.api.Member;
 import io.omerta.sim.economics.nodes.api.Offer;
@@ -18,7 +19,7 @@ import java.util.Objects;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Takes each wanted VM to a provider or to the cloud. A session is a lock, a wait that the provider's trust decides, and a closing. */
+/** Takes each wanted VM to a provider or to the cloud. A session is a lock, a wait that {@link ProviderPolicy} decides, and a closing. */
 final class Rentals {
     /** A lock is firm two hours after the second in which it was received. */
     private static final long FIRM_SECONDS = 2L * MoneyTerms.HOUR + 1;
@@ -36,6 +37,9 @@ final class Rentals {
         /** The provider to ask first. */
         @Nullable
         Identity provider;
+
+        /** Whether that provider already runs the VM. */
+        boolean isRunning;
 
         Rental(Identity consumer, double hours, boolean isDemand) {
             this.consumer = consumer;
@@ -203,7 +207,8 @@ final class Rentals {
         long now = ledger.nowSeconds();
         long rate = provider.priceMicros;
         long[] online = {Ledger.EPOCH_SECONDS + (long) provider.joinedDay * MoneyTerms.DAY, now};
-        provider.belief.allow(Allowance.ofServingMicros(List.of(online), rate, now));
+        ProviderPolicy policy = provider.policy();
+        policy.updateAllowance(List.of(online), rate, now);
         long ahead = provider.aheadSeconds >= 0
                 ? provider.aheadSeconds
                 : Allowance.aheadSeconds(provider.belief, consumer.id, rate, now);
@@ -216,21 +221,23 @@ final class Rentals {
         }
         Books books = ledger.books();
         MoneyLock lock = ledger.draft(consumer, provider, job.costMicros(provider), rate, job.seconds(), witnesses);
-        Beginning beginning = Beginning.ofNew(lock, books, books.own(), provider.belief);
-        if (beginning == Beginning.NEVER) {
+        Beginning beginning = policy.offer(lock, books, books.own()).beginning();
+        // Like a node, a consumer waits two hours only to renew a running VM.
+        boolean isRenewal = rental.isRunning && provider == rental.provider;
+        if (beginning == Beginning.NEVER || (beginning == Beginning.LATER && !isRenewal)) {
             return false;
         }
         Session session = new Session(rental, provider, lock, job.seconds(), servedSeconds(provider, job), ahead);
+        ledger.lock(consumer, lock, witnesses);
         long wait = FIRM_SECONDS;
         if (beginning != Beginning.LATER) {
             wait = beginning == Beginning.SOON ? Beginning.RIVAL_WAIT_SECONDS : 0;
-            provider.belief.risk(lock.id(), Beginning.riskMicros(lock), consumer.id, books.vouching(lock), now);
+            policy.begin(ledger.view(lock));
             after(FIRM_SECONDS, firmType, provider, session);
         }
         if (ahead > 0) {
             consumer.belief.pay(lock.id(), price(lock, ahead), provider.id, now);
         }
-        ledger.lock(consumer, lock, witnesses);
         provider.busy++;
         after(wait + session.servedSeconds(), endType, provider, session);
         if (rental.isDemand) {
@@ -265,8 +272,8 @@ final class Rentals {
         rental.heldUpSeconds = 0;
     }
 
-    private static void firm(Session session) {
-        session.provider().belief.settle(session.lock().id(), 0);
+    private void firm(Session session) {
+        session.provider().policy().release(session.lock().id(), ledger.books(), ledger.nowSeconds());
     }
 
     private void end(Session session) {
@@ -277,7 +284,8 @@ final class Rentals {
         long paid = price(session.lock(), paidSeconds);
         long lost = paid - price(session.lock(), session.servedSeconds());
         ledger.close(consumer, provider, session.lock(), paid);
-        consumer.belief.settle(session.lock().id(), lost);
+        consumer.belief.settleAdvance(session.lock().id(), lost);
+        provider.policy().served(ledger.view(session.lock()), paid);
         issuance.sold(provider, paid);
 
         double hours = (double) session.servedSeconds() / MoneyTerms.HOUR;
@@ -309,6 +317,7 @@ final class Rentals {
         }
         rental.leftSeconds = ledger.day() < study.days() ? rental.leftSeconds - session.seconds() : 0;
         rental.provider = session.provider();
+        rental.isRunning = true;
         if (rental.leftSeconds == 0) {
             finish(rental, Flow.SERVED);
         } else {

@@ -106,6 +106,21 @@ final class AwakeTimes {
         return up(peer, since, until - since) == since;
     }
 
+    /** Whether a peer has been offline for over an hour at a stretch, up to a time. */
+    boolean wasOffline(int peer, long seconds) {
+        long left = 0;
+        for (Stretch stretch : of(peer)) {
+            if (left >= seconds) {
+                break;
+            }
+            if (Math.min(stretch.since(), seconds) - left > HOUR) {
+                return true;
+            }
+            left = Math.max(0, stretch.until());
+        }
+        return false;
+    }
+
     /** When a peer that is awake falls asleep. */
     long sleepsAt(int peer, long seconds) {
         List<Stretch> later = after(peer, seconds);

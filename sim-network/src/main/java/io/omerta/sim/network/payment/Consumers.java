@@ -2,7 +2,6 @@ package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
@@ -23,6 +22,7 @@ final class Consumers {
     private final TradeLocks locks;
     private final HonestTrade trade;
     private final PaymentFindings findings;
+    private final AttackIncome income;
     private final RandomStream stream;
 
     /** When the latest purchase of each peer was due. What is due while it is offline, it buys when it returns. */
@@ -35,6 +35,7 @@ final class Consumers {
             TradeLocks locks,
             HonestTrade trade,
             PaymentFindings findings,
+            AttackIncome income,
             RandomStream stream) {
         this.spec = spec;
         this.society = society;
@@ -42,6 +43,7 @@ final class Consumers {
         this.locks = locks;
         this.trade = trade;
         this.findings = findings;
+        this.income = income;
         this.stream = stream;
         this.dueSeconds = new long[society.peers().size()];
     }
@@ -69,17 +71,22 @@ final class Consumers {
                 .filter(other -> society.awake().isAwake(other, now))
                 .toList();
         long amount = spec.peers().rateMicros() * spec.purchases().hours();
-        Books books = society.ledgers().ofAccount(consumer, consumer, now);
-        long free = books.own().freeMicros(consumer.id())
-                - society.terms().stampMicros()
-                - society.disputedMicros(consumer, now);
-        if (known.isEmpty() || free < amount) {
-            trade.unmet(now, number, free < amount);
+        boolean lacksMoney = !canSpend(consumer, amount + society.terms().stampMicros(), now);
+        if (known.isEmpty() || lacksMoney) {
+            trade.unmet(now, number, lacksMoney);
             return Optional.empty();
         }
         PaymentPeer provider = society.peers().get(known.get(stream.nextInt(known.size())));
         long start = consumer.clock(now);
-        long grace = Grace.ofNextLockSeconds(books, consumer.belief(), consumer.id(), provider.id(), amount, start);
+        long grace = spec.graceSeconds() == 0
+                ? 0
+                : Grace.ofNextLockSeconds(
+                        society.ledgers().ofAccount(consumer, consumer, now),
+                        consumer.belief(),
+                        consumer.id(),
+                        provider.id(),
+                        amount,
+                        start);
         MoneyLock lock = new MoneyLock(
                 names.hash(),
                 consumer.id(),
@@ -97,16 +104,24 @@ final class Consumers {
         return Optional.of(lock);
     }
 
+    private boolean canSpend(PaymentPeer consumer, long micros, long now) {
+        if (society.ledgers().surelyHas(consumer, micros)) {
+            return true;
+        }
+        long free = society.ledgers().freeMicros(consumer, now);
+        return free - income.heldMicros(consumer, free, now) >= micros;
+    }
+
     /** What a stranger gets who asks for the most that may be paid ahead, and then does not serve. */
     private long paidAhead(PaymentPeer consumer, long now) {
         PeerId stranger = names.anonymous();
         long ahead = Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, spec.peers().rateMicros(), Long.MAX_VALUE);
         long clock = consumer.clock(now);
         Belief belief = consumer.belief();
-        if (belief.needMicros(ahead, stranger, List.of(), clock) > belief.leftMicros(clock)) {
+        if (ahead > belief.leftToPayMicros(spec.peers().allowanceMicros(), clock)) {
             return 0;
         }
-        belief.risk(names.hash(), ahead, stranger, List.of(), clock);
+        belief.pay(names.hash(), ahead, stranger, clock);
         return ahead;
     }
 }

@@ -92,6 +92,7 @@ final class HonestTrade {
         PaymentPeer first = society.peers().get(0);
         unconfirmed.removeIf(lock -> {
             boolean isConfirmed = !society.isTrade(lock)
+                    || society.ledgers().isFinal(first, lock)
                     || society.ledgers().ofLock(first, lock, seconds).own().counts(lock.id());
             if (isConfirmed) {
                 deposits.merge(lock.stampDay(), 1L, Long::sum);
@@ -103,7 +104,7 @@ final class HonestTrade {
     }
 
     private long freeMicros(PaymentPeer peer, long seconds) {
-        return society.ledgers().ofAccount(peer, peer, seconds).own().freeMicros(peer.id());
+        return society.ledgers().freeMicros(peer, seconds);
     }
 
     /** A lock of an honest consumer was served. */

@@ -8,6 +8,7 @@ import io.omerta.sim.study.Notice;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 final class Ledgers {
     /** Replayed statements that are too cheap to give up sharing for. */
     private static final long FREE_REPLAYS = 200_000;
+
+    private static final int CHECKED_PEERS_MAX = 32;
 
     /** Peers whose ledgers are equal on a lock: one peer, or all sharing peers from that one on. */
     record Group(PaymentPeer first, int size) {
@@ -128,6 +131,19 @@ final class Ledgers {
         withPrivateLedger.forEach(peer -> peer.books(seconds).fold(isReleased));
     }
 
+    /** Checks evenly spaced peers: the private ledger, and a sharing peer's replay of its own account. */
+    void requireInvariants(long seconds) {
+        int step = 1 + (peers.size() - 1) / CHECKED_PEERS_MAX;
+        for (int peer = 0; peer < peers.size(); peer += step) {
+            PaymentPeer checked = peers.get(peer);
+            checked.requireInvariants();
+            if (checked.shares()) {
+                inspect(() ->
+                        shared.account(checked, checked, true, seconds).requireInvariants("peer " + checked.number()));
+            }
+        }
+    }
+
     /** Runs reads that are no part of the model, without their cost ending the sharing. */
     void inspect(Runnable reads) {
         long before = shared.replayedStatements();
@@ -149,6 +165,18 @@ final class Ledgers {
     }
 
     // ---- Reading
+
+    /** A peer's free money in its own ledger. */
+    long freeMicros(PaymentPeer peer, long seconds) {
+        OptionalLong known = peer.shares() ? shared.accountOf(peer).idleMicros(seconds) : OptionalLong.empty();
+        return known.orElseGet(() -> ofAccount(peer, peer, seconds).own().freeMicros(peer.id()));
+    }
+
+    /** Whether it is clear without a replay that a peer has so much, and that none of it can be disputed. */
+    boolean surelyHas(PaymentPeer peer, long micros) {
+        SharedAccount account = shared.accountOf(peer);
+        return peer.shares() && !account.isPaidByAttacker && account.leastFreeMicros() >= micros;
+    }
 
     /** For the balance of an honest peer's account, and its open locks. */
     Books ofAccount(PaymentPeer peer, PaymentPeer owner, long seconds) {

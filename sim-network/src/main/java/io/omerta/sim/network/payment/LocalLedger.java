@@ -25,6 +25,10 @@ final class LocalLedger {
         return new LocalLedger(books, peer.clock(0));
     }
 
+    void requireInvariants(String owner) {
+        books.requireInvariants(owner);
+    }
+
     void expect(Delivery delivery) {
         inbox.add(delivery);
     }

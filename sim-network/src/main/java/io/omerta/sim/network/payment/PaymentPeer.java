@@ -5,16 +5,19 @@ import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.Inquiry;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.journal.RiskEntry;
+import io.omerta.protocol.money.risk.ProviderPolicy;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** An honest peer: what it has heard, whom it believes, and a clock that is somewhat wrong. */
 final class PaymentPeer {
@@ -27,6 +30,9 @@ final class PaymentPeer {
     private final MoneyTerms terms;
     private final boolean isAlwaysOnline;
     private final Belief belief;
+    private final ProviderPolicy policy;
+    private final Equivocations equivocations = new Equivocations();
+    private boolean hasFreedTrust;
     private LocalLedger ledger;
     private Inquiry inquiry;
     private boolean shares;
@@ -61,6 +67,7 @@ final class PaymentPeer {
         this.ledger = new LocalLedger(books, clockOffset);
         this.inquiry = new Inquiry(books);
         this.belief = new Belief(terms, allowanceMicros);
+        this.policy = new ProviderPolicy(belief, change -> hasFreedTrust |= !(change instanceof RiskEntry.Risked));
     }
 
     int number() {
@@ -96,6 +103,10 @@ final class PaymentPeer {
         return attackDeliveries;
     }
 
+    void requireInvariants() {
+        ledger.requireInvariants("peer " + number);
+    }
+
     void expect(Delivery delivery) {
         ledger.expect(delivery);
     }
@@ -106,6 +117,17 @@ final class PaymentPeer {
 
     Belief belief() {
         return belief;
+    }
+
+    ProviderPolicy policy() {
+        return policy;
+    }
+
+    /** Whether its policy may have more trust or allowance to spare than at the last call. */
+    boolean takeFreedTrust() {
+        boolean hasFreed = hasFreedTrust;
+        hasFreedTrust = false;
+        return hasFreed;
     }
 
     Inquiry inquiry() {
@@ -135,20 +157,51 @@ final class PaymentPeer {
         inquiry.forget();
     }
 
-    boolean hears(MoneyLock lock, Collection<PeerId> signers, long seconds) {
-        return takes(lock, clock(seconds))
-                && receiving(new Statement.OfLock(lock, List.copyOf(signers)), seconds)
-                        .hear(lock, signers, clock(seconds));
+    /** Returns the accounts of which it has learnt something; none if its ledger has not changed. */
+    List<PeerId> hears(Statement.OfLock signed, long seconds) {
+        MoneyLock lock = signed.lock();
+        if (lacksSignatures(signed, ledger.receiveUntil(seconds))) {
+            return List.of();
+        }
+        Books books = receiving(signed, seconds);
+        if (!books.hear(lock, signed.signers(), clock(seconds))) {
+            return List.of();
+        }
+        List<PeerId> guilty = convict(equivocations.add(lock, signed.signers(), books), seconds);
+        return guilty.contains(lock.account())
+                ? guilty
+                : Stream.concat(Stream.of(lock.account()), guilty.stream()).toList();
     }
 
-    private boolean takes(MoneyLock lock, long clock) {
+    /** Such a lock is void, and conflicts with nothing. */
+    private boolean lacksSignatures(Statement.OfLock signed, Books books) {
+        Hash before = signed.lock().before();
+        return terms.has(MoneyRule.WHOLE)
+                && before != null
+                && books.isKnown(before)
+                && !books.isSignedBy(signed.lock(), signed.signers());
+    }
+
+    /** Whether it accepts a lock's fields. */
+    boolean takes(MoneyLock lock, long seconds) {
+        long clock = clock(seconds);
         return lock.isWellFormed(terms)
                 && !(judgesOnArrival
                         && (lock.startSeconds() > clock + AHEAD_SECONDS || lock.endSeconds() > clock + MoneyTerms.DAY));
     }
 
-    void hears(Claim claim, long seconds) {
-        receiving(new Statement.OfClaim(claim), seconds).hear(claim, clock(seconds));
+    /** Returns whom the claim convicts. */
+    List<PeerId> hears(Claim claim, long seconds) {
+        Books books = receiving(new Statement.OfClaim(claim), seconds);
+        if (books.hear(claim, clock(seconds))) {
+            books.lock(claim.lock()).ifPresent(lock -> policy.claimSeen(lock, terms, clock(seconds)));
+        }
+        return convict(equivocations.add(claim, books), seconds);
+    }
+
+    private List<PeerId> convict(List<PeerId> guilty, long seconds) {
+        guilty.forEach(peer -> policy.convict(peer, clock(seconds)));
+        return guilty;
     }
 
     private Books receiving(Statement statement, long seconds) {

@@ -3,6 +3,7 @@ package io.omerta.sim.network.payment;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.session.Engine;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.EventHandler;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;
@@ -36,6 +37,9 @@ public final class PaymentsWorkload implements ReplicationModel {
     /** How often who has slept asks. Nodes do so more often, which would make long runs slow. */
     private static final long INQUIRY_SECONDS = AwakeTimes.HOUR;
 
+    /** A check reads whole ledgers. One more follows the last audit. */
+    private static final long INVARIANT_DAYS = 7;
+
     private final PaymentsSpec spec;
     private final EventKernel kernel;
     private final Names names;
@@ -53,6 +57,7 @@ public final class PaymentsWorkload implements ReplicationModel {
     private final List<Statement> statements = new ArrayList<>();
     private final Sales sales = new Sales();
     private final TradeLocks tradeLocks;
+    private final AttackIncome attackIncome;
     private final Consumers consumers;
     private @Nullable EngineComparison comparison;
 
@@ -97,8 +102,9 @@ public final class PaymentsWorkload implements ReplicationModel {
         this.findings = new PaymentFindings(spec, society, names);
         this.trade = new HonestTrade(spec, society);
         this.tradeLocks = new TradeLocks(society);
-        this.consumers =
-                new Consumers(spec, society, names, tradeLocks, trade, findings, streams.stream("payments.purchases"));
+        this.attackIncome = new AttackIncome(society, names);
+        this.consumers = new Consumers(
+                spec, society, names, tradeLocks, trade, findings, attackIncome, streams.stream("payments.purchases"));
         this.heardType = eventType("payments: heard", this::heard);
         this.awakeType = eventType("payments: wakes or sleeps", this::awakeChanges);
         this.moveType = eventType("payments: attacker states", this::moves);
@@ -122,6 +128,11 @@ public final class PaymentsWorkload implements ReplicationModel {
         return society;
     }
 
+    /** Those that have not expired, in the order of their arrival. */
+    List<Sale> sales() {
+        return sales.all();
+    }
+
     private int eventType(String name, EventHandler handler) {
         return kernel.eventType(name, (target, source, a, b, c, body) -> {
             advance(seconds());
@@ -135,6 +146,10 @@ public final class PaymentsWorkload implements ReplicationModel {
             long end = ++daysEnded * DAY - 1;
             society.ledgers().advance(end);
             tradeLocks.expire(end, lock -> audit(List.of(sales.remove(lock)), List.of(lock), end));
+            attackIncome.endDay(end);
+            if (daysEnded % INVARIANT_DAYS == 0) {
+                society.ledgers().requireInvariants(end);
+            }
             trade.sample(end);
             if (comparison != null) {
                 comparison.compareLedgers(end);
@@ -231,9 +246,13 @@ public final class PaymentsWorkload implements ReplicationModel {
         long now = seconds();
         Statement heard = statements.get((int) statement);
         if (heard instanceof Statement.OfClaim claim) {
-            peer.hears(claim.claim(), now);
-        } else if (heard instanceof Statement.OfLock said && peer.hears(said.lock(), said.signers(), now)) {
-            received(peer, said.lock(), now);
+            peer.hears(claim.claim(), now).forEach(account -> sales.reconsider(peer, account, now));
+        } else if (heard instanceof Statement.OfLock said && peer.takes(said.lock(), now)) {
+            List<PeerId> accounts = peer.hears(said, now);
+            if (said.lock().provider().equals(peer.id()) && (!accounts.isEmpty() || !sales.has(said.lock()))) {
+                received(peer, said.lock(), now);
+            }
+            accounts.forEach(account -> sales.reconsider(peer, account, now));
         }
     }
 
@@ -250,12 +269,13 @@ public final class PaymentsWorkload implements ReplicationModel {
     }
 
     private void received(PaymentPeer peer, MoneyLock lock, long now) {
-        if (lock.provider().equals(peer.id()) && !sales.has(lock)) {
-            Sale sale = new Sale(lock, peer, spec, society, new ProviderSurroundings(sales.nextNumber(), lock), now);
-            sales.add(sale);
-            sale.begin(now);
+        if (!sales.has(lock)) {
+            sales.add(new Sale(lock, peer, spec, society, new ProviderSurroundings(sales.nextNumber(), lock)));
+            if (!society.isTrade(lock) && spec.purchases().perDay() > 0) {
+                attackIncome.add(peer, lock);
+            }
         }
-        sales.contest(peer, lock, now);
+        sales.of(lock).received(now);
     }
 
     private final class ProviderSurroundings implements Sale.Surroundings {
@@ -286,6 +306,7 @@ public final class PaymentsWorkload implements ReplicationModel {
         Sale sale = sales.get(number);
         Sale.Step taken = Sale.Step.values()[(int) step];
         sale.take(taken, seconds());
+        sales.wakeWaiting(sale.seller(), seconds());
         if (taken == Sale.Step.SETTLE) {
             boolean isTrade = society.isTrade(sale.lock());
             for (Ledgers.Group group : society.ledgers().byConfirmed(sale.lock())) {
@@ -341,6 +362,7 @@ public final class PaymentsWorkload implements ReplicationModel {
             findings.judge(society.peers().get(peer), 1, sales.get(sale), seconds());
         } else {
             audit(sales.all(), society.locks(), seconds());
+            society.ledgers().requireInvariants(seconds());
             findings.end();
             trade.end(seconds());
             if (comparison != null) {

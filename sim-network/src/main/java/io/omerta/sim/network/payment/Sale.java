@@ -1,35 +1,46 @@
 package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Beginning;
-import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
+import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.Price;
-import io.omerta.protocol.wire.PeerId;
-import java.util.ArrayList;
-import java.util.Collections;
-import java.util.List;
-import java.util.TreeMap;
-import java.util.function.ToLongFunction;
+import io.omerta.protocol.money.risk.Decision;
+import io.omerta.protocol.money.risk.ProviderPolicy;
+import java.util.Optional;
 
 /**
- * What an honest provider makes of one lock in its favour: it decides when to serve, shows its receipts, stops if the money is
- * contested before it can rely on it, and closes.
+ * The schedule of an honest provider for one lock in its favour. {@link ProviderPolicy} makes the decisions. A node asks it every minute;
+ * a sale asks only when the answer may have changed.
  */
 final class Sale {
     private static final long HOUR = AwakeTimes.HOUR;
+    private static final long NEVER = AwakeTimes.NEVER;
 
-    /** When it looks at a lock again that it could not serve at once: after it has been awake for two hours. */
+    /** From one claim to the next: just long enough for the provider to confirm the first. */
+    private static final long CLAIM_SECONDS = HOUR + 2;
+
+    /** A review waits this long, so that it also sees what is due a moment later. */
+    private static final long REVIEW_SLACK_SECONDS = 5;
+
+    /** RELIED_RETRY of transaction 00. */
+    private static final long POLL_SECONDS = 60;
+
+    /** When a waiting lock is looked at again, after the provider has been online with it for two hours. */
     private static final long[] LOOKS = {0, 60, HOUR, 3 * HOUR, 5 * HOUR};
 
-    /** What happens to it by itself. */
+    /** The timers of a sale. */
     enum Step {
+        /** Decide whether to begin. */
         LOOK,
+        /** Publish the newest receipt. */
         SHOW,
         END,
-        SETTLE
+        /** The lock has ended, and its last claim has had time to become firm. */
+        SETTLE,
+        /** Update risk and trust, and decide whether to continue. */
+        REVIEW
     }
 
     /** What a provider can do. */
@@ -46,32 +57,31 @@ final class Sale {
     private final PaymentsSpec spec;
     private final Society society;
     private final Surroundings surroundings;
-    private final long heardAt;
-    private int looks;
-    private long begunAt = AwakeTimes.NEVER;
+    private final boolean isTrade;
+    private long sinceSeconds;
+    private long lookAt = NEVER;
+
+    /** When the wait for a conflicting lock is over. */
+    private long watchedAt = NEVER;
+
+    private long begunAt = NEVER;
+    private long reviewAt = NEVER;
+    private long shownAt;
     private long endsAt;
-    private long served;
-    private boolean over;
+    private long closedAt = NEVER;
+    private long servedSeconds;
+    private long earnedMicros;
+    private boolean lacksTrust;
     private boolean relied;
     private boolean reliedOnOthers;
 
-    Sale(
-            MoneyLock lock,
-            PaymentPeer seller,
-            PaymentsSpec spec,
-            Society society,
-            Surroundings surroundings,
-            long seconds) {
+    Sale(MoneyLock lock, PaymentPeer seller, PaymentsSpec spec, Society society, Surroundings surroundings) {
         this.lock = lock;
         this.seller = seller;
         this.spec = spec;
         this.society = society;
         this.surroundings = surroundings;
-        this.heardAt = Math.max(seconds, lock.startSeconds() - seller.clock(0));
-    }
-
-    void begin(long seconds) {
-        surroundings.later(Math.max(seconds, heardAt), seller, Step.LOOK);
+        this.isTrade = society.isTrade(lock);
     }
 
     MoneyLock lock() {
@@ -82,14 +92,28 @@ final class Sale {
         return seller;
     }
 
-    /** What was served, at its price. */
-    long servedMicros() {
-        return Price.ofSeconds(served, lock.rateMicros(), lock.amountMicros());
+    /** When the lock had arrived and started. */
+    long sinceSeconds() {
+        return sinceSeconds;
     }
 
-    /** How long after the lock came the machine began; below 0 if it never did. */
+    long earnedMicros() {
+        return earnedMicros;
+    }
+
+    /** Whether the consumer is honest. */
+    boolean isTrade() {
+        return isTrade;
+    }
+
+    /** What was served, at its price. */
+    long servedMicros() {
+        return Price.ofSeconds(servedSeconds, lock.rateMicros(), lock.amountMicros());
+    }
+
+    /** How long after the lock came the VM started; below 0 if it never did. */
     long waitedSeconds() {
-        return begunAt == AwakeTimes.NEVER ? -1 : begunAt - heardAt;
+        return begunAt == NEVER ? -1 : begunAt - sinceSeconds;
     }
 
     /** Whether the provider could rely on the money before it had served all. */
@@ -97,187 +121,245 @@ final class Sale {
         return relied;
     }
 
-    /** Whether its own books were not enough for that. */
+    /** Whether its own ledger was not enough for that. */
     boolean reliedOnOthers() {
         return reliedOnOthers;
+    }
+
+    boolean isClosed() {
+        return closedAt != NEVER;
+    }
+
+    // ---- Events
+
+    /** The lock has arrived, or further signatures under it. */
+    void received(long seconds) {
+        if (begunAt == NEVER && !isClosed()) {
+            sinceSeconds = Math.max(seconds, lock.startSeconds() - seller.clock(0));
+            lookAt(sinceSeconds);
+        }
+    }
+
+    /** The provider has learnt something about the consumer. */
+    void reconsider(long seconds) {
+        if (isClosed()) {
+            return;
+        }
+        if (begunAt == NEVER) {
+            lookAt(Math.max(seconds, sinceSeconds));
+        } else if (decide(view(seconds)).isRefused()) {
+            end(seconds);
+        }
+    }
+
+    /** Another sale of the provider has released risk or added trust. */
+    void trustFreed(long seconds) {
+        if (lacksTrust && !isClosed()) {
+            lookAt(seconds);
+        }
     }
 
     void take(Step step, long seconds) {
         switch (step) {
             case LOOK -> look(seconds);
-            case SHOW -> {
-                if (!over && !mayGoOn(seconds)) {
-                    end(seconds);
-                } else if (!over) {
-                    served = seconds - begunAt;
-                    surroundings.show(seller, new Claim(lock.id(), servedMicros(), false), seconds);
-                    surroundings.later(Math.min(endsAt, seconds + HOUR), seller, Step.SHOW);
+            case SHOW -> show(seconds);
+            case END -> end(seconds);
+            case SETTLE -> {
+                if (earnedMicros < servedMicros()
+                        || seller.belief().riskOf(lock.id()).isPresent()) {
+                    account(view(seconds));
                 }
             }
-            case END -> end(seconds);
-            case SETTLE -> settle(seconds);
+            case REVIEW -> review(seconds);
         }
     }
 
-    /** The provider has heard of a rival of the lock. */
-    void contested(long seconds) {
-        if (begunAt != AwakeTimes.NEVER && !over && !relied && !relies(society.ask(seller, lock, seconds), seconds)) {
-            end(seconds);
+    // ---- Before the VM starts
+
+    /** Replaces any look that is scheduled. */
+    private void lookAt(long seconds) {
+        if (lookAt != seconds) {
+            lookAt = seconds;
+            surroundings.later(seconds, seller, Step.LOOK);
         }
     }
 
     private void look(long seconds) {
-        long latest = lock.endSeconds() - seller.clock(0);
-        if (over || begunAt != AwakeTimes.NEVER || seconds >= latest) {
+        if (seconds != lookAt) {
             return;
         }
-        long up = society.awake().up(seller.number(), seconds, 1);
-        if (up > seconds) {
-            surroundings.later(up, seller, Step.LOOK);
-            return;
-        }
-        Opinion opinion = needsNoAnswers(seconds)
-                ? new Opinion(books(seconds).own(), Collections.emptyMap())
-                : society.ask(seller, lock, seconds);
-        boolean safe = relies(opinion, seconds);
-        Beginning beginning = Beginning.of(lock.id(), books(seconds), opinion.settled(), safe, seller.belief());
-        boolean waited = seconds >= heardAt + Beginning.RIVAL_WAIT_SECONDS;
-        if (spec.peers().waits() ? safe && beginning != Beginning.NEVER : begins(beginning, waited)) {
-            serve(seconds, latest);
-        } else if (!waited) {
-            surroundings.later(heardAt + Beginning.RIVAL_WAIT_SECONDS, seller, Step.LOOK);
-        } else if (looks < LOOKS.length) {
-            long rested = society.awake().up(seller.number(), heardAt, 2 * HOUR) + 2 * HOUR;
-            surroundings.later(Math.max(seconds + 1, rested + LOOKS[looks++]), seller, Step.LOOK);
+        lookAt = NEVER;
+        lacksTrust = false;
+        long online = society.awake().up(seller.number(), seconds, 1);
+        if (online > lastSeconds()) {
+            closedAt = seconds; // the lock expires by itself
+        } else if (online > seconds) {
+            lookAt(online);
+        } else if (seconds == lastSeconds()) {
+            close(seconds);
         } else {
-            // So that the consumer has its money back in an hour.
-            over = true;
-            surroundings.show(seller, new Claim(lock.id(), 0, true), seconds);
+            weigh(seconds);
         }
     }
 
-    /**
-     * Answers change nothing about a firm and backed lock, or a covered one in its first hour. The reference engine asks anyway, so that comparing the engines
-     * tests this.
-     */
-    private boolean needsNoAnswers(long seconds) {
-        if (!society.ledgers().isShared(seller, lock) || spec.without().contains(MoneyRule.RELY)) {
-            return false;
+    /** Follows the provider of transaction 00. */
+    private void weigh(long seconds) {
+        SaleView view = view(seconds);
+        Decision decision = decide(view);
+        boolean mayBegin = decision.isRelied() || !spec.peers().waits();
+        boolean isSoon = mayBegin && decision.beginning() == Beginning.SOON;
+        watchedAt = isSoon ? Math.min(watchedAt, seconds + Beginning.RIVAL_WAIT_SECONDS) : NEVER;
+        if ((mayBegin && decision.beginning() == Beginning.AT_ONCE) || seconds >= watchedAt) {
+            serve(view, seconds);
+            return;
         }
-        Books books = books(seconds);
-        boolean isFirm =
-                books.firm().counts(lock.id()) && books.isBacked(lock.id()).orElse(false);
-        return isFirm || (books.own().freeAfterMicros(lock.id()) >= 0 && !books.isQuiet(lock.id()));
+        long next = isSoon ? watchedAt : nextLook(seconds);
+        if (next == NEVER || (decision.isRefused() && !isShownAgain(decision, seconds))) {
+            close(seconds);
+        } else {
+            lacksTrust = mayBegin && decision.beginning() == Beginning.LATER;
+            if (lacksTrust && mayGetWitnesses(view)) {
+                next = Math.min(next, seconds + POLL_SECONDS);
+            }
+            lookAt(Math.min(next, lastSeconds()));
+        }
     }
 
-    private Books books(long seconds) {
-        return society.ledgers().ofLock(seller, lock, seconds);
+    /** Witnesses vouch once their appointment and the money are firm, and no event tells a sale of that. */
+    private boolean mayGetWitnesses(SaleView view) {
+        Books books = view.books();
+        return view.ageSeconds() < 2 * HOUR
+                && Optional.ofNullable(lock.before())
+                        .flatMap(books::lock)
+                        .filter(before -> !before.witnesses().isEmpty())
+                        .filter(before -> !books.firm().counts(before.id())
+                                || books.firm().freeAfterMicros(lock.id()) < 0)
+                        .isPresent();
     }
 
-    private static boolean begins(Beginning beginning, boolean waited) {
-        return beginning == Beginning.AT_ONCE || beginning == Beginning.SOON && waited;
+    /** A refusal is final, unless statements are still on their way or an honest consumer waits for its income. */
+    private boolean isShownAgain(Decision refused, long seconds) {
+        return refused.refusal() == Decline.NOT_STARTED
+                || (refused.refusal() == Decline.NO_MONEY
+                        && (isTrade || society.awake().wasOffline(seller.number(), seconds)));
     }
 
-    private void serve(long seconds, long latest) {
+    private long nextLook(long seconds) {
+        if (seconds < sinceSeconds + Beginning.RIVAL_WAIT_SECONDS) {
+            return sinceSeconds + Beginning.RIVAL_WAIT_SECONDS;
+        }
+        long firm = afterOnline(sinceSeconds, 2 * HOUR);
+        for (long delay : LOOKS) {
+            if (firm + delay > seconds) {
+                return firm + delay;
+            }
+        }
+        return NEVER;
+    }
+
+    // ---- While it runs
+
+    private void serve(SaleView view, long seconds) {
         begunAt = seconds;
         long paidFor = (lock.amountMicros() * HOUR + lock.rateMicros() - 1) / Math.max(1, lock.rateMicros());
-        // It shows the last receipt before it sleeps.
+        // It closes the lock before it goes offline.
         long sleeps = society.awake().sleepsAt(seller.number(), seconds) - 1;
-        endsAt = Math.max(seconds, Math.min(Math.min(latest, seconds + paidFor), sleeps));
-        if (!relied) {
-            seller.belief()
-                    .risk(
-                            lock.id(),
-                            Beginning.riskMicros(lock),
-                            lock.account(),
-                            books(seconds).vouching(lock),
-                            seller.clock(seconds));
-        }
-        surroundings.later(Math.min(endsAt, seconds + HOUR), seller, Step.SHOW);
-        surroundings.later(endsAt, seller, Step.END);
-        surroundings.later(latest + 3 * HOUR + 1, seller, Step.SETTLE);
+        endsAt = Math.max(seconds, Math.min(Math.min(lastSeconds(), seconds + paidFor), sleeps));
+        seller.policy().begin(view);
+        scheduleClaim(seconds);
+        scheduleReview(seconds);
+        surroundings.later(lastSeconds() + 3 * HOUR + 1, seller, Step.SETTLE);
     }
 
-    /** Whether it can rely on the lock by now, or has enough belief or allowance for the next hour. */
-    private boolean mayGoOn(long seconds) {
-        Books books = books(seconds);
-        Belief belief = seller.belief();
-        // It looks once an hour, and decides for the hour to come.
-        long micros = Beginning.riskMicros(lock, books, books.own(), seconds + 1 - heardAt);
-        if (relied
-                || seconds >= endsAt
-                || micros <= Beginning.riskMicros(lock)
-                || !belief.risksLess(lock.id(), micros)) {
-            return true;
-        }
-        Opinion opinion = society.ask(seller, lock, seconds);
-        if (relies(opinion, seconds, society.awake().wasAwake(seller.number(), 0, seconds))) {
-            return true;
-        }
-        micros = Beginning.riskMicros(lock, books, opinion.settled(), seconds + 1 - heardAt);
-        long now = seller.clock(seconds);
-        if (!belief.canRisk(lock.id(), micros, lock.account(), books.vouching(lock), now)) {
-            return false;
-        }
-        belief.risk(lock.id(), micros, lock.account(), books.vouching(lock), now);
-        return true;
+    private void scheduleClaim(long seconds) {
+        shownAt = seconds;
+        long next = seconds + CLAIM_SECONDS;
+        surroundings.later(Math.min(endsAt, next), seller, next < endsAt ? Step.SHOW : Step.END);
     }
 
-    private boolean relies(Opinion opinion, long seconds) {
-        return relies(opinion, seconds, true);
+    private void show(long seconds) {
+        if (!isClosed()) {
+            servedSeconds = seconds - begunAt;
+            account(view(seconds));
+            surroundings.show(seller, new Claim(lock.id(), servedMicros(), false), seconds);
+            scheduleClaim(seconds);
+        }
     }
 
-    /** @param voicesCarry whether the amount is put at risk with those on whose word it relies */
-    private boolean relies(Opinion opinion, long seconds, boolean voicesCarry) {
-        Books books = books(seconds);
-        long now = seller.clock(seconds);
-        relied = books.relies(lock.id(), opinion.settled(), opinion.said(), peer -> seller.belief()
-                .answerMicros(lock.id(), peer, opinion.said().getOrDefault(peer, false), now));
-        reliedOnOthers = relied && !books.reliesAlone(lock.id());
-        if (relied && voicesCarry && !books.firm().counts(lock.id())) {
-            List<PeerId> voices = new ArrayList<>();
-            opinion.said().forEach((peer, counts) -> {
-                if (counts) {
-                    voices.add(peer);
-                }
-            });
-            seller.belief().riskWith(lock.id(), lock.amountMicros(), voices, now);
+    private void review(long seconds) {
+        if (seconds != reviewAt) {
+            return;
         }
-        return relied;
+        SaleView view = view(seconds);
+        account(view);
+        if (!isClosed() && decide(view).isRefused()) {
+            end(seconds);
+        } else if (isClosed() || !relied || reliedOnOthers) {
+            scheduleReview(seconds);
+        }
+    }
+
+    /** Hourly while the VM runs; then when the lock becomes firm, and when its last claims are confirmed. */
+    private void scheduleReview(long seconds) {
+        reviewAt = NEVER;
+        if (isClosed()) {
+            long[] changes = {
+                afterOnline(sinceSeconds, 2 * HOUR),
+                afterOnline(shownAt, CLAIM_SECONDS),
+                afterOnline(closedAt, CLAIM_SECONDS)
+            };
+            for (long change : changes) {
+                reviewAt = change >= seconds ? Math.min(reviewAt, change + REVIEW_SLACK_SECONDS) : reviewAt;
+            }
+        } else {
+            reviewAt = seconds + ProviderPolicy.untilNextHourSeconds(seconds - sinceSeconds);
+        }
+        if (reviewAt != NEVER && (isClosed() || reviewAt < endsAt)) {
+            surroundings.later(reviewAt, seller, Step.REVIEW);
+        }
+    }
+
+    private void account(SaleView view) {
+        seller.policy().release(lock.id(), view.books(), view.nowSeconds());
+        earnedMicros += seller.policy().paid(view);
     }
 
     private void end(long seconds) {
-        if (!over) {
-            over = true;
-            served = seconds - begunAt;
-            if (!relied && !books(seconds).firm().counts(lock.id())) {
-                seller.belief().raise(lock.id(), servedMicros());
-            }
-            surroundings.show(seller, new Claim(lock.id(), servedMicros(), true), seconds);
+        if (!isClosed()) {
+            servedSeconds = seconds - begunAt;
+            SaleView view = view(seconds);
+            account(view);
+            seller.policy().served(view, servedMicros());
+            close(seconds);
+            scheduleReview(seconds);
         }
     }
 
-    /** All that can still come of the lock has come. */
-    private void settle(long seconds) {
-        Books books = books(seconds);
-        long paid = books.own().counts(lock.id()) ? books.own().paidMicros(lock.id()) : 0;
-        long now = seller.clock(seconds);
-        if (paid > 0 && !society.isTrade(lock)) {
-            society.paidByAttacker(seller, lock);
+    private void close(long seconds) {
+        closedAt = seconds;
+        surroundings.show(seller, new Claim(lock.id(), servedMicros(), true), seconds);
+    }
+
+    private Decision decide(SaleView view) {
+        Decision decision = seller.policy().decide(view);
+        if (decision.isRelied() && !relied) {
+            relied = true;
+            reliedOnOthers = !view.books().reliesAlone(lock.id());
         }
-        // What counts here and is not firm may count with nobody else.
-        seller.belief()
-                .settle(lock.id(), Math.max(0, servedMicros() - (books.firm().counts(lock.id()) ? paid : 0)));
-        ToLongFunction<PeerId> belief = peer -> seller.belief().believedMicros(peer, now);
-        if (paid > 0
-                && (books.earnsBelief(lock.id(), new TreeMap<>(), belief)
-                        || books.earnsBelief(
-                                lock.id(),
-                                society.ask(seller, lock, seconds, AwakeTimes.DAY)
-                                        .said(),
-                                belief))) {
-            seller.belief().deal(lock.account(), paid, now);
-            seller.belief().earned(lock.id(), now);
-        }
+        return decision;
+    }
+
+    private SaleView view(long seconds) {
+        return new SaleView(this, society, seconds, isClosed() ? AwakeTimes.DAY : 0);
+    }
+
+    /** The end of the lock's service, in seconds of the run. */
+    private long lastSeconds() {
+        return lock.endSeconds() - seller.clock(0);
+    }
+
+    /** When the provider has next been online for some time without a break. */
+    private long afterOnline(long fromSeconds, long lastingSeconds) {
+        return society.awake().up(seller.number(), fromSeconds, lastingSeconds) + lastingSeconds;
     }
 }

@@ -2,6 +2,7 @@ package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -12,7 +13,7 @@ import java.util.Objects;
 final class Sales {
     private final Map<Integer, Sale> byNumber = new LinkedHashMap<>();
     private final Map<Hash, Integer> numbers = new LinkedHashMap<>();
-    private final Map<Place, List<Sale>> byPlace = new LinkedHashMap<>();
+    private final Map<PaymentPeer, List<Sale>> byProvider = new LinkedHashMap<>();
     private int begun;
 
     int nextNumber() {
@@ -22,8 +23,7 @@ final class Sales {
     void add(Sale sale) {
         numbers.put(sale.lock().id(), begun);
         byNumber.put(begun++, sale);
-        byPlace.computeIfAbsent(Place.of(sale.lock()), first -> new ArrayList<>(1))
-                .add(sale);
+        open(sale.seller()).add(sale);
     }
 
     boolean has(MoneyLock lock) {
@@ -34,23 +34,38 @@ final class Sales {
         return Objects.requireNonNull(byNumber.get((int) number));
     }
 
+    Sale of(MoneyLock lock) {
+        return get(Objects.requireNonNull(numbers.get(lock.id())));
+    }
+
     List<Sale> all() {
         return List.copyOf(byNumber.values());
     }
 
-    /** Tells a provider's sales of a lock that conflicts with theirs. */
-    void contest(PaymentPeer provider, MoneyLock rival, long seconds) {
-        for (Sale sale : byPlace.getOrDefault(Place.of(rival), List.of())) {
-            if (sale.seller() == provider && !sale.lock().id().equals(rival.id())) {
-                sale.contested(seconds);
+    /** A provider has learnt something about an account. */
+    void reconsider(PaymentPeer provider, PeerId account, long seconds) {
+        for (Sale sale : open(provider)) {
+            if (sale.lock().account().equals(account)) {
+                sale.reconsider(seconds);
             }
+        }
+        wakeWaiting(provider, seconds);
+    }
+
+    /** Lets a provider's waiting sales try again if it has less at risk, or more trust, than at the last call. */
+    void wakeWaiting(PaymentPeer provider, long seconds) {
+        if (provider.takeFreedTrust()) {
+            open(provider).forEach(sale -> sale.trustFreed(seconds));
         }
     }
 
+    private List<Sale> open(PaymentPeer provider) {
+        List<Sale> sales = byProvider.computeIfAbsent(provider, first -> new ArrayList<>());
+        sales.removeIf(Sale::isClosed);
+        return sales;
+    }
+
     Sale remove(MoneyLock lock) {
-        Sale sale = Objects.requireNonNull(byNumber.remove(numbers.remove(lock.id())));
-        byPlace.computeIfPresent(
-                Place.of(lock), (place, sales) -> sales.remove(sale) && sales.isEmpty() ? null : sales);
-        return sale;
+        return Objects.requireNonNull(byNumber.remove(numbers.remove(lock.id())));
     }
 }

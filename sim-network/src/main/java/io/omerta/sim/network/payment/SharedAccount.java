@@ -6,6 +6,7 @@ import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.OptionalLong;
 import java.util.PriorityQueue;
 import org.jspecify.annotations.Nullable;
 
@@ -46,11 +47,25 @@ final class SharedAccount {
 
     /** Whether firm money covers all its open locks in full at every peer, whatever else arrives. */
     boolean coversOpenLocks() {
+        return leastFreeMicros() >= 0;
+    }
+
+    /** No peer sees less free money. */
+    long leastFreeMicros() {
         long free = Math.min(confirmedMicros, firmMicros) - depositsMicros();
         for (SharedLock open : outgoing) {
             free -= open.lock.amountMicros() + terms.stampMicros();
         }
-        return free >= 0;
+        return free;
+    }
+
+    /** Its free money in its owner's ledger; empty if that depends on open locks, or on the attacker's. */
+    OptionalLong idleMicros(long seconds) {
+        if (isPaidByAttacker || !outgoing.isEmpty() || !incoming.isEmpty()) {
+            return OptionalLong.empty();
+        }
+        Opening opening = opening(owner, seconds);
+        return OptionalLong.of(opening.ownMicros() + opening.ownStampDays().size() * terms.stampMicros());
     }
 
     /** Whether agreed payments cover an open lock, which pays so much, at all of these peers. */

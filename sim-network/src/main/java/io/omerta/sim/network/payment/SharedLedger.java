@@ -60,6 +60,10 @@ final class SharedLedger {
         return shared;
     }
 
+    SharedAccount accountOf(PaymentPeer owner) {
+        return accounts.get(owner.number());
+    }
+
     void paidByAttacker(int peer) {
         accounts.get(peer).isPaidByAttacker = true;
     }

@@ -9,6 +9,7 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.Testimony;
 import io.omerta.protocol.money.Word;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.session.Engine;
@@ -56,7 +57,6 @@ final class Society {
     /** Those of the shown locks that honest peers have signed. */
     private final Set<Hash> traded = new LinkedHashSet<>();
 
-    private final Map<Integer, List<MoneyLock>> attackIncome = new TreeMap<>();
     private final List<PaymentPeer> sometimesOffline;
     private final Ledgers ledgers;
     private final RandomStreams streams;
@@ -136,6 +136,10 @@ final class Society {
         }
     }
 
+    Engine engine() {
+        return spec.engine();
+    }
+
     MoneyTerms terms() {
         return terms;
     }
@@ -202,12 +206,7 @@ final class Society {
         return shown.all();
     }
 
-    /** What a peer thinks of a lock once it has asked its acquaintances who are awake. */
-    Opinion ask(PaymentPeer asking, MoneyLock lock, long seconds) {
-        return ask(asking, lock, seconds, 0);
-    }
-
-    /** The same if it has some time, and asks each of them when both are awake. */
+    /** What a peer thinks of a lock once it has asked the acquaintances that it meets within some time. */
     Opinion ask(PaymentPeer asking, MoneyLock lock, long seconds, long patience) {
         return ask(
                 asking,
@@ -252,7 +251,7 @@ final class Society {
                 related.forEach(
                         each -> ledgers.word(other, each, seconds).ifPresent(word -> heard.put(each.id(), word)));
                 words.put(other.id(), heard);
-                said.put(other.id(), ledgers.ofLock(other, lock, seconds).own().counts(lock.id()));
+                testimony(other, lock, seconds).vote().ifPresent(confirms -> said.put(other.id(), confirms));
             }
         }
         // The fast engine skips some questions about honest trade, which must not shift the draws of others.
@@ -275,6 +274,12 @@ final class Society {
         return new Opinion(books.with(hearsay), said);
     }
 
+    /** What an honest peer answers about a lock. It is asked only while it is online. */
+    Testimony testimony(PaymentPeer juror, MoneyLock lock, long seconds) {
+        Books books = ledgers.ofLock(juror, lock, seconds);
+        return Testimony.of(books, lock.id(), juror.inquiry().isSure(lock.id()), true);
+    }
+
     /**
      * A peer asks its jury about the locks that it has slept through. Liars never sleep: they deny what honest providers were paid, and
      * swear to all that the attacker's names were.
@@ -293,23 +298,13 @@ final class Society {
                     Word lie = names.provider(lock) < 0
                             ? new Word(lock.amountMicros(), lock.amountMicros())
                             : asking.books(seconds).hasRival(lock.id()) ? null : new Word(0, 0);
-                    asking.inquiry().hear(member, lock.id(), lie, true);
+                    (lie == null ? Testimony.OMITTED : new Testimony(lie, true, false))
+                            .addTo(asking.inquiry(), member, lock.id());
                 }
             } else if (awake.isAwake(number, seconds)
                     && !spec.news().separates(asking.number(), number, peers.size(), seconds)) {
-                PaymentPeer other = peers.get(number);
-                Books theirs = other.books(seconds);
                 for (MoneyLock lock : open) {
-                    if (theirs.cannotJudge(lock.id())) {
-                        asking.inquiry().abstain(member, lock.id());
-                        continue;
-                    }
-                    asking.inquiry()
-                            .hear(
-                                    member,
-                                    lock.id(),
-                                    ledgers.word(other, lock, seconds).orElse(null),
-                                    other.inquiry().isSure(lock.id()));
+                    testimony(peers.get(number), lock, seconds).addTo(asking.inquiry(), member, lock.id());
                 }
             }
         }
@@ -351,35 +346,8 @@ final class Society {
         }
     }
 
-    /** An honest provider has been paid by one of the attacker's locks. */
-    void paidByAttacker(PaymentPeer provider, MoneyLock lock) {
-        attackIncome
-                .computeIfAbsent(provider.number(), first -> new ArrayList<>())
-                .add(lock);
-    }
-
-    /** The income that a peer does not spend, because a fifth of its jury confirms a conflicting lock. */
-    long disputedMicros(PaymentPeer peer, long seconds) {
-        long micros = 0;
-        for (MoneyLock income : attackIncome.getOrDefault(peer.number(), List.of())) {
-            List<MoneyLock> conflicts = peer.books(seconds).conflicts(income);
-            if (terms.has(MoneyRule.DISPUTED_INCOME) && !conflicts.isEmpty()) {
-                Jury jury = jury(peer, seconds);
-                Set<PeerId> disputing = new LinkedHashSet<>(jury.beliefMicros().keySet());
-                disputing.removeIf(juror -> conflicts.stream().noneMatch(other -> confirms(juror, other, seconds)));
-                micros += jury.isFifth(disputing) ? peer.books(seconds).own().paidMicros(income.id()) : 0;
-            }
-        }
-        return micros;
-    }
-
-    private boolean confirms(PeerId juror, MoneyLock attack, long seconds) {
-        int number = names.peer(juror);
-        return number < 0 || peers.get(number).books(seconds).own().counts(attack.id());
-    }
-
     /** As in a small network of nodes, who believes fewer than its companions needs no more answers than it can get. */
-    private static Jury jury(PaymentPeer asking, long seconds) {
+    static Jury jury(PaymentPeer asking, long seconds) {
         long now = asking.clock(seconds);
         Belief belief = asking.belief();
         return Jury.of(asking.id(), belief, belief.othersBelieved(asking.id(), MoneySetup.COMPANIONS, now), now);
