@@ -30,7 +30,7 @@ final class LoneNode implements MoneyEffects, MoneyObserver {
     final List<Object> observed = new ArrayList<>();
     final List<StatementMessage> sent = new ArrayList<>();
     final List<byte[]> journal = new ArrayList<>();
-    final MoneySetup setup = MoneySetup.ofNode(
+    MoneySetup setup = MoneySetup.ofNode(
                     at.ledger.books().terms(), new TreeMap<>(Map.of(at.peer(9), 20 * CR)), 2 * CR, MoneyChoices.DEFAULT)
             .withFromMillis(nowMillis());
     MoneyNode money;
