@@ -28,10 +28,6 @@ public final class FileStatementStore implements StatementStore, AutoCloseable {
     private static final int LENGTH_BITS = 16;
     private static final int LENGTH_MAX = (1 << LENGTH_BITS) - 1;
     private static final int SLOT_STEP_BYTES = 64;
-    private static final int UNBUFFERED_BYTES = 1 << 20;
-
-    /** A multiple of the slot step, and more than the largest slot. */
-    private static final int TAIL_BYTES = 128 << 10;
 
     /** Opens the file. It is no channel, which an interrupt would close. */
     interface Opener {
@@ -47,11 +43,6 @@ public final class FileStatementStore implements StatementStore, AutoCloseable {
 
     private @Nullable RandomAccessFile file;
     private long endBytes;
-
-    /** The last slots of a large file, which are written together: a replay would otherwise make two system calls for each. */
-    private byte[] tail = {};
-
-    private long tailOffset = Long.MAX_VALUE;
 
     /** The file may grow to this length before the free space is checked again. */
     private long allowedBytes;
@@ -99,35 +90,15 @@ public final class FileStatementStore implements StatementStore, AutoCloseable {
             }
             allowedBytes = offset + ShrinkingJournal.CHECKED_BYTES;
         }
-        writeSlot(
-                file,
-                offset,
-                ByteBuffer.allocate(Integer.BYTES + statement.length)
-                        .putInt(checksum(offset, statement))
-                        .put(statement)
-                        .array());
+        file.seek(offset);
+        file.write(ByteBuffer.allocate(Integer.BYTES + statement.length)
+                .putInt(checksum(offset, statement))
+                .put(statement)
+                .array());
         if (slots.poll() == null) {
             endBytes += slotBytes(statement.length);
         }
         return offset << LENGTH_BITS | statement.length;
-    }
-
-    private void writeSlot(RandomAccessFile open, long offset, byte[] slot) throws IOException {
-        if (offset >= UNBUFFERED_BYTES && tail.length == 0) {
-            tail = new byte[TAIL_BYTES];
-            tailOffset = offset;
-        }
-        if (offset < tailOffset) {
-            open.seek(offset);
-            open.write(slot);
-            return;
-        }
-        if (offset - tailOffset + slot.length > tail.length) {
-            open.seek(tailOffset);
-            open.write(tail, 0, (int) (offset - tailOffset));
-            tailOffset = offset;
-        }
-        System.arraycopy(slot, 0, tail, (int) (offset - tailOffset), slot.length);
     }
 
     /** @throws JournalException if the disk does not return what was written */
@@ -139,12 +110,9 @@ public final class FileStatementStore implements StatementStore, AutoCloseable {
         long offset = handle >> LENGTH_BITS;
         byte[] slot = new byte[Integer.BYTES + length(handle)];
         try {
-            if (offset >= tailOffset) {
-                System.arraycopy(tail, (int) (offset - tailOffset), slot, 0, slot.length);
-            } else {
-                Objects.requireNonNull(file).seek(offset);
-                file.readFully(slot);
-            }
+            RandomAccessFile open = Objects.requireNonNull(file);
+            open.seek(offset);
+            open.readFully(slot);
             byte[] statement = Arrays.copyOfRange(slot, Integer.BYTES, slot.length);
             if (ByteBuffer.wrap(slot).getInt() != checksum(offset, statement)) {
                 throw new IOException("wrong checksum at byte " + offset);

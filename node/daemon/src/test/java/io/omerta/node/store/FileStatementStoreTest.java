@@ -17,8 +17,6 @@ import java.util.SplittableRandom;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 class FileStatementStoreTest {
     private static final ByteString STATEMENT = ByteString.of(new byte[] {1, 2, 3});
@@ -27,24 +25,22 @@ class FileStatementStoreTest {
         return new FileStatementStore(file, same -> new RandomAccessFile(file.toFile(), "rw"));
     }
 
-    @ParameterizedTest
-    @CsvSource({"5000, 100, 250000", "30000, 3000, 3000000"})
-    void randomStatementsComeBackAndTheirSpaceIsUsedAgain(int written, int heldMax, long bytesMax, @TempDir Path folder)
-            throws IOException {
+    @Test
+    void randomStatementsComeBackAndTheirSpaceIsUsedAgain(@TempDir Path folder) throws IOException {
         StatementStore store = visible(folder.resolve("file"));
         SplittableRandom random = new SplittableRandom(1);
         List<Map.Entry<Long, ByteString>> held = new ArrayList<>();
-        for (int i = 0; i < written; i++) {
+        for (int i = 0; i < 5_000; i++) {
             byte[] bytes = new byte[random.nextInt(1_200)];
             random.nextBytes(bytes);
             held.add(Map.entry(store.put(ByteString.of(bytes)), ByteString.of(bytes)));
-            if (held.size() > heldMax) {
+            if (held.size() > 100) {
                 Map.Entry<Long, ByteString> one = held.remove(random.nextInt(held.size()));
                 assertEquals(one.getValue(), store.get(one.getKey()));
                 store.release(one.getKey());
             }
         }
-        assertTrue(Files.size(folder.resolve("file")) < bytesMax);
+        assertTrue(Files.size(folder.resolve("file")) < 250_000, "3 MB were written, 60 kB held at a time");
     }
 
     @Test

@@ -47,10 +47,8 @@ public final class StatementReader {
         if (encoded.length <= ENCODED_BYTES_MAX
                 && DECODER.decode(encoded) instanceof Decoded.Accepted accepted
                 && accepted.value() instanceof Struct struct) {
-            for (int i = 0; i < CODECS.size(); i++) {
-                // A failed check builds a message, so only the matching form is tried.
-                if (MoneyForms.STATEMENTS.get(i).shape().equals(struct.shape())
-                        && CODECS.get(i).check(struct) == null) {
+            for (TypedCodec codec : CODECS) {
+                if (codec.check(struct) == null) {
                     return Optional.of(struct);
                 }
             }
