@@ -185,4 +185,15 @@ class QuestionsTest {
                         .orElseThrow()
                         .on(id));
     }
+
+    @ParameterizedTest
+    @CsvSource({"59, false", "61, true"})
+    void aNodeHasTakenASideOnlyIfItConfirmedOneOfTheConflictingLocks(int minutesApart, boolean hasTakenSide) {
+        Struct first = at.lock(0, null, 2, CR);
+        at.receive(first, at.lock(0, first, 2, CR));
+        at.passMinutes(minutesApart);
+        at.receive(at.lock(0, first, 3, CR)).forEach(jury.risk::accepted);
+        at.passMinutes(61);
+        assertEquals(hasTakenSide, catchUp.disputes().hasTakenSide(at.peer(0)));
+    }
 }

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.journal.EntryCodec;
+import io.omerta.protocol.money.journal.OnlineEntry;
 import io.omerta.protocol.money.ledger.LedgerFixture;
 import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -144,5 +146,15 @@ class HousekeepingTest {
         assertEquals(1, node.money.waiting());
         node.money.hear(first);
         assertTrue(node.money.books().isKnown(at.id(later)));
+    }
+
+    @Test
+    void theAllowanceGrowsWithTheTimeOnline() {
+        node.journal.add(EntryCodec.encode(new OnlineEntry.Online(at.seconds())));
+        at.passSeconds(300 * HOUR);
+        node.journal.add(EntryCodec.encode(new OnlineEntry.StillOnline(at.seconds())));
+        node.restart();
+        node.runMinutes(0);
+        assertEquals(6 * CR, Wallet.of(node.money).allowanceMicros());
     }
 }
