@@ -29,6 +29,15 @@ record BalanceVote(Jury jury, boolean isFounder, boolean hasGap) {
                 .max(Comparator.comparingLong(Balance::freeMicros));
     }
 
+    /** Whether these peers could make a finding if they agreed. */
+    boolean hasQuorum(Set<PeerId> peers) {
+        Set<PeerId> jurors = new LinkedHashSet<>(peers);
+        jurors.retainAll(jury.beliefMicros().keySet());
+        return jury.hasQuorum(jurors)
+                && jury.trustMicros(jurors) >= TRUST_MICROS
+                && (jurors.size() > 1 || isOneEnough(jurors));
+    }
+
     private boolean isFound(Balance balance, Map<PeerId, Balance> answers) {
         Predicate<Balance> supports =
                 one -> one.last().equals(balance.last()) && one.freeMicros() >= balance.freeMicros();

@@ -64,7 +64,7 @@ final class Freshness {
         if (absentSeconds > MoneyTerms.DAY) {
             agreed.clear();
         }
-        boolean isFounding = isFirstSpan && books.terms().grantsMicros().containsKey(self) && !wasRestored();
+        boolean isFounding = isFirstSpan && isFounder() && !wasRestored();
         long grace = Grace.leastSeconds(books.terms(), seconds);
         if (absentSeconds > grace + MoneyTerms.DAY && !isFounding && !journal.isReplaying()) {
             returnedSeconds = seconds;
@@ -150,5 +150,9 @@ final class Freshness {
 
     private CatchUpEntry entry() {
         return new CatchUpEntry.Stale(returnedSeconds, staleUntilSeconds);
+    }
+
+    boolean isFounder() {
+        return books.terms().grantsMicros().containsKey(self);
     }
 }

@@ -66,7 +66,8 @@ final class StandIns {
 
     /** Notes who has answered a question, and returns who decides it: the jury, or all who answered. */
     Jury answeredBy(Set<PeerId> peers, Jury jury) {
-        boolean isEnough = jury.hasQuorum(peers) && jury.trustMicros(peers) >= BalanceVote.TRUST_MICROS;
+        // Only a node with a gap ever has stand-ins.
+        boolean isEnough = new BalanceVote(jury, freshness.isFounder(), true).hasQuorum(peers);
         if (isEnough != (unansweredSinceSeconds == ANSWERED)
                 && (isEnough || risk.online().isOnline())) {
             unansweredSinceSeconds = isEnough ? ANSWERED : clock.seconds();
