@@ -12,7 +12,9 @@ import io.omerta.protocol.money.ledger.LedgerView;
 import io.omerta.protocol.money.ledger.RestoreGuard;
 import io.omerta.protocol.money.risk.Risk;
 import io.omerta.protocol.wire.PeerId;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
+import java.util.Map;
 import java.util.Set;
 
 /**
@@ -33,7 +35,10 @@ final class Freshness {
 
     private boolean isFirstSpan = true;
     private boolean hasReports;
-    private int silentTicks;
+
+    /** For each known peer, its ticks in a row as a neighbour since the last reported balance. A full count is kept. */
+    private final Map<PeerId, Integer> silentTicks = new LinkedHashMap<>();
+
     private long staleUntilSeconds;
 
     /** When the node last returned from such an absence; 0 if it never did. */
@@ -63,6 +68,7 @@ final class Freshness {
         long seconds = clock.seconds();
         if (absentSeconds > MoneyTerms.DAY) {
             agreed.clear();
+            silentTicks.clear();
         }
         boolean isFounding = isFirstSpan && isFounder() && !wasRestored();
         long grace = Grace.leastSeconds(books.terms(), seconds);
@@ -81,7 +87,7 @@ final class Freshness {
 
     /** A juror has reported a balance. */
     void reported() {
-        silentTicks = 0;
+        silentTicks.clear();
         hasReports = true;
     }
 
@@ -89,11 +95,23 @@ final class Freshness {
         return hasReports;
     }
 
-    /** If every known peer is there for half an hour and none reports a balance, all were away, and nobody knows more. */
+    /** If each known peer has been there for half an hour and none has reported a balance, nobody knows more. */
     void tick() {
         boolean waits = clock.seconds() < staleUntilSeconds && agreed.isEmpty() && !wasRestored();
-        silentTicks = waits && risk.online().isOnline() && risk.known().areAllPresent() ? silentTicks + 1 : 0;
-        if (silentTicks > SILENT_TICKS) {
+        if (!waits) {
+            silentTicks.clear();
+            return;
+        }
+        boolean areAllSilent = risk.online().isOnline();
+        for (PeerId peer : risk.known().jurorsAndMembers()) {
+            int ticks = silentTicks.getOrDefault(peer, 0);
+            if (ticks <= SILENT_TICKS) {
+                ticks = risk.online().isOnline() && risk.presence().isThere(peer, clock.seconds()) ? ticks + 1 : 0;
+                silentTicks.put(peer, ticks);
+            }
+            areAllSilent &= ticks > SILENT_TICKS;
+        }
+        if (areAllSilent) {
             record(0);
         }
     }

@@ -67,12 +67,6 @@ public final class KnownPeers {
                 == needed;
     }
 
-    /** Whether every juror and every other listed member is a neighbour now. */
-    public boolean areAllPresent() {
-        return Stream.concat(trust.jurors().stream(), listed.stream())
-                .allMatch(peer -> peer.equals(self) || presence.isThere(peer, clock.seconds()));
-    }
-
     /** The one decision "online": enough known neighbours are there, and their clocks agree with this one. */
     public boolean keepOnline() {
         return presence.hasAgreeingClocks(
@@ -100,5 +94,13 @@ public final class KnownPeers {
                     .toList();
         }
         return presence.candidates(self, trust.mostTrusted(), trust::weightMicros, clock.seconds());
+    }
+
+    /** Every juror and every other listed member. */
+    public List<PeerId> jurorsAndMembers() {
+        return Stream.concat(trust.jurors().stream(), listed.stream())
+                .filter(peer -> !peer.equals(self))
+                .distinct()
+                .toList();
     }
 }

@@ -10,7 +10,6 @@ import io.omerta.protocol.money.journal.JournalEntry;
 import io.omerta.protocol.money.journal.RecordingJournal;
 import io.omerta.protocol.money.journal.RiskEntry;
 import io.omerta.protocol.money.ledger.LedgerFixture;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.util.List;
 import java.util.Set;
@@ -79,14 +78,10 @@ class RiskReplayTest {
     }
 
     @Test
-    void allArePresentWhenEveryJurorAndListedMemberIs() {
+    void theKnownPeersAreTheJurorsAndTheOtherListedMembers() {
         risk.trust().set(at.peer(1), CR);
         risk.known().list(Set.copyOf(at.peers(0, 2)));
-        for (PeerId peer : at.peers(1, 2)) {
-            assertFalse(risk.known().areAllPresent());
-            risk.presence().heard(peer, at.seconds(), at.seconds());
-        }
-        assertTrue(risk.known().areAllPresent());
+        assertEquals(at.peers(1, 2), risk.known().jurorsAndMembers());
     }
 
     @Test
