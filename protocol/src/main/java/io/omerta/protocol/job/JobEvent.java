@@ -1,0 +1,67 @@
+package io.omerta.protocol.job;
+
+import java.util.List;
+
+/** What a host tells the {@link Scheduler}. Events about a released VM or a stopped attempt are ignored. */
+public sealed interface JobEvent {
+    /** The first event, with the job's VMs that still run. The host goes on following their saved attempts when they are started again. */
+    record Opened(List<Rented> vms) implements JobEvent {}
+
+    /**
+     * Time has passed.
+     *
+     * @param spentMicros what all VMs have cost or may still cost, including every rental and extension reported so far
+     */
+    record Tick(long spentMicros) implements JobEvent {}
+
+    /** Answers {@link JobAction.AskOffers}; empty if the question failed. */
+    record Offers(List<VmOffer> offers) implements JobEvent {}
+
+    /** Answers {@link JobAction.Rent}: the VM has booted. */
+    record Rented(String vm, String provider) implements JobEvent {}
+
+    /** Answers {@link JobAction.Rent}. */
+    record NotRented(String provider, boolean lacksMoney, String why) implements JobEvent {}
+
+    /** The end of a rental has become known or has changed. */
+    record Term(String vm, long endMillis, long microsPerHour) implements JobEvent {}
+
+    /** Answers {@link JobAction.Extend}, after the new {@link Term}. The problem is empty on success. */
+    record Extended(String vm, String problem) implements JobEvent {}
+
+    /** A VM has stopped answering, or answers again. */
+    record Silent(String vm, boolean isSilent) implements JobEvent {}
+
+    /** A VM cannot be used any more. */
+    record Lost(String vm, String why) implements JobEvent {}
+
+    /** The host has stored a checkpoint that differs from the task's previous one. */
+    record Checkpointed(String vm, int task, int attempt) implements JobEvent {}
+
+    /**
+     * An attempt has ended, and the host has stored its files apart from those of other attempts.
+     *
+     * @param millis its running time
+     * @param digest of its standard output and output files; needed only for verification
+     * @param problem why it has failed apart from its exit code; may be empty
+     */
+    record Ended(
+            String vm,
+            int task,
+            int attempt,
+            TaskResult.Kind kind,
+            int exitCode,
+            long millis,
+            String digest,
+            String problem)
+            implements JobEvent {}
+
+    /** Answers {@link JobAction.Withdraw}: either the attempt will never begin, or it stays on its VM. */
+    record Withdrawn(String vm, int task, int attempt, boolean isWithdrawn) implements JobEvent {}
+
+    /** The job is to have so many VMs. Those to keep are released last. */
+    record Resized(int vms, List<String> keep) implements JobEvent {}
+
+    /** The owner ends the job. */
+    record Cancelled() implements JobEvent {}
+}

@@ -1,0 +1,34 @@
+package io.omerta.protocol.job;
+
+/**
+ * A consumer's experience with one provider, over all jobs and rentals.
+ *
+ * @param completed rentals that ended in order
+ * @param failures VMs that broke off, or failed where those of others worked
+ * @param wrongResults results that two other providers outvoted
+ * @param failedAtMillis time of the last failure; 0 if a rental was completed since
+ * @param timePercent its tasks' running time, as a percentage of that at the fastest provider of the same job; 0 if unknown
+ */
+public record ProviderRecord(long completed, long failures, long wrongResults, long failedAtMillis, long timePercent) {
+    public static final ProviderRecord NONE = new ProviderRecord(0, 0, 0, 0, 0);
+    public static final ProviderRecord COMPLETED = new ProviderRecord(1, 0, 0, 0, 0);
+    public static final ProviderRecord WRONG_RESULT = new ProviderRecord(0, 0, 1, 0, 0);
+
+    public static ProviderRecord failure(long nowMillis) {
+        return new ProviderRecord(0, 1, 0, Math.max(1, nowMillis), 0);
+    }
+
+    public static ProviderRecord speed(long timePercent) {
+        return new ProviderRecord(0, 0, 0, 0, timePercent);
+    }
+
+    /** Adds later experience. The latest speed weighs as much as all earlier ones. */
+    public ProviderRecord plus(ProviderRecord later) {
+        return new ProviderRecord(
+                completed + later.completed,
+                failures + later.failures,
+                wrongResults + later.wrongResults,
+                later.failures > 0 || later.completed > 0 ? later.failedAtMillis : failedAtMillis,
+                (timePercent + later.timePercent) / (timePercent > 0 && later.timePercent > 0 ? 2 : 1));
+    }
+}
