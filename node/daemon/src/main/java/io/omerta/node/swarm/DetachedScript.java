@@ -44,7 +44,7 @@ public final class DetachedScript {
                   [ $((n += 1)) -le %s ] || { echo running; exit; }
                   sleep 1
                 done
-                cat code || echo lost
+                ! grep -qs cut symptoms && cat code || echo lost
                 """
                 .formatted(folder, seconds);
     }

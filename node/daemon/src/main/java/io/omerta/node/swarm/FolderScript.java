@@ -7,7 +7,7 @@ import java.util.stream.Collectors;
 
 /**
  * The shell code for task folders on a VM. Under {@code $omerta_work}, {@code in} holds the job's inputs, and each attempt has a copy
- * named after it. When an attempt ends, its outputs are packed and the copy is deleted, so a detached job does not fill its VM.
+ * named after it. Outputs are streamed from there, and stay until the node has stored them.
  */
 final class FolderScript {
     /** What can be fetched from a task folder. */
@@ -29,11 +29,31 @@ final class FolderScript {
 
     /** Defines the script {@code $omerta_start} (arguments: attempt, command) and {@code omerta_finish} (attempt, exit status). */
     String definition() {
-        return root + "omerta_start=" + quoted(start()) + "\nomerta_finish() {\n"
-                + "mv \"$omerta_work/$1\" \"$omerta_work/$1.over\"\n"
-                + (plan.outputs().isEmpty() ? "" : pack(Part.OUTPUTS, "$1.over", "$1"))
-                + (plan.checkpoint().isEmpty() ? "" : "[ \"$2\" = 0 ] || " + pack(Part.CHECKPOINT, "$1.over", "$1"))
-                + "rm -rf \"$omerta_work/$1.over\"\n}\n";
+        return root + "omerta_start=" + quoted(start()) + "\nomerta_finish() {\n" + finish() + "}\n";
+    }
+
+    /**
+     * In a queue, further tasks run before the outputs are fetched, so all other files are deleted. The sticky bit marks those that
+     * stay, which takes no space and reaches the targets of links. Linked files are copied if there is room, because a later task
+     * could change them.
+     */
+    private String finish() {
+        if (plan.outputs().isEmpty() && plan.checkpoint().isEmpty()) {
+            return "rm -rf \"$omerta_work/$1\"\n";
+        }
+        return """
+    [ -z "${OMERTA_QUEUE:-}" ] || (from="$omerta_work/$1" code=$2
+    true >"$from.over"; cd "$from" || exit; set --
+    %s[ $code = 0 ] || { :
+    %s}
+    [ $# = 0 ] || find -L "$@" -type f -exec chmod +t {} + || exit
+    find . -type f ! -perm -1000 -exec rm -f {} +
+    [ $# != 0 ] && [ -n "$(find . -type l)" ] && mkdir "$from.copy" || exit
+    failed=$({ { tar -chf - "$@" || echo 1 >&3; } | tar -xf - -C "$from.copy" || echo 1; } 3>&1)
+    [ -z "$failed" ] && mv "$from.copy" "$from.kept" && rm -rf "$from"
+    rm -rf "$from.copy")
+    """
+                .formatted(match(Part.OUTPUTS), plan.checkpoint().isEmpty() ? "" : match(Part.CHECKPOINT));
     }
 
     private String start() {
@@ -46,6 +66,8 @@ final class FolderScript {
     fail() { echo "omerta: $1" >&2; exit 125; }
     export OMERTA_TASK_DIR="$omerta_work/$1"
     mkdir -p "$omerta_work/in" "$OMERTA_TASK_DIR" || fail "cannot create the task's folder"
+    echo $$ >"$OMERTA_TASK_DIR.group"
+    [ ! -f "$OMERTA_TASK_DIR.cancelled" ] || exit 137
     """);
         if (!plan.setup().isEmpty()) {
             script.append(
@@ -84,7 +106,7 @@ final class FolderScript {
         String watched =
                 """
     ( (n=0; while kill -0 $$ 2>/dev/null; do
-    [ $((n += 1)) -le %1$s ] || { echo "omerta: killed after the --task-time of %1$s s" >&2; kill -9 0; }
+    [ $((n += 1)) -le %1$s ] || { true >"$OMERTA_TASK_DIR.late"; (echo "omerta: killed after the --task-time of %1$s s" >&2); kill -9 0; }
     sleep 1; done) >/dev/null & )
     exec "$@"
     """
@@ -97,47 +119,69 @@ final class FolderScript {
         return "./" + pattern.replaceAll("[\\p{ASCII}&&[^\\w*?\\[\\]!/.-]]", "\\\\$0");
     }
 
-    /**
-     * Packs a part of a folder. A note beside the archive has the exit status of tar and the numbers of the patterns without a match.
-     * GNU tar fails on a file that grows, which is harmless in a checkpoint that is appended to.
-     */
-    private String pack(Part part, String folder, String name) {
+    /** Adds the matches of a part to the shell's arguments, and the numbers of the patterns without one to {@code $missing}. */
+    private String match(Part part) {
         List<String> patterns = part == Part.OUTPUTS
                 ? plan.outputs().stream().map(FolderScript::glob).toList()
                 : List.of(quoted("./" + plan.checkpoint()));
-        StringBuilder matching = new StringBuilder();
+        StringBuilder matching = new StringBuilder("missing=; found() { [ -e \"$1\" ] || [ -L \"$1\" ]; }\n");
         for (int i = 0; i < patterns.size(); i++) {
             matching.append("if found %1$s; then set -- \"$@\" %1$s; else missing=\"$missing %2$s\"; fi\n"
                     .formatted(patterns.get(i), i));
         }
-        return """
-    (from="$omerta_work/%s" to="$omerta_work/%s.%s" missing= status=0
-    found() { [ -e "$1" ] || [ -L "$1" ]; }
-    : >"$to.tar"
-    [ -f "${from%%.over}.started" ] || { echo 0 >"$to.note"; exit; }
-    echo 1 >"$to.note"; cd "$from" || exit; set --
-    %s
-    if [ $# != 0 ] && ! said=$(LC_ALL=C tar -chf "$to.tar" "$@" 2>&1); then
-    echo "$said" | grep -qv 'file changed as we read it' && status=1
-    fi
-    [ -d "$from" ] && echo $status $missing >"$to.note")
-    """
-                .formatted(folder, name, part, matching);
+        return matching.toString();
     }
 
-    /** Writes a line with the archive's size and note, and then the archive unless it is too large. */
-    String fetch(Attempt attempt, Part part, boolean isRunning) {
-        String name = isRunning ? attempt.name() + ".$$" : attempt.name();
+    /**
+     * Writes a line with a status and the patterns without a match, and then tar archives. Both that status and the exit status are 0
+     * if every file was read. GNU tar fails on a file that grows, which is harmless in a checkpoint that is appended to.
+     *
+     * <p>An attempt that an earlier release started has left an archive and that line in place of its folder.
+     */
+    String fetch(Attempt attempt, Part part, boolean isRunning, boolean smallestFirst) {
+        String pack = smallestFirst
+                ? """
+    find -L "$@" -type f -exec stat -L -c '%s %n' {} + | sort -n | cut -d ' ' -f 2- | tr '\\n' '\\0' | xargs -0 tar -chf -"""
+                : "tar -chf - \"$@\"";
         return root
-                + (isRunning ? pack(part, attempt.name(), name) : "")
                 + """
-    to="$omerta_work/%s.%s"
-    bytes=$(wc -c <"$to.tar") && read note <"$to.note" || bytes=0 note=1
-    echo $bytes $note
-    [ $bytes = 0 ] || [ $bytes -gt %s ] || cat "$to.tar"
+    from="$omerta_work/%s" part=%s running=%s
+    if ! $running && [ -f "$from.$part.tar" ]; then
+    read note <"$from.$part.note" || note=1
+    echo $note; exec cat "$from.$part.tar"
+    fi
+    [ -f "$from.started" ] || { echo 0; exit; }
+    cd "$from.kept" || cd "$from" || { echo 1; exit; }
+    set --
+    %secho 0 $missing
+    export LC_ALL=C TAR_OPTIONS=--format=gnu
+    exec 3>&1
+    if [ $# != 0 ] && ! said=$({ %s; } 2>&1 >&3); then
+    echo "$said" | grep -qv 'file changed as we read it' && exit 1
+    fi
+    ! $running || { [ -d "$from" ] && [ ! -e "$from.over" ]; }
     """
-                        .formatted(name, part, plan.outputBytesMax())
-                + (isRunning ? "rm -f \"$to\".*\n" : "");
+                        .formatted(attempt.name(), part, isRunning, match(part), pack);
+    }
+
+    /** Writes "unstarted" if an attempt has not reached its command, and "late" if its time limit has killed it. */
+    String symptoms(Attempt attempt) {
+        return root
+                + """
+    [ -f "$omerta_work/%1$s.started" ] || echo unstarted
+    [ ! -f "$omerta_work/%1$s.late" ] || echo late
+    """
+                        .formatted(attempt.name());
+    }
+
+    /** Kills the processes of an attempt, also if it is only about to start them. */
+    String kill(Attempt attempt) {
+        return root
+                + """
+    mkdir -p "$omerta_work"; true >"$omerta_work/%1$s.cancelled"
+    read group <"$omerta_work/%1$s.group" && [ "$group" -gt 1 ] && kill -9 "-$group"
+    """
+                        .formatted(attempt.name());
     }
 
     /** Exits with status 0 if the VM has a folder. */
@@ -147,20 +191,32 @@ final class FolderScript {
 
     /** Unpacks an {@link InputArchive} from standard input. The folder appears only when it is complete. */
     String receive(String name) {
+        return unpack(name, "tar -xf - -C \"$draft\" 2>&1; status=$?; cat >/dev/null");
+    }
+
+    /** The same from an address. The archive goes into a file first, because a pipe doubles the CPU time of an emulated VM. */
+    String download(String name, String url) {
+        return "unset http_proxy; get=wget; [ ! -x /.omerta/all/wget ] || get=/.omerta/all/wget\n"
+                + unpack(
+                        name,
+                        "$get -q -O \"$draft/tar\" " + quoted(url)
+                                + " && tar -xf \"$draft/tar\" -C \"$draft\"; status=$?");
+    }
+
+    private String unpack(String name, String command) {
         return root
                 + """
     to="$omerta_work/%s"; draft="$to.draft$$"
     rm -rf "$to".draft*
-    mkdir -p "$draft" 2>&1 && tar -xf - -C "$draft" 2>&1; status=$?
-    cat >/dev/null
+    mkdir -p "$draft" 2>&1 && %s
     [ $status = 0 ] && [ -f "$draft/complete" ] && [ ! -d "$to" ] && mv "$draft/files" "$to"
     rm -rf "$draft"
     [ -d "$to" ]
     """
-                        .formatted(name);
+                        .formatted(name, command);
     }
 
     String forget(Attempt attempt) {
-        return root + "rm -rf \"$omerta_work/" + attempt.name() + "\".*\n";
+        return root + "rm -rf \"$omerta_work/%1$s\" \"$omerta_work/%1$s\".*\n".formatted(attempt.name());
     }
 }

@@ -1,18 +1,23 @@
 package io.omerta.node.swarm;
 
+import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
+import java.nio.file.InvalidPathException;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
+import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 
@@ -36,9 +41,11 @@ public final class InputArchive {
      * @param base an input inside this folder keeps its relative path; any other keeps its last name
      * @param excludes globs for a name, or for a whole path in the task folder
      * @param skipped existing folders that are left out where an input contains them
+     * @return the plain files that it holds
      * @throws IllegalArgumentException if an input or a glob cannot be used, with the reason
      */
-    public static void write(Path archive, Path base, List<String> inputs, List<String> excludes, List<Path> skipped)
+    public static List<Path> write(
+            Path archive, Path base, List<String> inputs, List<String> excludes, List<Path> skipped)
             throws IOException {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(
                 new BufferedOutputStream(Files.newOutputStream(archive), 1 << 16), "UTF-8")) {
@@ -54,6 +61,41 @@ public final class InputArchive {
             }
             packing.addLinks();
             packing.addEmpty(new TarArchiveEntry("complete"));
+            return packing.sources.values().stream()
+                    .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                    .toList();
+        }
+    }
+
+    /** Whether two archives have the same names and contents, whatever their times are. */
+    static boolean haveSameFiles(Path first, Path second) throws IOException {
+        try (TarArchiveInputStream one = open(first);
+                TarArchiveInputStream other = open(second)) {
+            for (TarArchiveEntry entry = one.getNextEntry(); entry != null; entry = one.getNextEntry()) {
+                TarArchiveEntry twin = other.getNextEntry();
+                if (twin == null || !twin.getName().equals(entry.getName()) || twin.getSize() != entry.getSize()) {
+                    return false;
+                }
+                for (long left = entry.getSize(); left > 0; left -= 1 << 16) {
+                    if (!Arrays.equals(one.readNBytes(1 << 16), other.readNBytes(1 << 16))) {
+                        return false;
+                    }
+                }
+            }
+            return other.getNextEntry() == null;
+        }
+    }
+
+    private static TarArchiveInputStream open(Path archive) throws IOException {
+        return new TarArchiveInputStream(new BufferedInputStream(Files.newInputStream(archive)), "UTF-8");
+    }
+
+    /** Java replaces bytes that it cannot decode, so two such names could become one. */
+    private static boolean isText(Path name) {
+        try {
+            return Path.of(name.toString()).equals(name);
+        } catch (InvalidPathException e) {
+            return false;
         }
     }
 
@@ -79,6 +121,11 @@ public final class InputArchive {
     }
 
     private void add(Path file, Path name) throws IOException {
+        if (!isText(name)) {
+            throw new IllegalArgumentException(
+                    "--in: the name of " + file.toUri().getRawPath()
+                            + " is not UTF-8; rename it, pack it with tar, or leave it out with --exclude");
+        }
         Path before = sources.putIfAbsent(name, file);
         if (before != null) {
             if (!Files.isSameFile(before, file)) {

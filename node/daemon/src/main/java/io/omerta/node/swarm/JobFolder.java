@@ -32,6 +32,11 @@ public record JobFolder(Path results) {
         return results.resolve("logs");
     }
 
+    /** Holds {@code TASK.out}, {@code TASK.err} and {@code TASK/} of an attempt until they are accepted as the task's result. */
+    Path attempt(Attempt attempt) {
+        return results.resolve("attempts").resolve(attempt.name());
+    }
+
     Path inputs() {
         return results.resolveSibling("inputs.tar");
     }

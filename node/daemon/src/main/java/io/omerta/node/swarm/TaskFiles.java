@@ -1,20 +1,19 @@
 package io.omerta.node.swarm;
 
 import io.omerta.node.file.DurableFile;
-import io.omerta.node.file.FileTrouble;
 import io.omerta.node.swarm.FolderScript.Part;
+import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 
 /** Moves inputs, logs, checkpoints and outputs between a job's folder and its VMs. For use by several threads. */
 final class TaskFiles {
@@ -29,6 +28,11 @@ final class TaskFiles {
 
     /** By VM, the folders that it has received. Each set is also the lock for uploads to its VM. */
     private final Map<String, Set<String>> sent = new ConcurrentHashMap<>();
+
+    /** By VM, the upload that is under way. */
+    private final Map<String, Upload> uploads = new ConcurrentHashMap<>();
+
+    private record Upload(AtomicLong sent, long bytes) {}
 
     /** A VM has received files and could not unpack them. Another VM of the same size would fail too. */
     static final class UnpackingException extends IOException {
@@ -46,6 +50,24 @@ final class TaskFiles {
         this.folders = new FolderScript(order);
     }
 
+    TaskPlan plan() {
+        return plan;
+    }
+
+    TaskScript script() {
+        return script;
+    }
+
+    /** The progress of the uploads that are under way, or an empty text. */
+    String uploads() {
+        List<Upload> all = List.copyOf(uploads.values());
+        long mebibytes = all.stream().mapToLong(Upload::bytes).sum() >> 20;
+        return mebibytes == 0
+                ? ""
+                : "sending inputs: "
+                        + (all.stream().mapToLong(each -> each.sent().get()).sum() >> 20) + " of " + mebibytes + " MiB";
+    }
+
     /** Whether a VM has the job's inputs. */
     boolean isReady(Fleet.Machine machine) {
         return !Files.exists(folder.inputs())
@@ -54,8 +76,13 @@ final class TaskFiles {
 
     /** Sends the inputs and the task's checkpoint, unless the VM has them. */
     void stage(Fleet.Machine machine, Attempt attempt) throws IOException {
+        stage(machine, attempt, false);
+    }
+
+    /** The same; a fresh attempt gets no checkpoint. */
+    void stage(Fleet.Machine machine, Attempt attempt, boolean isFresh) throws IOException {
         send(machine, folder.inputs(), "in");
-        if (attempt.number() > 1) {
+        if (attempt.number() > 1 && !isFresh) {
             send(machine, folder.checkpoint(attempt.task()), attempt.name() + ".restore");
         }
     }
@@ -64,19 +91,42 @@ final class TaskFiles {
         Set<String> there = sent.computeIfAbsent(machine.id(), id -> ConcurrentHashMap.newKeySet());
         synchronized (there) {
             if (!there.contains(name) && Files.exists(archive) && machine.run(folders.has(name), output -> {}) != 0) {
-                StringBuilder said = new StringBuilder();
-                try (InputStream input = Files.newInputStream(archive)) {
-                    if (machine.run(folders.receive(name), input, output -> said.append(line(output))) != 0) {
-                        throw new UnpackingException("the VM " + machine.id() + " cannot unpack the job's files ("
-                                + said + "); its image needs tar, and --memory or --disk must hold them twice");
-                    }
+                AtomicLong progress = new AtomicLong();
+                uploads.put(machine.id(), new Upload(progress, Files.size(archive)));
+                try {
+                    upload(machine, archive, name, progress);
+                } finally {
+                    uploads.remove(machine.id());
                 }
             }
             there.add(name);
         }
     }
 
-    private static String line(InputStream output) throws IOException {
+    /** SSH serves a VM that has no wget, or no room for the archive beside its content. */
+    private void upload(Fleet.Machine machine, Path archive, String name, AtomicLong progress) throws IOException {
+        if (machine instanceof Downloading vm
+                && machine.run(folders.download(name, vm.offer(archive, progress::set)), output -> {}) == 0) {
+            return;
+        }
+        progress.set(0);
+        StringBuilder said = new StringBuilder();
+        try (InputStream input = new FilterInputStream(Files.newInputStream(archive)) {
+            @Override
+            public int read(byte[] to, int from, int length) throws IOException {
+                int read = super.read(to, from, length);
+                progress.addAndGet(Math.max(0, read));
+                return read;
+            }
+        }) {
+            if (machine.run(folders.receive(name), input, output -> said.append(line(output))) != 0) {
+                throw new UnpackingException("the VM " + machine.id() + " cannot unpack the job's files (" + said
+                        + "); its image needs tar, and --memory or --disk must hold them twice");
+            }
+        }
+    }
+
+    static String line(InputStream output) throws IOException {
         StringBuilder line = new StringBuilder();
         for (int next = output.read();
                 next >= 0 && next != '\n' && line.length() < NOTE_BYTES_MAX;
@@ -113,53 +163,109 @@ final class TaskFiles {
         }
     }
 
-    /** Fetches the files of an attempt that has ended; returns what is wrong with them, or an empty text. */
     String collect(Fleet.Machine machine, Attempt attempt, int exitCode) throws IOException {
+        String outputs = collect(machine, attempt, folder.results(), line -> {});
+        String checkpoint = exitCode == 0 ? "" : fetchCheckpoint(machine, attempt, false);
+        return outputs.isEmpty() ? checkpoint : outputs;
+    }
+
+    String fetchOutputs(Fleet.Machine machine, Attempt attempt, boolean isRunning) throws IOException {
+        fetchPartialOutputs(machine, attempt);
+        return "";
+    }
+
+    String fetchCheckpoint(Fleet.Machine machine, Attempt attempt, boolean isRunning) throws IOException {
+        return fetchCheckpoint(machine, attempt, isRunning, () -> {});
+    }
+
+    /** Creates the folder for an attempt's result. */
+    Path createFolder(Attempt attempt) throws TaskScript.KeepingException {
+        try {
+            Path own = folder.attempt(attempt);
+            if (!Files.isDirectory(own)) {
+                DurableFile.syncFolderOf(Files.createDirectories(own));
+            }
+            return own;
+        } catch (IOException e) {
+            throw new TaskScript.KeepingException(e);
+        }
+    }
+
+    /** Fetches the outputs of an ended attempt into the folder that has its logs; returns what is wrong with them, or an empty text. */
+    String collect(Fleet.Machine machine, Attempt attempt, Path to, Consumer<String> say) throws IOException {
         for (String stream : STREAMS) {
             Path log = log(attempt, stream);
-            Path whole = folder.results().resolve(attempt.task() + "." + stream);
+            Path whole = to.resolve(attempt.task() + "." + stream);
             Files.deleteIfExists(log);
             if (Files.size(whole) > 0) {
                 JobFolder.link(whole, log);
             }
         }
-        String outputs = fetchOutputs(machine, attempt, false);
-        String checkpoint = exitCode == 0 ? "" : fetchCheckpoint(machine, attempt, false);
-        return outputs.isEmpty() ? checkpoint : outputs;
+        if (plan.outputs().isEmpty()) {
+            return "";
+        }
+        try (OutputTransfer transfer = transfer(attempt, Part.OUTPUTS)) {
+            String problem = transfer.run(machine, false);
+            replace(transfer.files(), new JobFolder(to).outputs(attempt.task()));
+            transfer.renamed()
+                    .ifPresent(name -> say.accept(
+                            "file names that are not UTF-8 or not distinct here were changed, as in " + name));
+            return problem;
+        }
     }
 
-    /** Returns what is wrong with the outputs, or an empty text. */
-    String fetchOutputs(Fleet.Machine machine, Attempt attempt, boolean isRunning) throws IOException {
-        return plan.outputs().isEmpty()
-                ? ""
-                : fetch(
-                        machine,
-                        attempt,
-                        Part.OUTPUTS,
-                        isRunning,
-                        isRunning ? folder.partialOutputs(attempt.task()) : folder.outputs(attempt.task()));
+    /** Saves the outputs of an attempt that still runs. */
+    void fetchPartialOutputs(Fleet.Machine machine, Attempt attempt) throws IOException {
+        if (!plan.outputs().isEmpty()) {
+            try (OutputTransfer transfer = transfer(attempt, Part.OUTPUTS)) {
+                String unused = transfer.run(machine, true);
+                replace(transfer.files(), folder.partialOutputs(attempt.task()));
+            }
+        }
     }
 
-    /** Replaces the task's checkpoint if a complete one arrives; otherwise returns why not. */
-    String fetchCheckpoint(Fleet.Machine machine, Attempt attempt, boolean isRunning) throws IOException {
+    private OutputTransfer transfer(Attempt attempt, Part part) {
+        return new OutputTransfer(plan, folders, attempt, part, folder.results().resolve(attempt.name() + ".part"));
+    }
+
+    private synchronized void replace(Path draft, Path to) throws IOException {
+        JobFolder.delete(to);
+        DurableFile.rename(draft, to);
+    }
+
+    /**
+     * Replaces the task's checkpoint if a complete one arrives; otherwise returns why not.
+     *
+     * @param advanced is run if its content differs from the one before
+     */
+    String fetchCheckpoint(Fleet.Machine machine, Attempt attempt, boolean isRunning, Runnable advanced)
+            throws IOException {
         if (plan.checkpoint().isEmpty()) {
             return "";
         }
-        Path files = folder.results().resolve(attempt.task() + ".checkpoint");
-        try {
-            String problem = fetch(machine, attempt, Part.CHECKPOINT, isRunning, files);
-            Path state = files.resolve(plan.checkpoint());
+        Path draft = folder.results().resolve(attempt.name() + ".draft");
+        try (OutputTransfer transfer = transfer(attempt, Part.CHECKPOINT)) {
+            String problem = transfer.run(machine, isRunning);
+            if (transfer.renamed().isPresent()) {
+                return "the checkpoint cannot keep the name of "
+                        + transfer.renamed().get() + "; use UTF-8 names that differ in more than case";
+            }
+            Path state = transfer.files().resolve(plan.checkpoint());
             if (problem.isEmpty()
                     && Files.isDirectory(state)
                     && !JobFolder.content(state).isEmpty()) {
                 // Packed anew, so that one provider cannot put other files on the VM of the next.
-                Path draft = folder.results().resolve(attempt.task() + ".draft");
-                InputArchive.write(draft, files, List.of(plan.checkpoint()), List.of(), List.of());
-                DurableFile.commit(draft, folder.checkpoint(attempt.task()));
+                InputArchive.write(draft, transfer.files(), List.of(plan.checkpoint()), List.of(), List.of());
+                Path stored = folder.checkpoint(attempt.task());
+                boolean isNew = !Files.exists(stored) || !InputArchive.haveSameFiles(draft, stored);
+                DurableFile.commit(draft, stored);
+                if (isNew) {
+                    advanced.run();
+                }
             }
             return problem;
         } finally {
-            JobFolder.delete(files);
+            Files.deleteIfExists(draft);
         }
     }
 
@@ -171,57 +277,5 @@ final class TaskFiles {
     void tidy(int task) throws IOException {
         Files.deleteIfExists(folder.checkpoint(task));
         JobFolder.delete(folder.partialOutputs(task));
-    }
-
-    private String fetch(Fleet.Machine machine, Attempt attempt, Part part, boolean isRunning, Path to)
-            throws IOException {
-        Path archive = folder.results().resolve(attempt.task() + ".draft");
-        List<Long> note = new ArrayList<>();
-        try {
-            int unused = machine.run(
-                    folders.fetch(attempt, part, isRunning), output -> note.addAll(download(output, archive)));
-            JobFolder.delete(to);
-            return unpack(archive, note, part, to);
-        } finally {
-            Files.deleteIfExists(archive);
-        }
-    }
-
-    /** Returns the archive's size, the exit status of tar and the patterns without a match. */
-    private List<Long> download(InputStream output, Path archive) throws IOException {
-        String line = line(output);
-        if (!line.matches("[0-9]{1,18}(?: [0-9]{1,9})++")) {
-            throw new IOException("the VM does not send the task's files");
-        }
-        List<Long> note = Stream.of(line.split(" ", -1)).map(Long::valueOf).toList();
-        long bytes = note.get(0);
-        if (bytes <= plan.outputBytesMax()) {
-            if (2 * bytes > JobFolder.spareBytes(folder.results())) {
-                throw new TaskScript.KeepingException(new IOException(
-                        "the disk of " + folder.results() + " has no room to unpack " + (bytes >> 20) + " MiB"));
-            }
-            TaskScript.copy(output, bytes, archive);
-        }
-        return note;
-    }
-
-    private String unpack(Path archive, List<Long> note, Part part, Path to) {
-        String what = part == Part.OUTPUTS ? "the output" : "the checkpoint";
-        if (note.get(0) > plan.outputBytesMax()) {
-            return what + " has " + note.get(0) + " bytes, and --output-max allows " + plan.outputBytesMax();
-        }
-        try {
-            OutputArchive.unpack(archive, to, Math.min(plan.outputBytesMax(), JobFolder.spareBytes(folder.results())));
-        } catch (IOException e) {
-            return what + " is incomplete: " + FileTrouble.describe(e);
-        }
-        if (note.get(1) != 0) {
-            return what + " could not be packed: the VM is full, a link is broken or a file has vanished";
-        }
-        return note.stream()
-                .skip(2)
-                .filter(index -> part == Part.OUTPUTS && index < plan.outputs().size())
-                .map(index -> "--output " + plan.outputs().get(index.intValue()) + " matches nothing")
-                .collect(Collectors.joining("; "));
     }
 }

@@ -62,7 +62,7 @@ final class TaskScript {
      * Defines what runs one attempt, or waits for its end if it was begun already. The task writes into pipes: a file would begin anew
      * whenever it opens {@code /dev/stdout}. Something that it leaves in the background may keep them open, so all is written as soon
      * as their readers have ended or sleep, and is taken to be after ten seconds. It has a session of its own, for
-     * scripts end what they have begun with {@code kill 0}.
+     * scripts end what they have begun with {@code kill 0}. The files that record its end get their space beforehand, as it may fill the disk.
      */
     private String definition() {
         return folders.definition()
@@ -78,12 +78,20 @@ final class TaskScript {
                     done
                     wait "$1"
                 }
+                full() {
+                    for omerta_blocks in $(stat -f -c %a/%b "$omerta_work" FOLDER); do
+                        case $omerta_blocks in 0/[1-9]*) return 0 ;; esac
+                    done
+                    return 1
+                }
                 run() {
                     if ! mkdir "FOLDER/$1" 2>/dev/null; then
                         until [ -f "FOLDER/$1/code" ]; do sleep 1; done
                         return
                     fi
                     echo $$ >"FOLDER/$1/shell"
+                    for omerta_file in code.new times symptoms; do echo >"FOLDER/$1/$omerta_file"; done
+                    omerta_kills=$(grep -s ^oom_kill /proc/vmstat) omerta_symptoms=
                     mkfifo "FOLDER/$1/busy" "FOLDER/$1/to-out" "FOLDER/$1/to-err"
                     cat <"FOLDER/$1/to-out" >"FOLDER/$1/out" &
                     omerta_out=$!
@@ -94,10 +102,16 @@ final class TaskScript {
                     (cd "${OMERTA_WORKDIR:-$HOME}"; exec setsid sh -c "$omerta_start" sh "$1" "$2") </dev/null >"FOLDER/$1/to-out" 2>"FOLDER/$1/to-err" 9>&-
                     omerta_code=$?
                     read omerta_ended omerta_idle </proc/uptime
-                    [ -p "FOLDER/$1/to-err" ] && written $omerta_out && written $omerta_err || omerta_code=lost
+                    written $omerta_out && written $omerta_err || omerta_symptoms=cut
+                    [ -p "FOLDER/$1/to-err" ] || omerta_code=lost
+                    [ "$omerta_kills" = "$(grep -s ^oom_kill /proc/vmstat)" ] || omerta_symptoms="$omerta_symptoms oom"
+                    if full || { [ $omerta_code != 0 ] && tail -c 2000 "FOLDER/$1/err" | grep -qi 'no space left on device'; }; then
+                        omerta_symptoms="$omerta_symptoms full"
+                    fi
                     omerta_finish "$1" $omerta_code
-                    echo $omerta_code >"FOLDER/$1/code.new"
-                    echo "$omerta_began $omerta_ended" >"FOLDER/$1/times"
+                    echo $omerta_code 1<>"FOLDER/$1/code.new"
+                    echo "$omerta_began $omerta_ended" 1<>"FOLDER/$1/times"
+                    echo $omerta_symptoms 1<>"FOLDER/$1/symptoms"
                     mv "FOLDER/$1/code.new" "FOLDER/$1/code"
                     exec 9>&-
                 }
@@ -217,6 +231,32 @@ final class TaskScript {
                 : OptionalDouble.empty();
     }
 
+    /** Writes one line with the words that {@link Symptoms} reads. */
+    String symptoms(Attempt attempt) {
+        return "echo $(" + folders.symptoms(attempt) + "read words 2>/dev/null <" + folder + "/" + attempt.name()
+                + "/symptoms && echo $words)\n";
+    }
+
+    /**
+     * Exits with status 0 if an attempt has not begun and now never will. A link takes the place of its folder in one step, so the
+     * script may be interrupted and repeated.
+     */
+    String withdraw(Attempt attempt) {
+        return definition()
+                + """
+                mkdir -p %1$s/withdrawn && true >%1$s/withdrawn/code && ln -sn withdrawn %1$s/%2$s 2>/dev/null
+                [ -L %1$s/%2$s ]
+                """
+                        .formatted(folder, attempt.name());
+    }
+
+    /** Withdraws or kills an attempt. Exits with status 0 once it is over, or with 1 after ten seconds. */
+    String cancel(Attempt attempt) {
+        String isOver = "[ -f " + folder + "/" + attempt.name() + "/code ]";
+        return withdraw(attempt) + isOver + " || {\n" + folders.kill(attempt) + "}\nn=0; until " + isOver
+                + "; do [ $((n += 1)) -le 50 ] || exit 1; sleep 0.2; done\n";
+    }
+
     /** Frees what the results of an attempt take. */
     String forget(Attempt attempt) {
         return folders.forget(attempt) + "rm -f " + folder + "/" + attempt.name() + "/*out " + folder + "/"
@@ -273,6 +313,7 @@ final class TaskScript {
         return exitCode;
     }
 
+    /** Stores so many bytes durably, or nothing. */
     static void copy(InputStream from, long bytes, Path file) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".part");
         byte[] piece = new byte[64 << 10];

@@ -159,7 +159,8 @@ class JobFilesIT {
         assertEquals("--output *.csv matches nothing", ends().get(0).problem());
         assertEquals("kept\n", read("0/a"));
         assertTrue(ends().get(1).problem().endsWith("--output-max allows 50000"));
-        assertFalse(Files.exists(job.results().resolve("1")));
+        assertFalse(Files.exists(job.results().resolve("1/b.csv")));
+        assertEquals("kept\n", read("1/a"));
         assertTrue(ends().get(2).problem().contains("a link is broken"));
     }
 

@@ -9,6 +9,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -86,10 +87,11 @@ class TaskScriptTest {
 
     @Test
     void outputThatCannotBeWrittenIsNoResult() throws IOException {
-        String said = run("ulimit -f 20\n"
-                + TaskScriptTrial.of("a", "yes | head -c 40000; true").result(FIRST));
+        TaskScript script = TaskScriptTrial.of("a", "yes | head -c 40000; true");
+        String said = run("ulimit -f 20\n{\n" + script.result(FIRST) + "} >/dev/null\n" + script.symptoms(FIRST));
 
-        assertTrue(said.startsWith("omerta lost "), said.lines().findFirst().orElse(""));
+        assertEquals("cut\n", said);
+        assertTrue(new Symptoms(0, List.of(said.strip())).problem().contains("the logs are cut short"));
     }
 
     @Test
