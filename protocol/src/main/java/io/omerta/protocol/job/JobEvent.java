@@ -4,7 +4,7 @@ import java.util.List;
 
 /** What a host tells the {@link Scheduler}. Events about a released VM or a stopped attempt are ignored. */
 public sealed interface JobEvent {
-    /** The first event, with the job's VMs that still run. The host goes on following their saved attempts when they are started again. */
+    /** The first event, with the job's VMs that still run. */
     record Opened(List<Rented> vms) implements JobEvent {}
 
     /**

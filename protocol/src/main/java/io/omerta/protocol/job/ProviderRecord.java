@@ -7,12 +7,14 @@ package io.omerta.protocol.job;
  * @param failures VMs that broke off, or failed where those of others worked
  * @param wrongResults results that two other providers outvoted
  * @param failedAtMillis time of the last failure; 0 if a rental was completed since
- * @param timePercent its tasks' running time, as a percentage of that at the fastest provider of the same job; 0 if unknown
+ * @param timePercent its tasks' running time, as a percentage of that at the median provider of the same job; 0 if unknown
  */
 public record ProviderRecord(long completed, long failures, long wrongResults, long failedAtMillis, long timePercent) {
     public static final ProviderRecord NONE = new ProviderRecord(0, 0, 0, 0, 0);
     public static final ProviderRecord COMPLETED = new ProviderRecord(1, 0, 0, 0, 0);
     public static final ProviderRecord WRONG_RESULT = new ProviderRecord(0, 0, 1, 0, 0);
+
+    private static final long SUSPECT_MILLIS = 86_400_000;
 
     public static ProviderRecord failure(long nowMillis) {
         return new ProviderRecord(0, 1, 0, Math.max(1, nowMillis), 0);
@@ -20,6 +22,11 @@ public record ProviderRecord(long completed, long failures, long wrongResults, l
 
     public static ProviderRecord speed(long timePercent) {
         return new ProviderRecord(0, 0, 0, 0, timePercent);
+    }
+
+    /** Whether other providers are asked first: after any wrong result, and for a day after a failure. */
+    public boolean isSuspect(long nowMillis) {
+        return wrongResults > 0 || (failedAtMillis > 0 && nowMillis - failedAtMillis < SUSPECT_MILLIS);
     }
 
     /** Adds later experience. The latest speed weighs as much as all earlier ones. */

@@ -1,6 +1,7 @@
 package io.omerta.protocol.job;
 
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * How an attempt ended.
@@ -27,18 +28,21 @@ public record TaskResult(
         /** The command has not run. */
         SETUP_FAILED,
         /** Its VMs were lost, so there are no files. Hosts do not report this. */
-        GIVEN_UP
+        GIVEN_UP,
+        /** Two other providers agree on a different output. Never reported by a host, and never published. */
+        OUTVOTED
     }
 
     public boolean succeeded() {
         return kind == Kind.SUCCEEDED;
     }
 
-    boolean dependsOn(String other) {
-        return provider.equals(other) || resumedFrom.contains(other);
+    /** All providers that could have falsified it. */
+    Stream<String> authors() {
+        return Stream.concat(Stream.of(provider), resumedFrom.stream());
     }
 
-    TaskResult disputed(String why) {
-        return new TaskResult(attempt, vm, provider, Kind.FAILED, exitCode, millis, digest, why, resumedFrom);
+    TaskResult as(Kind judged, String why) {
+        return new TaskResult(attempt, vm, provider, judged, exitCode, millis, digest, why, resumedFrom);
     }
 }

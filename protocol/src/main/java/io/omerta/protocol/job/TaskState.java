@@ -41,7 +41,7 @@ public record TaskState(
     /** The state for a retry of the job: a task that has not succeeded waits again, with all its tries. */
     public TaskState retried() {
         return end != null && end.succeeded()
-                ? this
+                ? new TaskState(task, attempts, begun, 0, List.of(), List.of(), List.of(), List.of(), end)
                 : new TaskState(task, attempts, 0, 0, List.of(), checkpointBy, List.of(), List.of(), null);
     }
 }

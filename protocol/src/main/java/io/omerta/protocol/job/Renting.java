@@ -1,0 +1,205 @@
+package io.omerta.protocol.job;
+
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Rents VMs for the waiting tasks within the spending limit, spreads them over providers, and backs off from those that fail. */
+final class Renting {
+    private static final int ASK_TICKS = 6;
+
+    /** The other rules need to know who else is there, even while no VM is wanted. */
+    private static final int REFRESH_TICKS = 120;
+
+    private static final int BACKOFF_TICKS = 30;
+    private static final int DOUBLINGS_MAX = 5;
+
+    /** Two minutes, in which open bills may leave something of the limit. */
+    private static final int PENNILESS_TICKS = 240;
+
+    private final Board board;
+    private final Availability availability;
+    private final Rerouting rerouting;
+    private final Stragglers stragglers;
+    private boolean isAsking;
+    private long answeredMillis;
+    private boolean foundNone;
+    private String lackOfMoney = "";
+    private String waitingFor = "";
+    private long pennilessSinceMillis = Provider.NEVER;
+
+    Renting(Board board, Availability availability, Rerouting rerouting, Stragglers stragglers) {
+        this.board = board;
+        this.availability = availability;
+        this.rerouting = rerouting;
+        this.stragglers = stragglers;
+    }
+
+    private boolean wantsMore() {
+        return board.hasRoom() && board.waiting() > board.renting();
+    }
+
+    void tick() {
+        long pauseTicks = !wantsMore() ? REFRESH_TICKS : foundNone ? ASK_TICKS : 0;
+        // The clock of a live node may be set back.
+        if (!isAsking
+                && (!availability.hasAsked()
+                        || Math.abs(board.nowMillis - answeredMillis) >= board.ticks(pauseTicks))) {
+            isAsking = true;
+            board.act(new JobAction.AskOffers());
+        }
+    }
+
+    void offered() {
+        isAsking = false;
+        answeredMillis = board.nowMillis;
+        List<Provider> coming = new ArrayList<>();
+        board.providers.values().forEach(provider -> provider.renting.forEach(price -> coming.add(provider)));
+        int before = coming.size();
+        boolean isTooDear = false;
+        waitingFor = "";
+        for (Constraint constraint : board.constraints()) {
+            int wanted = board.queue(constraint).size();
+            for (Provider provider : List.copyOf(coming)) {
+                if (wanted > 0 && rerouting.allows(constraint, provider)) {
+                    coming.remove(provider);
+                    wanted--;
+                }
+            }
+            if (!rent(constraint, wanted)) {
+                isTooDear |= candidates(constraint, Long.MAX_VALUE).findAny().isPresent();
+                waitingFor = isTooDear
+                        ? "another VM may cost more than is left of the spending limit, since all of its --time counts"
+                        : whyNone(constraint);
+            }
+        }
+        foundNone = board.renting() == before;
+        pennilessSinceMillis =
+                isTooDear && isPenniless() ? Math.min(pennilessSinceMillis, board.nowMillis) : Provider.NEVER;
+    }
+
+    /** False if there are too few offers. */
+    private boolean rent(Constraint constraint, int wanted) {
+        for (int i = 0; i < wanted && board.hasRoom(); i++) {
+            Provider best =
+                    candidates(constraint, board.freeMicros()).min(preference()).orElse(null);
+            if (best == null) {
+                return false;
+            }
+            best.renting.add(best.offer.micros());
+            board.act(new JobAction.Rent(best.id, best.offer.micros()));
+        }
+        return true;
+    }
+
+    private Stream<Provider> candidates(Constraint constraint, long microsMax) {
+        return availability.offering().stream()
+                .filter(provider -> provider.offer.free() > provider.renting.size()
+                        && provider.offer.micros() <= microsMax
+                        && provider.backoffUntilMillis <= board.nowMillis
+                        && rerouting.allows(constraint, provider));
+    }
+
+    private Comparator<Provider> preference() {
+        return Comparator.comparing(this::isSuspect)
+                .thenComparingInt(Provider::load)
+                .thenComparingInt(provider -> provider.losses + provider.refusalsInARow)
+                .thenComparingLong(provider -> provider.offer.micros())
+                .thenComparing(provider -> !provider.offer.isAccelerated())
+                .thenComparingLong(provider -> provider.offer.record().timePercent() == 0
+                        ? 100
+                        : provider.offer.record().timePercent());
+    }
+
+    private boolean isSuspect(Provider provider) {
+        return provider.losses > provider.successes
+                || stragglers.isSlow(provider)
+                || provider.offer.record().isSuspect(board.nowMillis);
+    }
+
+    /** Whether only the limit on VMs keeps the job from a promising provider. */
+    boolean hasReplacement() {
+        return !board.hasRoom()
+                && board.waiting() > board.renting()
+                && candidates(new Constraint(List.of(), List.of()), board.freeMicros())
+                        .anyMatch(provider -> !isSuspect(provider));
+    }
+
+    private String whyNone(Constraint constraint) {
+        List<Provider> free = availability.offering().stream()
+                .filter(provider -> provider.offer.free() > provider.renting.size())
+                .toList();
+        if (availability.offering().isEmpty()) {
+            return "no reachable peer offers suitable VMs";
+        } else if (!lackOfMoney.isEmpty()) {
+            return "waiting for money: " + lackOfMoney;
+        } else if (free.isEmpty()) {
+            return "all suitable VMs are taken";
+        }
+        return free.stream().anyMatch(provider -> rerouting.allows(constraint, provider))
+                ? "a provider whose VM was lost is asked again in a while"
+                : "waiting for another provider: those with a free VM have failed, or have already run these tasks";
+    }
+
+    /** A queued job that has spent nothing waits for a cheaper offer. */
+    private boolean isPenniless() {
+        long freeMicros = board.freeMicros();
+        return board.vms.isEmpty()
+                && board.renting() == 0
+                && !(board.settings.has(JobSettings.Option.QUEUE) && board.spentMicros == 0)
+                && !availability.anyUsable(provider -> provider.offer.micros() <= freeMicros
+                        && board.constraints().stream().anyMatch(constraint -> rerouting.suits(constraint, provider)));
+    }
+
+    boolean isOutOfMoney() {
+        return pennilessSinceMillis < answeredMillis - board.ticks(PENNILESS_TICKS);
+    }
+
+    Vm rented(JobEvent.Rented rented) {
+        answered(rented.provider()).refusalsInARow = 0;
+        lackOfMoney = "";
+        return board.add(rented.vm(), rented.provider());
+    }
+
+    void notRented(JobEvent.NotRented refusal, boolean isWanted) {
+        Provider provider = answered(refusal.provider());
+        if (!isWanted) {
+            return;
+        }
+        lackOfMoney = refusal.lacksMoney() ? refusal.why() : "";
+        if (refusal.lacksMoney()) {
+            provider.backoffs = 0; // not its fault, so the pause does not grow
+        } else {
+            provider.refusalsInARow++;
+        }
+        backOff(provider);
+        board.say(provider.name() + ": no VM: " + refusal.why());
+    }
+
+    /** Answers do not say which rental they are for, so both sums assume the worst. */
+    private Provider answered(String id) {
+        Provider provider = board.provider(id);
+        if (!provider.renting.isEmpty()) {
+            board.spentMicros += Collections.max(provider.renting);
+            provider.renting.remove(Collections.min(provider.renting));
+        }
+        return provider;
+    }
+
+    void backOff(Provider provider) {
+        provider.backoffUntilMillis =
+                board.nowMillis + (board.ticks(BACKOFF_TICKS) << Math.min(provider.backoffs++, DOUBLINGS_MAX));
+        foundNone = false;
+    }
+
+    /** Whether the job has all the VMs that it can get for now. */
+    boolean isSettled() {
+        return board.renting() == 0 && (foundNone || !board.hasRoom());
+    }
+
+    String waitingFor() {
+        return wantsMore() ? waitingFor : "";
+    }
+}

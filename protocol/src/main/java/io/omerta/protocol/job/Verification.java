@@ -1,0 +1,201 @@
+package io.omerta.protocol.job;
+
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.TreeSet;
+import java.util.stream.Collectors;
+
+/**
+ * Repeats a sample of the tasks, and at least one from each provider, at another provider. Two equal outputs outvote a third.
+ * Only successful attempts vote, and no provider has a part in two of a task's votes. Providers that collude defeat this.
+ */
+final class Verification {
+    /** Limits the extra runs of a job whose tasks are not deterministic. */
+    private static final int UNDECIDED_PROBES_MAX = 3;
+
+    private static final int VOTES_MAX = 3;
+
+    private final Board board;
+    private final BitSet selected;
+
+    /** Providers with a result that another one has reproduced. */
+    private final Set<String> confirmed = new TreeSet<>();
+
+    /** The tasks that were selected to test a provider. */
+    private final Map<String, List<Task>> probes = new TreeMap<>();
+
+    Verification(Board board) {
+        this.board = board;
+        this.selected = sample(board.settings);
+    }
+
+    /** Selection sampling (Knuth, Algorithm 3.4.2 S) with SplitMix64, so that the share is exact. */
+    private static BitSet sample(JobSettings settings) {
+        BitSet sample = new BitSet();
+        long wanted = Math.round(settings.verifyShare() * settings.tasks());
+        for (int task = 0; wanted > 0; task++) {
+            long z = settings.seed() + (task + 1) * 0x9e3779b97f4a7c15L;
+            z = (z ^ (z >>> 30)) * 0xbf58476d1ce4e5b9L;
+            z = (z ^ (z >>> 27)) * 0x94d049bb133111ebL;
+            if (Math.floorMod(z ^ (z >>> 31), settings.tasks() - task) < wanted) {
+                sample.set(task);
+                wanted--;
+            }
+        }
+        return sample;
+    }
+
+    boolean isOn() {
+        return board.settings.verifyShare() > 0;
+    }
+
+    private List<TaskResult> votes(Task task) {
+        return board.results(task).stream().filter(TaskResult::succeeded).toList();
+    }
+
+    /** The votes that equal another one. */
+    private List<TaskResult> majority(Task task) {
+        List<TaskResult> votes = votes(task);
+        List<String> digests = votes.stream().map(TaskResult::digest).toList();
+        return votes.stream()
+                .filter(vote -> Collections.frequency(digests, vote.digest()) > 1)
+                .toList();
+    }
+
+    /** For a task that has succeeded at least once. */
+    boolean wantsRun(Task task) {
+        if (!isOn() || !majority(task).isEmpty()) {
+            return false;
+        }
+        List<TaskResult> votes = votes(task);
+        if (votes.size() > 1) {
+            return votes.size() < VOTES_MAX;
+        }
+        votes.get(0).authors().forEach(author -> probe(author, task));
+        return selected.get(task.number);
+    }
+
+    private void probe(String provider, Task task) {
+        if (board.provider(provider).offer.record().wrongResults() > 0) {
+            selected.set(task.number);
+        } else if (!confirmed.contains(provider)) {
+            List<Task> open = probes.computeIfAbsent(provider, unused -> new ArrayList<>());
+            open.removeIf(probe -> !majority(probe).isEmpty());
+            if (!open.contains(task)
+                    && open.size() < UNDECIDED_PROBES_MAX
+                    && open.stream().noneMatch(Task::isActive)) {
+                open.add(task);
+                selected.set(task.number);
+            }
+        }
+    }
+
+    /** Counts a task's votes after a new one; true if a provider is outvoted by it. */
+    boolean outvotes(Task task) {
+        if (!isOn()) {
+            return false;
+        }
+        List<TaskResult> votes = votes(task);
+        List<TaskResult> majority = majority(task);
+        majority.stream().flatMap(TaskResult::authors).forEach(confirmed::add);
+        if (majority.isEmpty() && votes.size() > 1) {
+            board.say("task " + task.number + ": the outputs of " + names(votes) + " differ");
+        }
+        for (TaskResult vote : votes) {
+            // After a checkpoint from elsewhere, nobody can tell whose fault it is.
+            if (!majority.isEmpty()
+                    && !majority.contains(vote)
+                    && vote.resumedFrom().isEmpty()) {
+                task.results.set(task.results.indexOf(vote), vote.as(TaskResult.Kind.OUTVOTED, ""));
+                blame(board.provider(vote.provider()), task, majority);
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private void blame(Provider provider, Task task, List<TaskResult> majority) {
+        provider.isOutvoted = true;
+        board.rate(provider, ProviderRecord.WRONG_RESULT);
+        board.say(provider.name() + " is outvoted by " + names(majority) + " on task " + task.number
+                + "; all its tasks run again elsewhere");
+        long published = board.tasks.stream()
+                .filter(each -> each.end != null && each.end.provider().equals(provider.id))
+                .count();
+        if (published > 0) {
+            board.say("warning: results that " + provider.name()
+                    + " delivered before the retry are kept and may be wrong: " + published + "; tasks.csv names them");
+        }
+    }
+
+    /** Discards the VMs, checkpoints and confirmations of outvoted providers. */
+    void recount() {
+        if (!isOn()) {
+            return;
+        }
+        List.copyOf(board.vms.values()).stream()
+                .filter(vm -> vm.provider.isOutvoted)
+                .forEach(board::release);
+        confirmed.clear();
+        for (Task task : board.tasks) {
+            if (task.checkpointBy.stream().anyMatch(board::isOutvoted)) {
+                board.stopAttempts(task);
+                task.checkpointBy.clear();
+                board.save(task);
+            }
+            if (task.results.size() > 1) {
+                majority(task).stream().flatMap(TaskResult::authors).forEach(confirmed::add);
+            }
+        }
+    }
+
+    /** The result to publish, for a task that has one. A check that was due and has not passed fails the task. */
+    TaskResult verdict(Task task) {
+        List<TaskResult> results = board.results(task);
+        List<TaskResult> votes = votes(task);
+        if (votes.isEmpty()) { // the latest of those that got furthest
+            return results.stream()
+                    .min(Comparator.comparing(TaskResult::kind).thenComparingInt(result -> -result.attempt()))
+                    .orElseThrow();
+        }
+        if (votes.size() == 1) {
+            return selected.get(task.number)
+                    ? votes.get(0).as(TaskResult.Kind.FAILED, "not verified: no second provider has completed it")
+                    : votes.get(0);
+        }
+        String reason =
+                votes.size() < VOTES_MAX ? "no third provider has decided" : "the task may not be deterministic";
+        return majority(task).stream().findFirst().orElseGet(() -> votes.get(0)
+                .as(TaskResult.Kind.FAILED, "mismatch: the outputs of " + names(votes) + " differ; " + reason));
+    }
+
+    void report() {
+        if (!isOn()) {
+            return;
+        }
+        long agreed =
+                board.tasks.stream().filter(task -> !majority(task).isEmpty()).count();
+        board.say("verified at a second provider: " + agreed + " of " + board.tasks.size() + " tasks");
+        List<TaskResult> doubtful = board.tasks.stream()
+                .flatMap(task -> votes(task).stream())
+                .filter(vote -> !confirmed.contains(vote.provider()))
+                .toList();
+        if (!doubtful.isEmpty()) {
+            board.say("warning: no result of " + names(doubtful) + " was confirmed, so any of them may be wrong");
+        }
+    }
+
+    private String names(List<TaskResult> results) {
+        return results.stream()
+                .map(TaskResult::provider)
+                .distinct()
+                .map(id -> board.provider(id).name())
+                .collect(Collectors.joining(" and "));
+    }
+}

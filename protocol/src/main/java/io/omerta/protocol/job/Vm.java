@@ -1,0 +1,50 @@
+package io.omerta.protocol.job;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
+
+/** A VM that a job has. */
+final class Vm {
+    final String id;
+    final Provider provider;
+
+    /** By task, in the order in which they run. */
+    final Map<Integer, Attempt> queue = new LinkedHashMap<>();
+
+    /** Tasks for which the answer to {@link JobAction.Withdraw} is due. */
+    final Set<Integer> recalled = new TreeSet<>();
+
+    /** Since when it has run its current attempt, or been idle. */
+    long sinceMillis;
+
+    boolean isSilent;
+
+    /** It ended while the consumer was down. */
+    boolean isGone;
+
+    boolean isDraining;
+    int tasksEnded;
+    int failuresInARow;
+    long endMillis = Long.MAX_VALUE;
+    long microsPerHour;
+    boolean isExtending;
+    long extensionMicros;
+    long extendAtMillis;
+    boolean cannotExtend;
+
+    Vm(String id, Provider provider) {
+        this.id = id;
+        this.provider = provider;
+    }
+
+    boolean isIdle() {
+        return queue.isEmpty();
+    }
+
+    /** Only for a VM that is not idle. */
+    Attempt current() {
+        return queue.values().iterator().next();
+    }
+}
