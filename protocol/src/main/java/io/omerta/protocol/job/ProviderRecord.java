@@ -14,7 +14,7 @@ public record ProviderRecord(long completed, long failures, long wrongResults, l
     public static final ProviderRecord COMPLETED = new ProviderRecord(1, 0, 0, 0, 0);
     public static final ProviderRecord WRONG_RESULT = new ProviderRecord(0, 0, 1, 0, 0);
 
-    private static final long SUSPECT_MILLIS = 86_400_000;
+    private static final long SUSPECT_MILLIS = 15 * 60_000;
 
     public static ProviderRecord failure(long nowMillis) {
         return new ProviderRecord(0, 1, 0, Math.max(1, nowMillis), 0);
@@ -24,7 +24,7 @@ public record ProviderRecord(long completed, long failures, long wrongResults, l
         return new ProviderRecord(0, 0, 0, 0, timePercent);
     }
 
-    /** Whether other providers are asked first: after any wrong result, and for a day after a failure. */
+    /** Whether even dearer providers are asked first: after any wrong result, and for 15 minutes after a failure. */
     public boolean isSuspect(long nowMillis) {
         return wrongResults > 0 || (failedAtMillis > 0 && nowMillis - failedAtMillis < SUSPECT_MILLIS);
     }

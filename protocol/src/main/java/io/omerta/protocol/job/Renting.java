@@ -106,11 +106,7 @@ final class Renting {
         return Comparator.comparing(this::isSuspect)
                 .thenComparingInt(Provider::load)
                 .thenComparingInt(provider -> provider.losses + provider.refusalsInARow)
-                .thenComparingLong(provider -> provider.offer.micros())
-                .thenComparing(provider -> !provider.offer.isAccelerated())
-                .thenComparingLong(provider -> provider.offer.record().timePercent() == 0
-                        ? 100
-                        : provider.offer.record().timePercent());
+                .thenComparing(provider -> provider.offer, VmOffer.best(board.nowMillis));
     }
 
     private boolean isSuspect(Provider provider) {

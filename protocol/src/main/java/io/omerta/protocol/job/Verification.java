@@ -165,9 +165,15 @@ final class Verification {
                     .orElseThrow();
         }
         if (votes.size() == 1) {
+            TaskResult only = votes.get(0);
+            if (isOn() && !confirmed.contains(only.provider())) {
+                return only.as(
+                        TaskResult.Kind.FAILED,
+                        "not verified: no second provider has confirmed any result of " + names(votes));
+            }
             return selected.get(task.number)
-                    ? votes.get(0).as(TaskResult.Kind.FAILED, "not verified: no second provider has completed it")
-                    : votes.get(0);
+                    ? only.as(TaskResult.Kind.FAILED, "not verified: no second provider has completed it")
+                    : only;
         }
         String reason =
                 votes.size() < VOTES_MAX ? "no third provider has decided" : "the task may not be deterministic";
@@ -182,13 +188,6 @@ final class Verification {
         long agreed =
                 board.tasks.stream().filter(task -> !majority(task).isEmpty()).count();
         board.say("verified at a second provider: " + agreed + " of " + board.tasks.size() + " tasks");
-        List<TaskResult> doubtful = board.tasks.stream()
-                .flatMap(task -> votes(task).stream())
-                .filter(vote -> !confirmed.contains(vote.provider()))
-                .toList();
-        if (!doubtful.isEmpty()) {
-            board.say("warning: no result of " + names(doubtful) + " was confirmed, so any of them may be wrong");
-        }
     }
 
     private String names(List<TaskResult> results) {

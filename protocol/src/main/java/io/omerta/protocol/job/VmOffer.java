@@ -1,5 +1,7 @@
 package io.omerta.protocol.job;
 
+import java.util.Comparator;
+
 /**
  * A provider whose VMs suit a job.
  *
@@ -8,4 +10,14 @@ package io.omerta.protocol.job;
  * @param micros the most that one of them costs without an extension
  */
 public record VmOffer(
-        String provider, String name, long free, long micros, boolean isAccelerated, ProviderRecord record) {}
+        String provider, String name, long free, long micros, boolean isAccelerated, ProviderRecord record) {
+    /** The best first: providers with wrong results go last, and before them those that failed recently, in that order. */
+    public static Comparator<VmOffer> best(long nowMillis) {
+        return Comparator.<VmOffer, Boolean>comparing(offer -> offer.record.wrongResults() > 0)
+                .thenComparingLong(offer -> offer.record.isSuspect(nowMillis) ? offer.record.failedAtMillis() : 0)
+                .thenComparingLong(VmOffer::micros)
+                .thenComparing(offer -> offer.record.failedAtMillis() > 0)
+                .thenComparing(offer -> !offer.isAccelerated)
+                .thenComparingLong(offer -> offer.record.timePercent() == 0 ? 100 : offer.record.timePercent());
+    }
+}
