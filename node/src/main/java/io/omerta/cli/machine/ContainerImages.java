@@ -3,8 +3,8 @@ package io.omerta.cli.machine;
 import io.omerta.node.container.ContainerImage;
 import io.omerta.node.container.ContainerStart;
 import io.omerta.node.container.ImageReference;
+import io.omerta.node.container.LayerCache;
 import io.omerta.node.container.Registry;
-import io.omerta.node.container.RegistryLogin;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.machine.DefaultImage;
 import io.omerta.node.machine.Image;
@@ -53,23 +53,34 @@ final class ContainerImages {
 
     /** Pulls an image and stores it under its reference. An empty architecture stands for the small image's. */
     static Image pull(ImageStore store, String name, String arch, boolean applyConfig, Consumer<String> progress) {
-        try {
+        try (LayerCache layers = new LayerCache(store.layers(), progress)) {
             ImageReference reference = ImageReference.parse(name);
             progress.accept("pulling " + name + " from " + reference.registry());
             Architecture architecture = arch.isEmpty()
                     ? store.find(SMALL).map(Image::architecture).orElseGet(Architecture::host)
                     : Architecture.parse(arch);
-            Registry.Pinned pinned = new Registry(reference, new RegistryLogin(System.getenv())).resolve(architecture);
+            Registry.Pinned pinned = new Registry(reference, System.getenv(), layers, progress).resolve(architecture);
             List<Image.Part> parts = new ArrayList<>(
-                    DefaultImage.obtain(store, architecture, progress).parts());
+                    kernel(store, architecture, progress).parts());
             parts.add(rootDisk(store, pinned.image(), applyConfig, progress));
             Image image = new Image(parts, architecture);
             store.name(name, image, pinned.image().start(pinned.source()));
+            layers.assignTo(name);
             progress.accept("pinned to " + pinned.source());
             return image;
         } catch (IOException | IllegalArgumentException e) {
             String reason = e instanceof IOException trouble ? FileTrouble.describe(trouble) : e.getMessage();
             throw new InvalidInputException(DeskClient.printable("cannot pull " + name + ": " + reason), e);
+        }
+    }
+
+    private static Image kernel(ImageStore store, Architecture architecture, Consumer<String> progress) throws IOException {
+        try {
+            return DefaultImage.obtain(store, architecture, progress);
+        } catch (IOException e) {
+            String reason = FileTrouble.describe(e);
+            throw new IOException("it needs the kernel of the small image, which cannot be built here: " + reason
+                    + (reason.contains("image fetch") ? "" : "; or take that from a provider that you trust, with \"omerta machine image fetch PROVIDER\""), e);
         }
     }
 

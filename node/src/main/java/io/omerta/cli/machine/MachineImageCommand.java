@@ -58,11 +58,11 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
                 .addSubcommand(new Make(terminal))
                 .addSubcommand(new Fetch(terminal))
                 .addSubcommand(new Pull(terminal))
-                .addSubcommand(new Add(terminal));
+                .addSubcommand(new Add(terminal)).addSubcommand(new ImageRemoveCommand(terminal));
     }
 
     /** "image" is a command itself, so the folder may be named before the one that follows it. */
-    private static ImageStore store(CommandSpec spec, NodeFolderOptions node) throws IOException {
+    static ImageStore store(CommandSpec spec, NodeFolderOptions node) throws IOException {
         return new ImageStore(folder(spec, node).images());
     }
 

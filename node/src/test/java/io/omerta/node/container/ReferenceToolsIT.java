@@ -182,8 +182,9 @@ class ReferenceToolsIT {
         }
     }
 
-    private static Registry.Pinned resolve(String reference) throws IOException {
-        return new Registry(ImageReference.parse(reference), new RegistryLogin(Map.of())).resolve(Architecture.AMD64);
+    private Registry.Pinned resolve(String reference) throws IOException {
+        LayerCache empty = new LayerCache(Files.createTempDirectory(folder, "layers"), line -> {});
+        return new Registry(ImageReference.parse(reference), Map.of(), empty, line -> {}).resolve(Architecture.AMD64);
     }
 
     private static void push(String tag, String file) throws IOException {

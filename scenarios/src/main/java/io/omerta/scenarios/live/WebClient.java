@@ -7,7 +7,11 @@ import io.omerta.sim.replication.CancellationToken;
 import java.io.ByteArrayOutputStream;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.net.Authenticator;
 import java.net.ConnectException;
+import java.net.InetSocketAddress;
+import java.net.ProxySelector;
+import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpHeaders;
 import java.net.http.HttpRequest;
@@ -17,7 +21,9 @@ import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.format.DateTimeParseException;
+import java.util.Base64;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -67,6 +73,7 @@ final class WebClient implements HttpPort {
                 .header("content-type", "application/json")
                 .POST(HttpRequest.BodyPublishers.ofString(call.body(), StandardCharsets.UTF_8));
         call.headers().forEach(request::header);
+        proxyLogin(call.uri()).ifPresent(login -> request.header("Proxy-Authorization", login));
         ByteArrayOutputStream body = new ByteArrayOutputStream();
         CompletableFuture<HttpResponse<Void>> answer = client.sendAsync(
                 request.build(),
@@ -93,6 +100,16 @@ final class WebClient implements HttpPort {
             Thread.currentThread().interrupt();
             throw new CancellationException("interrupted while a language model was asked");
         }
+    }
+
+    /** A client that is given the authenticator itself would drop the Authorization header with the API key. */
+    private static Optional<String> proxyLogin(URI target) {
+        if (!(ProxySelector.getDefault().select(target).get(0).address() instanceof InetSocketAddress proxy)) {
+            return Optional.empty();
+        }
+        return Optional.ofNullable(Authenticator.requestPasswordAuthentication(proxy.getHostString(), null, proxy.getPort(), "http", "", "basic", null, Authenticator.RequestorType.PROXY))
+                .map(login -> login.getUserName() + ":" + new String(login.getPassword()))
+                .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
     }
 
     /** How long the server wants to be left alone: in milliseconds, seconds or until a date, as servers say it; or "". */

@@ -23,6 +23,11 @@ record Blob(String name, String digest, long bytes, Opener opener) {
     /** Finds content by digest. */
     interface Store {
         InputStream open(String digest) throws IOException;
+
+        /** The same for content whose size is stated; negative if it is not. */
+        default InputStream open(String digest, long bytes) throws IOException {
+            return open(digest);
+        }
     }
 
     /** Parsed JSON and the digest of its bytes. */
@@ -33,7 +38,8 @@ record Blob(String name, String digest, long bytes, Opener opener) {
         if (!digest.matches(DigestStream.DIGEST)) {
             throw new IOException("its manifest has \"" + digest + "\" in place of a sha256 or sha512 digest");
         }
-        return new Blob(digest, digest, descriptor.path("size").asLong(-1), () -> store.open(digest));
+long bytes = descriptor.path("size").asLong(-1);
+        return new Blob(digest, digest, bytes, () -> store.open(digest, bytes));
     }
 
     DigestStream open(long bytesMax) throws IOException {

@@ -2,19 +2,26 @@ package io.omerta.node.container;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.platform.Architecture;
+import java.io.ByteArrayInputStream;
 import java.io.IOException;
 import java.io.InputStream;
+import java.net.ConnectException;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URLEncoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.security.cert.CertificateException;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Pattern;
+import javax.net.ssl.HttpsURLConnection;
+import javax.net.ssl.SSLSocketFactory;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Pulls one image by the OCI distribution specification, with token or basic authentication. It does not use the ORAS SDK, which in
@@ -33,9 +40,17 @@ public final class Registry {
     private static final int TIMEOUT_MILLIS = 60_000;
     private static final int REDIRECTS_MAX = 10;
     private static final int TOO_MANY_REQUESTS = 429;
+    private static final int RANGE_NOT_SATISFIABLE = 416;
+    private static final int EXPLANATION_MAX = 400;
 
     private final ImageReference reference;
     private final RegistryLogin login;
+    private final RegistryTrust trust;
+    private final LayerCache cache;
+    private final Consumer<String> say;
+    private URI repository;
+    private @Nullable SSLSocketFactory sockets;
+    private boolean hasAnswered;
     private String authorization = "";
 
     /**
@@ -45,15 +60,42 @@ public final class Registry {
      */
     public record Pinned(String source, ContainerImage image) {}
 
-    public Registry(ImageReference reference, RegistryLogin login) {
+    /**
+     * @param environment the variables that locate logins and certificates
+     * @param say gets a line for each retry
+     */
+    public Registry(ImageReference reference, Map<String, String> environment, LayerCache cache, Consumer<String> say) {
         this.reference = reference;
-        this.login = login;
+        this.login = new RegistryLogin(environment);
+        this.trust = new RegistryTrust(reference.registry(), environment);
+        this.cache = cache;
+        this.say = say;
+        this.repository = reference.address();
+    }
+
+    private final class CachedBlobs implements Blob.Store {
+        @Override
+        public InputStream open(String digest) throws IOException {
+            return open(digest, -1);
+        }
+
+        @Override
+        public InputStream open(String digest, long bytes) throws IOException {
+            return cache.open(digest, bytes <= 0 ? Spool.BYTES_MAX : Math.min(bytes, Spool.BYTES_MAX), offset -> get("blobs/" + digest, offset));
+        }
     }
 
     /** Resolves the tag once. Everything else is requested by digest and verified. */
     public Pinned resolve(Architecture architecture) throws IOException {
         String version = reference.version();
-        Blob.Store manifests = name -> get("manifests/" + name);
+        if (repository.getScheme().equals("http") && wantsTls()) {
+            repository = URI.create(repository.toString().replaceFirst("http", "https"));
+        }
+        Blob.Store manifests = name -> new Retries(say).run(() -> {
+            try (InputStream body = get("manifests/" + name, 0)) {
+                return new ByteArrayInputStream(body.readNBytes(Blob.JSON_BYTES_MAX + 1));
+            }
+        });
         Blob.Document top = new Blob(
                         "the registry's manifest",
                         version.contains(":") ? version : "",
@@ -62,12 +104,24 @@ public final class Registry {
                 .read();
         return new Pinned(
                 reference.registry() + "/" + reference.repository() + "@" + top.digest(),
-                ContainerImage.of(top.json(), manifests, digest -> get("blobs/" + digest), architecture));
+                ContainerImage.of(top.json(), manifests, new CachedBlobs(), architecture));
     }
 
-    private InputStream get(String path) throws IOException {
-        URI address = reference.address().resolve(path);
-        HttpURLConnection response = follow(address, authorization);
+    /** A TLS server answers plain HTTP with status 400, with an alert or not at all. */
+    private boolean wantsTls() {
+        try {
+            HttpURLConnection response = send(repository.resolve("/v2/"), "", "", 0);
+            int status = response.getResponseCode();
+            response.disconnect();
+            return status == HttpURLConnection.HTTP_BAD_REQUEST || status < 0;
+        } catch (IOException e) {
+            return true;
+        }
+    }
+
+    private ResponseBody get(String path, long offset) throws IOException {
+        URI address = repository.resolve(path);
+        HttpURLConnection response = follow(address, authorization, offset);
         // Tokens expire during long pulls, so any request may be challenged. Only the registry itself may ask for a
         // login.
         if (response.getResponseCode() == HttpURLConnection.HTTP_UNAUTHORIZED) {
@@ -76,10 +130,14 @@ public final class Registry {
             response.disconnect();
             if (isSameOrigin(challenger, address)) {
                 authorization = answer(challenge, login.find(reference.registry()));
-                response = follow(address, authorization);
+                response = follow(address, authorization, offset);
             } else {
-                response = follow(challenger, answer(challenge, Optional.empty()));
+                response = follow(challenger, answer(challenge, Optional.empty()), offset);
             }
+        }
+        if (offset > 0 && response.getResponseCode() == RANGE_NOT_SATISFIABLE) {
+            response.disconnect();
+            return get(path, 0);
         }
         return body(response, path);
     }
@@ -100,11 +158,11 @@ public final class Registry {
         HttpURLConnection response =
                 credentials.isPresent() && credentials.get().user().equals(RegistryLogin.TOKEN)
                         ? send(
-                                next(reference.address(), realm),
+                                next(repository, realm),
                                 "",
                                 query + "&client_id=omerta&grant_type=refresh_token&refresh_token="
-                                        + encoded(credentials.get().secret()))
-                        : follow(next(reference.address(), realm + (realm.contains("?") ? "&" : "?") + query), basic);
+                                        + encoded(credentials.get().secret()), 0)
+                        : follow(next(repository, realm + (realm.contains("?") ? "&" : "?") + query), basic, 0);
         JsonNode json = new Blob("the token service's response", "", -1, () -> body(response, "token service"))
                 .read()
                 .json();
@@ -120,10 +178,10 @@ public final class Registry {
     }
 
     /** Layers often come from a storage service, which must not see the credentials. */
-    private static HttpURLConnection follow(URI first, String authorization) throws IOException {
+    private HttpURLConnection follow(URI first, String authorization, long offset) throws IOException {
         URI address = first;
         for (int i = 0; i <= REDIRECTS_MAX; i++) {
-            HttpURLConnection response = send(address, isSameOrigin(first, address) ? authorization : "", "");
+            HttpURLConnection response = send(address, isSameOrigin(first, address) ? authorization : "", "", offset);
             String location = response.getHeaderField("Location");
             if (response.getResponseCode() / 100 != 3 || location == null) {
                 return response;
@@ -157,8 +215,15 @@ public final class Registry {
     }
 
     /** Uses HttpURLConnection because HttpClient has no timeout for a body that stalls. A form makes it a POST. */
-    private static HttpURLConnection send(URI address, String authorization, String form) throws IOException {
+    private HttpURLConnection send(URI address, String authorization, String form, long offset) throws IOException {
         HttpURLConnection request = (HttpURLConnection) address.toURL().openConnection();
+        if (request instanceof HttpsURLConnection secure) {
+            sockets = sockets == null ? trust.sockets() : sockets;
+            secure.setSSLSocketFactory(sockets);
+        }
+        if (offset > 0) {
+            request.setRequestProperty("Range", "bytes=" + offset + "-");
+        }
         request.setInstanceFollowRedirects(false);
         request.setConnectTimeout(TIMEOUT_MILLIS);
         request.setReadTimeout(TIMEOUT_MILLIS);
@@ -173,22 +238,52 @@ public final class Registry {
                 request.getOutputStream().write(form.getBytes(StandardCharsets.US_ASCII));
             }
             request.getResponseCode();
+            hasAnswered = true;
             return request;
         } catch (IOException e) {
-            throw new IOException(
-                    "cannot reach " + address.getAuthority() + " ("
-                            + (e instanceof UnknownHostException ? "unknown host" : e.getMessage())
-                            + "); check the name and the network, or add a saved image with \"omerta machine image add NAME --oci FILE\"",
-                    e);
+            throw unreachable(address, e);
         }
     }
 
-    private InputStream body(HttpURLConnection response, String what) throws IOException {
-        int status = response.getResponseCode();
-        if (status == HttpURLConnection.HTTP_OK) {
-            return response.getInputStream();
+    /** A name or port that has never answered is more likely wrong than busy. */
+    private IOException unreachable(URI address, IOException cause) {
+        if (cause.getCause() instanceof CertificateException refusal) {
+            return new IOException("the certificate of " + address.getAuthority() + " is not trusted ("
+                    + String.valueOf(refusal.getMessage()).replaceFirst(".*Exception: ", "") + "); " + trust.remedy(), cause);
         }
-        int seconds = response.getHeaderFieldInt("Retry-After", 0);
+        String message = "cannot reach " + address.getAuthority() + " ("
+                + (cause instanceof UnknownHostException ? "unknown host" : cause.getMessage())
+                + "); check the name and the network (also HTTPS_PROXY), or add a saved image with \"omerta machine image add NAME --oci FILE\"";
+        return !hasAnswered && (cause instanceof UnknownHostException || cause instanceof ConnectException)
+                ? new IOException(message, cause)
+                : new Retries.TransientException(message, -1, cause);
+    }
+
+    /** The registry's own words in parentheses, or an empty text. */
+    private static String explanation(HttpURLConnection response) {
+        try (InputStream in = response.getErrorStream()) {
+            JsonNode json = Blob.JSON.readTree(in == null ? new byte[0] : in.readNBytes(1 << 16));
+            String text = json.at("/errors/0/message").asText(json.path("details").asText()).replaceAll("\\p{C}", " ");
+            return text.isBlank() ? "" : " (\"" + text.substring(0, Math.min(text.length(), EXPLANATION_MAX)) + "\")";
+        } catch (IOException notJson) {
+            return "";
+        }
+    }
+
+    /** Retry-After is a number of seconds or a date. Negative without it. */
+    private static long waitSeconds(HttpURLConnection response) {
+        long seconds = response.getHeaderFieldLong("Retry-After", -1);
+        long millis = seconds < 0 ? response.getHeaderFieldDate("Retry-After", 0) : 0;
+        return millis == 0 ? seconds : Math.max(0, (millis - System.currentTimeMillis()) / 1000 + 1);
+    }
+
+    private ResponseBody body(HttpURLConnection response, String what) throws IOException {
+        int status = response.getResponseCode();
+        if (status == HttpURLConnection.HTTP_OK || status == HttpURLConnection.HTTP_PARTIAL) {
+            return new ResponseBody(response);
+        }
+        long seconds = waitSeconds(response);
+        String explanation = explanation(response);
         response.disconnect();
         String logIn = "\"docker login " + reference.registry() + "\"";
         String reason =
@@ -199,8 +294,12 @@ public final class Registry {
                             + what.replaceFirst("s/", " ") + "; check the name and the tag";
                     case TOO_MANY_REQUESTS -> "its rate limit is reached; try again "
                             + (seconds > 0 ? "in " + seconds + " s" : "later") + ", or run " + logIn;
-                    default -> "try again later, and check that it is a container registry";
+                    case HttpURLConnection.HTTP_PROXY_AUTH -> "the proxy wants a login; set HTTPS_PROXY to http://USER:PASSWORD@HOST:PORT";
+ default -> "it cannot serve the request; try again later, and check that it is a container registry";
                 };
-        throw new IOException(reference.registry() + " answered HTTP " + status + ": " + reason);
+        String message = reference.registry() + " answered HTTP " + status + explanation + ": " + reason;
+        throw status / 100 == 5 || status == TOO_MANY_REQUESTS || status == HttpURLConnection.HTTP_CLIENT_TIMEOUT
+                ? new Retries.TransientException(message, seconds, null)
+                : new IOException(message);
     }
 }

@@ -219,6 +219,25 @@ public final class ImageStore {
                 : Optional.empty();
     }
 
+    /** The folder for the downloaded layers of container images. */
+    public Path layers() {
+        return folder.resolve("layers");
+    }
+
+    /** Deletes one of the {@link #names}, and the parts that no other name leads to; returns the bytes that were freed. */
+    public long remove(String name) throws IOException {
+        Image image = all().get(name);
+        Files.delete(fileOf(name));
+        long freed = 0;
+        for (Path file : unused(List.of())) {
+            if (image != null && image.parts().stream().map(this::file).anyMatch(file::equals)) {
+                freed += Files.size(file);
+                Files.delete(file);
+            }
+        }
+        return freed;
+    }
+
     /** What the image of a name runs by default. */
     public ContainerStart start(String name) throws IOException {
         return find(name).isEmpty()

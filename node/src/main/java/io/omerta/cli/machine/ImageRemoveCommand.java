@@ -1,0 +1,58 @@
+package io.omerta.cli.machine;
+
+import io.omerta.cli.options.NodeFolderOptions;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.container.LayerCache;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Model.CommandSpec;
+import picocli.CommandLine.Parameters;
+import picocli.CommandLine.Spec;
+
+/** Deletes stored images. */
+@Command(name = "remove", description = "Delete images, with the parts and layers that no other image uses.",
+        footer = {"", "Examples:", "  omerta machine image remove python:3-slim"}, sortOptions = false)
+final class ImageRemoveCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Spec
+    private CommandSpec spec;
+
+    @Mixin
+    private NodeFolderOptions node;
+
+    @Parameters(paramLabel = "NAME", arity = "1..*", description = "As \"omerta machine image list\" shows it.")
+    private List<String> names = new ArrayList<>();
+
+    ImageRemoveCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws IOException {
+        ImageStore store = MachineImageCommand.store(spec, node);
+        try (LayerCache layers = new LayerCache(store.layers(), terminal.err()::println)) {
+            Set<String> stored = store.names();
+            for (String name : names) {
+                if (!stored.contains(name)) {
+                    throw new InvalidInputException("there is no image \"" + name + "\", so nothing was removed; "
+                            + (stored.isEmpty() ? "none is stored" : "the images are " + String.join(", ", stored)));
+                }
+            }
+            for (String name : new TreeSet<>(names)) {
+                long freed = store.remove(name) + layers.assignTo(name);
+                terminal.out().println("removed " + name + ", which frees " + (freed >> 20) + " MiB");
+            }
+        }
+        return CliExit.HELD.code();
+    }
+}
