@@ -1,13 +1,18 @@
 """Real Dask workers in this process, with a fake node. dask_on_guests.py has real VMs."""
 
+import os
+import subprocess
+import sys
 import time
 from concurrent.futures import CancelledError
+from pathlib import Path
+from tempfile import TemporaryDirectory
 
 import pytest
 from conftest import until
-from distributed import Client, Worker
+from distributed import Client, KilledWorker, Worker, get_worker
 
-from omerta import Node, OmertaError
+from omerta import Node, OmertaError, _dask_worker
 from omerta.dask import OmertaCluster
 
 
@@ -90,3 +95,43 @@ def test_a_refused_pool_fails_the_start(fake):
 def test_providers_must_be_named():
     with pytest.raises(ValueError, match="can run code"):
         OmertaCluster(budget=1, image="dask")
+
+
+def test_cores_and_memory_are_converted_to_workers(fake, cluster):
+    for arguments, size in [({"cores": 3}, 3), ({"memory": "2.1GiB"}, 5), ({"n": 4, "cores": 1}, 4)]:
+        cluster.scale(**arguments)
+        assert fake.requests["pool_scale"]["size"] == size
+    cluster.scale_up(6)
+    assert fake.requests["pool_scale"]["size"] == 6
+    adaptive = cluster.adapt(minimum_memory="1GiB", maximum_cores=7)
+    assert (adaptive.minimum, adaptive.maximum) == (2, 7)
+
+
+def test_only_a_disk_is_used_for_spilling():
+    mounts = "system / overlay rw 0 0\n/dev/vdb /scratch ext4 rw 0 0\n"
+    assert _dask_worker.is_in_memory(Path("/tmp/scratch"), mounts)
+    assert not _dask_worker.is_in_memory(Path("/scratch/work"), mounts)
+
+
+@pytest.mark.skipif(sys.platform != "linux", reason="runs the script of a Linux VM")
+def test_a_task_that_kills_its_worker_fails_alone(fake, cluster):
+    source = Path(_dask_worker.__file__).read_text().replace(_dask_worker.CONSUMER, "127.0.0.1")
+    source = source.replace("10_000", "0").replace("20_000", "0")  # any free ports
+    cluster.scheduler.allowed_failures = 0
+    options = '{"nthreads": 1, "dashboard_address": "127.0.0.1:0"}'
+    with TemporaryDirectory(dir="/dev/shm") as folder, Client(cluster) as client:
+        variables = {**os.environ, "OMERTA_TASK": "0", "OMERTA_TASK_DIR": folder}
+        variables.pop("PYTHONHASHSEED", None)
+        script = subprocess.Popen([sys.executable, "-c", source, str(cluster.scheduler.port), options], env=variables)
+        try:
+            with pytest.raises(KilledWorker):
+                client.submit(os._exit, 1).result(timeout=300)
+            assert client.submit(os.getenv, "PYTHONHASHSEED").result(timeout=300) == "6640"
+            assert client.submit(lambda: type(get_worker().data)).result(timeout=300) is dict
+            (worker,) = cluster.scheduler.workers.values()
+            client.restart(timeout=300)
+            assert worker.nanny.endswith(f":{fake.requests['forward']['machine_port']}")
+            assert client.submit(abs, -7).result(timeout=300) == 7
+        finally:
+            script.kill()
+            script.wait()

@@ -5,11 +5,21 @@ import json
 import os
 import socket
 import sys
+from pathlib import Path
 
-from distributed import Worker
+import dask
+from distributed import Nanny
 
 CONSUMER = "10.0.2.4"
-FIRST_PORT = 20_000
+FIRST_NANNY_PORT = 10_000
+FIRST_WORKER_PORT = 20_000
+IN_MEMORY = ("rootfs", "tmpfs", "ramfs", "overlay")
+
+
+def is_in_memory(folder: Path, mounts: str) -> bool:
+    """Whether files in a folder take the VM's memory, by the text of /proc/mounts."""
+    kinds = {Path(words[1]): words[2] for words in map(str.split, mounts.splitlines())}
+    return next((kinds[each] for each in (folder, *folder.parents) if each in kinds), "rootfs") in IN_MEMORY
 
 
 async def main() -> None:
@@ -18,16 +28,20 @@ async def main() -> None:
         probe.connect((CONSUMER, scheduler_port))
         address = probe.getsockname()[0]
     name = os.environ["OMERTA_TASK"]
-    port = FIRST_PORT + int(name)  # a replacement VM may get the IP address of a lost one
     options = {"death_timeout": 300, "local_directory": os.environ["OMERTA_TASK_DIR"], **json.loads(sys.argv[2])}
-    async with Worker(
+    if is_in_memory(Path(options["local_directory"]).resolve(), Path("/proc/mounts").read_text()):
+        # Spilling would free nothing, and so a worker that paused would never resume.
+        dask.config.set({f"distributed.worker.memory.{step}": False for step in ("target", "spill", "pause")})
+    async with Nanny(
         f"tcp://{CONSUMER}:{scheduler_port}",
         name=name,
         host=address,
-        port=port,
+        # A replacement VM may get the IP address of a lost one.
+        port=FIRST_NANNY_PORT + int(name),
+        worker_port=FIRST_WORKER_PORT + int(name),
         **options,
-    ) as worker:
-        await worker.finished()
+    ) as nanny:
+        await nanny.finished()
 
 
 if __name__ == "__main__":

@@ -2,10 +2,12 @@
 
 import asyncio
 import json
+import math
 from collections.abc import Callable, Collection, Mapping
 from importlib.resources import files
 from typing import Any, Unpack
 
+from dask.utils import parse_bytes
 from distributed import Scheduler, SpecCluster
 from distributed.comm import get_address_host_port
 from distributed.core import ConnectionPool, Status
@@ -27,10 +29,15 @@ class _ForwardedConnections(ConnectionPool):
         self._forward = forward
         self._local: dict[str, str] = {}
 
-    async def connect(self, addr: str, timeout: float | None = None) -> Any:
+    async def local_address(self, addr: str) -> str:
+        if addr in self._local.values():
+            return addr
         if addr not in self._local:
             self._local.setdefault(addr, await asyncio.to_thread(self._forward, addr))
-        return await super().connect(self._local[addr], timeout)
+        return self._local[addr]
+
+    async def connect(self, addr: str, timeout: float | None = None) -> Any:
+        return await super().connect(await self.local_address(addr), timeout)
 
     def reuse(self, addr: str, comm: Any) -> None:
         super().reuse(self._local.get(addr, addr), comm)
@@ -39,12 +46,21 @@ class _ForwardedConnections(ConnectionPool):
         super().remove(self._local.get(addr, addr), **options)
 
 
+class _Scheduler(Scheduler):
+    async def restart_workers(self, *arguments: Any, **options: Any) -> Any:
+        """Dask calls nannies past its connection pool here, so they get their forwarded addresses first."""
+        for worker in list(self.workers.values()):
+            if worker.nanny and isinstance(self.rpc, _ForwardedConnections):
+                worker.nanny = await self.rpc.local_address(worker.nanny)
+        return await super().restart_workers(*arguments, **options)
+
+
 class OmertaCluster(SpecCluster):
     """One Dask worker on each VM. The node replaces lost VMs and spends at most `budget` credits.
 
     Dask unpickles what workers send, so a provider can run code in this process. `providers` must therefore name
     those that you trust. `image` needs this program's versions of Python and Dask; the shell line `setup` can install
-    packages. `worker_options` (JSON values) and `scheduler_options` go to Dask's `Worker` and `Scheduler`.
+    packages. `worker_options` (JSON values) and `scheduler_options` go to Dask's `Nanny` and `Scheduler`.
     """
 
     def __init__(
@@ -70,16 +86,18 @@ class OmertaCluster(SpecCluster):
         self._pool: Pool | None = None
         self._watcher: asyncio.Task[None] | None = None
         self._scaling = asyncio.Lock()
+        self._machine = _options.machine(options)
+        self._worker_options: dict[str, Any] = dict(worker_options or {})
 
         def open_pool(port: int) -> Pool:
             source = files("omerta").joinpath("_dask_worker.py").read_text()
-            command = [python, "-c", source, str(port), json.dumps(dict(worker_options or {}))]
+            command = [python, "-c", source, str(port), json.dumps(self._worker_options)]
             options["allow"] = [*_options.words(options.get("allow", ())), f"local:{port}"]
             return self._node.pool(command, budget=budget, setup=setup, env=env, **options)
 
         self._open_pool = open_pool
         local = {"host": "127.0.0.1", "port": 0, "dashboard_address": "127.0.0.1:0", **(scheduler_options or {})}
-        super().__init__(scheduler={"cls": Scheduler, "options": local}, asynchronous=asynchronous)
+        super().__init__(scheduler={"cls": _Scheduler, "options": local}, asynchronous=asynchronous)
 
     @property
     def pool(self) -> Pool:
@@ -107,8 +125,10 @@ class OmertaCluster(SpecCluster):
         self._watcher = asyncio.create_task(self._watch())
 
     def _forward(self, address: str) -> str:
+        workers = list(self.scheduler.workers.values())
+        names = {each: worker.name for worker in workers for each in (worker.address, worker.nanny)}
         try:
-            vm = self._node.vm(self.pool.status.workers[self.scheduler.workers[address].name])
+            vm = self._node.vm(self.pool.status.workers[names[address]])
             return f"tcp://127.0.0.1:{vm.forward(get_address_host_port(address)[1])}"
         except (KeyError, OmertaError) as error:
             raise OSError(f"the worker {address} has no VM") from error
@@ -145,13 +165,30 @@ class OmertaCluster(SpecCluster):
         finally:
             waiting.cancel()
 
-    def scale(self, n: int = 0) -> Any:
-        """Set the number of workers. Surplus workers hand over their results before their VMs are released."""
+    def _threads_per_worker(self) -> int:
+        return int(self._worker_options.get("nthreads") or self._machine["cpus"])
+
+    def _memory_per_worker(self) -> int:
+        total = int(self._machine["memory_bytes"])
+        limit = self._worker_options.get("memory_limit", "auto") or total
+        if limit == "auto":
+            limit = min(1.0, self._threads_per_worker() / self._machine["cpus"])
+        return min(total, int(limit * total) if isinstance(limit, float) and limit <= 1 else parse_bytes(limit))
+
+    def scale(self, n: int = 0, memory: str | int | None = None, cores: int | None = None) -> Any:
+        """Set the number of workers, or their total memory or cores. Surplus workers hand over their results first."""
         if self.status == Status.closing:
             return NoOpAwaitable()
         self._require_pool()
-        scaled = self.sync(self._resize, _options.whole("n", n))
+        size = max(
+            _options.whole("n", n),
+            math.ceil(parse_bytes(memory or 0) / self._memory_per_worker()),
+            math.ceil((cores or 0) / self._threads_per_worker()),
+        )
+        scaled = self.sync(self._resize, size)
         return asyncio.ensure_future(scaled) if self.asynchronous else scaled
+
+    scale_up = scale
 
     async def scale_down(self, workers: Collection[str]) -> None:
         """Release the VMs of workers that `adapt` has retired."""
