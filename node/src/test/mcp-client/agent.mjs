@@ -49,6 +49,11 @@ async function files(machine) {
   assert.deepEqual([first.text + last.text, last.next_offset], [content, undefined]);
   assert.match((await call('machine_read_file', {machine, path: '/proc/version'})).text, /^Linux/);
   await assert.rejects(call('machine_read_file', {machine, path: 'a b/large', offset: 60_001}), /past the end/);
+  const base64 = 'iVBORw0KGgr/4g==';
+  await text('machine_write_file', {machine, path: 'plot', base64});
+  const shown = await client.callTool({name: 'machine_read_file', arguments: {machine, path: 'plot', as_image: true}});
+  assert.deepEqual(shown.content, [{type: 'image', data: base64, mimeType: 'image/png'}]);
+  await assert.rejects(call('machine_read_file', {machine, path: 'a b/large', as_image: true}), /not a PNG/);
   await call('machine_download', {machine, path: 'a b', local: 'back'});
   assert.equal(readFileSync(`${out}/back/large`, 'utf8'), content);
 }

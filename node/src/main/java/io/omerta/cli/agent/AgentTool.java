@@ -1,5 +1,6 @@
 package io.omerta.cli.agent;
 
+import java.util.Optional;
 import java.util.function.Consumer;
 
 /**
@@ -8,8 +9,18 @@ import java.util.function.Consumer;
  * @param name by which it is called
  * @param description what an agent must know to use it well
  * @param readOnly whether it changes nothing, so that its user need not be asked
+ * @param pictures answers in place of the action if a call asks for an image
  */
-public record AgentTool(String name, String description, boolean readOnly, ToolInput input, Action action) {
+public record AgentTool(String name, String description, boolean readOnly, ToolInput input, Action action, Picture.Source pictures) {
+    /** A tool that answers only with text. */
+    public AgentTool(String name, String description, boolean readOnly, ToolInput input, Action action) {
+        this(name, description, readOnly, input, action, arguments -> Optional.empty());
+    }
+
+    AgentTool with(Action other) {
+        return new AgentTool(name, description, readOnly, input, other, pictures);
+    }
+
     /** Does it. */
     public interface Action {
         /**

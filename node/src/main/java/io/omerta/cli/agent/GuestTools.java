@@ -9,6 +9,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
+import java.util.Optional;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -75,8 +76,8 @@ final class GuestTools {
                                         "length",
                                         4,
                                         MachineWork.FILE_BYTES_MAX,
-                                        "Most bytes to read (default with an offset: 40000)."),
-                        (arguments, say) -> read(arguments)),
+                                        "Most bytes to read (default with an offset: 40000).").optionalFlag("as_image", "Show the whole file to you as an image: PNG, JPEG, GIF or WebP."),
+                        (arguments, say) -> read(arguments), this::picture),
                 new AgentTool(
                         "machine_write_file",
                         "Writes a file on a VM, and creates its parent folders.",
@@ -200,5 +201,9 @@ final class GuestTools {
     private String write(ToolArguments arguments) throws IOException, InterruptedException {
         byte[] content = content(arguments);
         return work.write(running(arguments), arguments.text("path"), content);
+    }
+
+    private Optional<Picture> picture(ToolArguments arguments) throws IOException {
+        return arguments.flag("as_image") ? Optional.of(work.picture(running(arguments), arguments.text("path"))) : Optional.empty();
     }
 }

@@ -10,9 +10,11 @@ import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.consumer.RentingSteps;
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -58,7 +60,7 @@ public final class MachineTools {
         JobTools jobs = new JobTools(socket, this, spending, files);
         return Stream.of(tools(), new GuestTools(machines, this, background).transfers(files), jobs.tools())
                 .flatMap(List::stream)
-                .map(jobs::afterSettling)
+                .map(tool -> tool.with(jobs.afterSettling(tool).action()))
                 .toList();
     }
 
@@ -122,6 +124,8 @@ public final class MachineTools {
         return input.optionalText("image", "A name from machine_images (default: small).")
                 .optionalNumber("cpus", 1, 256, "Processors (default: 1).")
                 .optionalNumber("memory_mib", 128, 1 << 20, "Memory, which also holds its files (default: 512).")
+                .optionalNumber("disk_mib", 0, 1 << 24, "An encrypted disk at /scratch (default: none).")
+                .optionalTexts("providers", "Only these providers, by their ids from machine_offers (default: any).")
                 .optionalText("price_max", "Most credits per hour, such as 2 or 0.25; 0 takes only a free VM.");
     }
 
@@ -135,13 +139,21 @@ public final class MachineTools {
             }
         }
         return new Wish(
-                List.of(),
-                image,
-                new MachineSize((int) arguments.number("cpus", 1), arguments.number("memory_mib", 512) << 20),
+providers(arguments.texts("providers")), image,
+                new MachineSize((int) arguments.number("cpus", 1), arguments.number("memory_mib", 512) << 20, arguments.number("disk_mib", 0) << 20),
                 seconds,
                 credits(arguments, "price_max"),
                 allow,
                 "");
+    }
+
+    private static List<PeerId> providers(List<String> ids) {
+        for (String id : ids) {
+            if (!id.matches("[0-9a-f]{64}")) {
+                throw new ToolException("providers: \"" + id + "\" is not an id; copy a whole \"provider\" from machine_offers");
+            }
+        }
+        return ids.stream().map(id -> PeerId.of(HexFormat.of().parseHex(id))).toList();
     }
 
     /** The default image need not be stored: providers have it. */

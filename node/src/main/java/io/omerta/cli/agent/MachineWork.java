@@ -82,12 +82,20 @@ final class MachineWork {
 
     /** Refuses a file that is too large, since a caller that asked for all of it may not look for {@code next_offset}. */
     String readWhole(String id, String path) throws IOException {
+        return answer(whole(id, path), 0, false);
+    }
+
+    Picture picture(String id, String path) throws IOException {
+        return Picture.of(path, bytes(whole(id, path), false));
+    }
+
+    private GuestFiles.Piece whole(String id, String path) throws IOException {
         GuestFiles.Piece piece = new GuestFiles(machines, id).read(path, 0, FILE_BYTES_MAX);
         if (piece.totalBytes() > FILE_BYTES_MAX) {
             throw new ToolException(path + " has " + piece.totalBytes()
                     + " bytes, and one answer holds 4 MiB; give offset and length, or use machine_download");
         }
-        return answer(piece, 0, false);
+        return piece;
     }
 
     /** If more follows, an incomplete UTF-8 character at the end is left for the next piece. */

@@ -3,6 +3,7 @@ package io.omerta.cli.agent;
 import io.modelcontextprotocol.modern.McpSchema.CallToolOutcome;
 import io.modelcontextprotocol.modern.McpSchema.CallToolRequest;
 import io.modelcontextprotocol.modern.McpSchema.CallToolResult;
+import io.modelcontextprotocol.modern.McpSchema.ImageContent;
 import io.modelcontextprotocol.modern.McpSchema.TextContent;
 import io.modelcontextprotocol.modern.McpSchema.Tool;
 import io.modelcontextprotocol.modern.McpSchema.ToolAnnotations;
@@ -106,6 +107,10 @@ final class ToolCalls implements McpAsyncToolRepository {
 
     private static CallToolResult call(AgentTool tool, ToolArguments arguments, Consumer<String> say) {
         try {
+            Picture picture = tool.pictures().find(arguments).orElse(null);
+            if (picture != null) {
+                return CallToolResult.builder().addContent(ImageContent.builder(picture.base64(), picture.mediaType()).build()).isError(false).build();
+            }
             return result(tool.action().run(arguments, say), false);
         } catch (FileSystemException e) {
             return result(FileTrouble.describe(e), true);

@@ -90,6 +90,14 @@ class MachineToolsTest {
     }
 
     @Test
+    void anAgentCanChooseADiskAndProviders() throws Exception {
+        json("machine_rent", Map.of("minutes", 10, "disk_mib", 2048, "providers", List.of("ab".repeat(32))));
+        assertEquals(2L << 30, node.last("request").path("scratch_bytes").asLong());
+        assertEquals("ab".repeat(32), node.last("request").at("/from/0").asText());
+        assertThrows(ToolException.class, () -> call("machine_rent", Map.of("minutes", 1, "providers", List.of("x"))));
+    }
+
+    @Test
     void whereMachinesMayGoIsTheOwnersWord() throws Exception {
         json("machine_rent", Map.of("minutes", 10, "allow", List.of("192.168.0.0/16")));
         assertEquals("[\"local:8080\"]", node.last("request").path("allow").toString());
