@@ -11,7 +11,8 @@ import java.util.function.Consumer;
  * @param readOnly whether it changes nothing, so that its user need not be asked
  * @param pictures answers in place of the action if a call asks for an image
  */
-public record AgentTool(String name, String description, boolean readOnly, ToolInput input, Action action, Picture.Source pictures) {
+public record AgentTool(
+        String name, String description, boolean readOnly, ToolInput input, Action action, Picture.Source pictures) {
     /** A tool that answers only with text. */
     public AgentTool(String name, String description, boolean readOnly, ToolInput input, Action action) {
         this(name, description, readOnly, input, action, arguments -> Optional.empty());

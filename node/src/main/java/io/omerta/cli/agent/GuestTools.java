@@ -76,8 +76,11 @@ final class GuestTools {
                                         "length",
                                         4,
                                         MachineWork.FILE_BYTES_MAX,
-                                        "Most bytes to read (default with an offset: 40000).").optionalFlag("as_image", "Show the whole file to you as an image: PNG, JPEG, GIF or WebP."),
-                        (arguments, say) -> read(arguments), this::picture),
+                                        "Most bytes to read (default with an offset: 40000).")
+                                .optionalFlag(
+                                        "as_image", "Show the whole file to you as an image: PNG, JPEG, GIF or WebP."),
+                        (arguments, say) -> read(arguments),
+                        this::picture),
                 new AgentTool(
                         "machine_write_file",
                         "Writes a file on a VM, and creates its parent folders.",
@@ -204,6 +207,8 @@ final class GuestTools {
     }
 
     private Optional<Picture> picture(ToolArguments arguments) throws IOException {
-        return arguments.flag("as_image") ? Optional.of(work.picture(running(arguments), arguments.text("path"))) : Optional.empty();
+        return arguments.flag("as_image")
+                ? Optional.of(work.picture(running(arguments), arguments.text("path")))
+                : Optional.empty();
     }
 }

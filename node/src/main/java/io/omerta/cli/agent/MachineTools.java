@@ -139,8 +139,12 @@ public final class MachineTools {
             }
         }
         return new Wish(
-providers(arguments.texts("providers")), image,
-                new MachineSize((int) arguments.number("cpus", 1), arguments.number("memory_mib", 512) << 20, arguments.number("disk_mib", 0) << 20),
+                providers(arguments.texts("providers")),
+                image,
+                new MachineSize(
+                        (int) arguments.number("cpus", 1),
+                        arguments.number("memory_mib", 512) << 20,
+                        arguments.number("disk_mib", 0) << 20),
                 seconds,
                 credits(arguments, "price_max"),
                 allow,
@@ -150,7 +154,8 @@ providers(arguments.texts("providers")), image,
     private static List<PeerId> providers(List<String> ids) {
         for (String id : ids) {
             if (!id.matches("[0-9a-f]{64}")) {
-                throw new ToolException("providers: \"" + id + "\" is not an id; copy a whole \"provider\" from machine_offers");
+                throw new ToolException(
+                        "providers: \"" + id + "\" is not an id; copy a whole \"provider\" from machine_offers");
             }
         }
         return ids.stream().map(id -> PeerId.of(HexFormat.of().parseHex(id))).toList();

@@ -8,7 +8,15 @@ import java.util.Optional;
 
 /** An image that a tool shows to the model, in one of the formats that models accept. */
 record Picture(String mediaType, String base64) {
-    private static final Map<String, String> SIGNATURES = Map.of("image/png", "\\x89PNG", "image/jpeg", "\\xFF\\xD8\\xFF", "image/gif", "GIF8[79]a", "image/webp", "RIFF....WEBP");
+    private static final Map<String, String> SIGNATURES = Map.of(
+            "image/png",
+            "\\x89PNG",
+            "image/jpeg",
+            "\\xFF\\xD8\\xFF",
+            "image/gif",
+            "GIF8[79]a",
+            "image/webp",
+            "RIFF....WEBP");
 
     /** Gives the picture that a call asks for, if it asks for one. */
     interface Source {
@@ -21,6 +29,7 @@ record Picture(String mediaType, String base64) {
                 .filter(each -> start.matches("(?s)" + each.getValue() + ".*"))
                 .map(each -> new Picture(each.getKey(), Base64.getEncoder().encodeToString(content)))
                 .findFirst()
-                .orElseThrow(() -> new ToolException(path + " is not a PNG, JPEG, GIF or WebP image; read it without as_image"));
+                .orElseThrow(() ->
+                        new ToolException(path + " is not a PNG, JPEG, GIF or WebP image; read it without as_image"));
     }
 }

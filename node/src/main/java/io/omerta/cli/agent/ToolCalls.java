@@ -109,7 +109,11 @@ final class ToolCalls implements McpAsyncToolRepository {
         try {
             Picture picture = tool.pictures().find(arguments).orElse(null);
             if (picture != null) {
-                return CallToolResult.builder().addContent(ImageContent.builder(picture.base64(), picture.mediaType()).build()).isError(false).build();
+                return CallToolResult.builder()
+                        .addContent(ImageContent.builder(picture.base64(), picture.mediaType())
+                                .build())
+                        .isError(false)
+                        .build();
             }
             return result(tool.action().run(arguments, say), false);
         } catch (FileSystemException e) {

@@ -60,8 +60,8 @@ final class ContainerImages {
                     ? store.find(SMALL).map(Image::architecture).orElseGet(Architecture::host)
                     : Architecture.parse(arch);
             Registry.Pinned pinned = new Registry(reference, System.getenv(), layers, progress).resolve(architecture);
-            List<Image.Part> parts = new ArrayList<>(
-                    kernel(store, architecture, progress).parts());
+            List<Image.Part> parts =
+                    new ArrayList<>(kernel(store, architecture, progress).parts());
             parts.add(rootDisk(store, pinned.image(), applyConfig, progress));
             Image image = new Image(parts, architecture);
             store.name(name, image, pinned.image().start(pinned.source()));
@@ -74,13 +74,18 @@ final class ContainerImages {
         }
     }
 
-    private static Image kernel(ImageStore store, Architecture architecture, Consumer<String> progress) throws IOException {
+    private static Image kernel(ImageStore store, Architecture architecture, Consumer<String> progress)
+            throws IOException {
         try {
             return DefaultImage.obtain(store, architecture, progress);
         } catch (IOException e) {
             String reason = FileTrouble.describe(e);
-            throw new IOException("it needs the kernel of the small image, which cannot be built here: " + reason
-                    + (reason.contains("image fetch") ? "" : "; or take that from a provider that you trust, with \"omerta machine image fetch PROVIDER\""), e);
+            throw new IOException(
+                    "it needs the kernel of the small image, which cannot be built here: " + reason
+                            + (reason.contains("image fetch")
+                                    ? ""
+                                    : "; or take that from a provider that you trust, with \"omerta machine image fetch PROVIDER\""),
+                    e);
         }
     }
 

@@ -19,8 +19,11 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
 /** Deletes stored images. */
-@Command(name = "remove", description = "Delete images, with the parts and layers that no other image uses.",
-        footer = {"", "Examples:", "  omerta machine image remove python:3-slim"}, sortOptions = false)
+@Command(
+        name = "remove",
+        description = "Delete images, with the parts and layers that no other image uses.",
+        footer = {"", "Examples:", "  omerta machine image remove python:3-slim"},
+        sortOptions = false)
 final class ImageRemoveCommand implements Callable<Integer> {
     private final Terminal terminal;
 

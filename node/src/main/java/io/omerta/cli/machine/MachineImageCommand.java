@@ -58,7 +58,8 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
                 .addSubcommand(new Make(terminal))
                 .addSubcommand(new Fetch(terminal))
                 .addSubcommand(new Pull(terminal))
-                .addSubcommand(new Add(terminal)).addSubcommand(new ImageRemoveCommand(terminal));
+                .addSubcommand(new Add(terminal))
+                .addSubcommand(new ImageRemoveCommand(terminal));
     }
 
     /** "image" is a command itself, so the folder may be named before the one that follows it. */

@@ -2,6 +2,7 @@ package io.omerta.cli.machine;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.cli.options.Quantities;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.SmallImage;
@@ -20,20 +21,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** What a machine is to be like. */
 public final class MachineWishOptions {
-    private static final Pattern SIZE = Pattern.compile("([0-9]{1,6}) ?(MiB|GiB)");
-    private static final Pattern TIME = Pattern.compile("([0-9]{1,6}) ?(s|min|h|d)");
-    private static final Map<String, Integer> SECONDS = Map.of("s", 1, "min", 60, "h", 3_600, "d", 86_400);
-
     @Option(
             names = "--image",
             paramLabel = "NAME",
@@ -178,12 +172,9 @@ public final class MachineWishOptions {
         return command;
     }
 
-    private static long bytes(String option, String text) {
-        Matcher size = SIZE.matcher(text);
-        if (!size.matches()) {
-            throw new InvalidInputException(option + ": a size is written like 512MiB or 2GiB, not \"" + text + "\"");
-        }
-        return Long.parseLong(size.group(1)) << (size.group(2).equals("GiB") ? 30 : 20);
+    /** The size of a VM's memory or disk, rounded up to whole MiB. */
+    public static long bytes(String option, String text) {
+        return ((Quantities.bytes(option, text) + (1 << 20) - 1) >> 20) << 20;
     }
 
     /** What {@code --time} and {@code --hours} say; an hour without either. */
@@ -194,11 +185,6 @@ public final class MachineWishOptions {
         if (time == null) {
             return TimeUnit.HOURS.toSeconds(hours == null ? 1 : hours);
         }
-        Matcher span = TIME.matcher(time);
-        if (!span.matches()) {
-            throw new InvalidInputException(
-                    "--time: a time is written like 90s, 30min, 2h or 3d, not \"" + time + "\"");
-        }
-        return Long.parseLong(span.group(1)) * SECONDS.getOrDefault(span.group(2), 1);
+        return Quantities.seconds("--time", time);
     }
 }

@@ -27,7 +27,8 @@ public final class EnvironmentProxy extends ProxySelector {
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
     private static final String TUNNEL_SCHEMES = "jdk.http.auth.tunneling.disabledSchemes";
-    private static final Pattern FORM = Pattern.compile("(?i)(?:http://)?(?:(?<user>[^:/]*):(?!//)(?<password>.*)@)?(?<host>[\\w.-]+|\\[[0-9a-f:]+])(?::(?<port>[0-9]{1,5}))?/?");
+    private static final Pattern FORM = Pattern.compile(
+            "(?i)(?:http://)?(?:(?<user>[^:/]*):(?!//)(?<password>.*)@)?(?<host>[\\w.-]+|\\[[0-9a-f:]+])(?::(?<port>[0-9]{1,5}))?/?");
 
     private final Matcher address;
     private final boolean isValid;
@@ -39,7 +40,9 @@ public final class EnvironmentProxy extends ProxySelector {
     EnvironmentProxy(Map<String, String> environment, ProxySelector otherwise, Consumer<String> warn) {
         this.address = FORM.matcher(variable(environment, "https_proxy"));
         this.isValid = address.matches() && port() <= 0xFFFF;
-        this.exceptions = List.of(("localhost,127.0.0.0/8,::1," + variable(environment, "no_proxy")).toLowerCase(Locale.ROOT).split("[,\\s]+", -1));
+        this.exceptions = List.of(("localhost,127.0.0.0/8,::1," + variable(environment, "no_proxy"))
+                .toLowerCase(Locale.ROOT)
+                .split("[,\\s]+", -1));
         this.otherwise = otherwise;
         this.warn = warn;
     }
@@ -61,15 +64,20 @@ public final class EnvironmentProxy extends ProxySelector {
         Authenticator.setDefault(new Authenticator() {
             @Override
             protected @Nullable PasswordAuthentication getPasswordAuthentication() {
-                return getRequestorType() == RequestorType.PROXY && address.group("host").equalsIgnoreCase(getRequestingHost()) && getRequestingPort() == port()
-                        ? new PasswordAuthentication(decoded("user"), decoded("password").toCharArray())
+                return getRequestorType() == RequestorType.PROXY
+                                && address.group("host").equalsIgnoreCase(getRequestingHost())
+                                && getRequestingPort() == port()
+                        ? new PasswordAuthentication(
+                                decoded("user"), decoded("password").toCharArray())
                         : null;
             }
         });
     }
 
     private String decoded(String group) {
-        return URLDecoder.decode(address.group(group).replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
+        return URLDecoder.decode(
+                address.group(group).replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"),
+                StandardCharsets.UTF_8);
     }
 
     private static String variable(Map<String, String> environment, String name) {
@@ -85,7 +93,8 @@ public final class EnvironmentProxy extends ProxySelector {
     public List<Proxy> select(URI target) {
         if ("https".equals(target.getScheme()) && exceptions.stream().noneMatch(each -> covers(each, target))) {
             if (isValid) {
-                return List.of(new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(address.group("host"), port())));
+                return List.of(
+                        new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(address.group("host"), port())));
             }
             if (!hasWarned.getAndSet(true)) {
                 warn.accept("warning: HTTPS_PROXY is ignored; write it as http://[USER:PASSWORD@]HOST:PORT");
@@ -95,16 +104,21 @@ public final class EnvironmentProxy extends ProxySelector {
     }
 
     private static boolean covers(String exception, URI target) {
-        String host = Objects.toString(target.getHost(), "").toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
+        String host =
+                Objects.toString(target.getHost(), "").toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
         if (exception.matches("[^/]+/[0-9]{1,3}")) {
             String[] parts = exception.split("/", 2);
             byte[] network = NetUtil.createByteArrayFromIpAddressString(parts[0]);
             byte[] own = NetUtil.createByteArrayFromIpAddressString(host);
-            return network != null && own != null && network.length == own.length
-                    && new BigInteger(1, network).xor(new BigInteger(1, own)).bitLength() <= 8 * own.length - Integer.parseInt(parts[1]);
+            return network != null
+                    && own != null
+                    && network.length == own.length
+                    && new BigInteger(1, network).xor(new BigInteger(1, own)).bitLength()
+                            <= 8 * own.length - Integer.parseInt(parts[1]);
         }
         String suffix = "." + exception.replaceAll("^\\*?\\.|[\\[\\]]", "");
-        return exception.equals("*") || (!exception.isEmpty() && ("." + host).endsWith(suffix))
+        return exception.equals("*")
+                || (!exception.isEmpty() && ("." + host).endsWith(suffix))
                 || ("." + host + ":" + (target.getPort() < 0 ? HTTPS_PORT : target.getPort())).endsWith(suffix);
     }
 

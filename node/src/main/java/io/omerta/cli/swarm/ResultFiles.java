@@ -9,8 +9,9 @@ import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 
-/** Copies output files from the node's folder to the user's. It follows no link that it finds there. */
+/** Copies output files from the node's folder to the user's. It follows no link that it finds there, and names a file only when it is whole. */
 public final class ResultFiles {
     private ResultFiles() {}
 
@@ -20,7 +21,13 @@ public final class ResultFiles {
             return Files.exists(to);
         }
         if (!Files.isDirectory(from)) {
-            Files.copy(from, to, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.COPY_ATTRIBUTES);
+            Path draft = to.resolveSibling(".omerta-" + UUID.randomUUID() + ".part");
+            try {
+                Files.copy(from, draft, StandardCopyOption.COPY_ATTRIBUTES);
+                Files.move(draft, to, StandardCopyOption.REPLACE_EXISTING);
+            } finally {
+                Files.deleteIfExists(draft);
+            }
             return false;
         }
         if (!Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) {

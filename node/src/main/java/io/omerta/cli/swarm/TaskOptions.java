@@ -1,5 +1,6 @@
 package io.omerta.cli.swarm;
 
+import io.omerta.cli.options.Quantities;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.JobOrder;
@@ -10,17 +11,19 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
+import picocli.CommandLine.Spec;
 
 /** The files, environment and limits of a job's tasks. */
 final class TaskOptions {
-    private static final Pattern QUANTITY = Pattern.compile("([1-9][0-9]{0,5}) ?([A-Za-z]+)");
-    private static final Map<String, Integer> SECONDS = Map.of("s", 1, "min", 60, "h", 3_600, "d", 86_400);
-    private static final Map<String, Integer> BYTES = Map.of("KiB", 1 << 10, "MiB", 1 << 20, "GiB", 1 << 30);
+    private static final int NAMES_SHOWN = 8;
+
+    @Spec(Spec.Target.MIXEE)
+    private CommandSpec spec;
 
     @Option(
             names = "--args-from",
@@ -42,6 +45,11 @@ final class TaskOptions {
     private List<String> excludes = new ArrayList<>();
 
     @Option(
+            names = "--exclude-ignored",
+            description = "Leave .git, .env files and what Git ignores out of input folders.")
+    private boolean excludeIgnored;
+
+    @Option(
             names = "--output",
             paramLabel = "GLOB",
             description = "Files or folders to fetch from each task into DIR/TASK of --out; repeatable.")
@@ -55,8 +63,9 @@ final class TaskOptions {
 
     @Option(
             names = "--env",
-            paramLabel = "NAME=VALUE",
-            description = "An environment variable, which providers can read; repeatable.")
+            paramLabel = "NAME[=VALUE]",
+            description =
+                    "An environment variable, which providers can read; repeatable. Without a value it has yours.")
     private List<String> variables = new ArrayList<>();
 
     @Option(
@@ -92,8 +101,8 @@ final class TaskOptions {
             return new TaskPlan(
                     hasJobFile || hasInputs(),
                     outputs,
-                    quantity("--output-max", outputMax, BYTES, "512MiB or 2GiB"),
-                    TaskPlan.variables(variables),
+                    Quantities.bytes("--output-max", outputMax),
+                    TaskPlan.variables(variables.stream().map(this::withValue).toList()),
                     setup,
                     arguments(),
                     checkpoint,
@@ -117,20 +126,41 @@ final class TaskOptions {
             throw new InvalidInputException("--args-from: " + arguments + " must have 1 to " + JobOrder.COUNT_MAX
                     + " lines, one for each task");
         }
+        lines.stream()
+                .filter(line -> line.stripLeading().startsWith("#"))
+                .findFirst()
+                .ifPresent(line -> warn("--args-from has no comments, so \"" + line
+                        + "\" becomes a task; delete such lines if you do not mean that"));
         return lines;
     }
 
-    private static long seconds(String option, String text) {
-        return quantity(option, text, SECONDS, "90s, 30min, 2h or 3d");
+    private String withValue(String variable) {
+        if (variable.contains("=")) {
+            return variable;
+        }
+        String value = System.getenv(variable);
+        if (value == null) {
+            throw new InvalidInputException(
+                    "--env: \"" + variable + "\" is not set here; export it, or write NAME=VALUE");
+        }
+        say("providers get your value of " + variable);
+        return variable + "=" + value;
     }
 
-    private static long quantity(String option, String text, Map<String, Integer> units, String examples) {
-        Matcher quantity = QUANTITY.matcher(text);
-        Integer unit = quantity.matches() ? units.get(quantity.group(2)) : null;
-        if (unit == null) {
-            throw new InvalidInputException(option + ": write it like " + examples + ", not \"" + text + "\"");
+    private static long seconds(String option, String text) {
+        long seconds = Quantities.seconds(option, text);
+        if (seconds == 0) {
+            throw new InvalidInputException(option + " must be at least 1s");
         }
-        return Long.parseLong(quantity.group(1)) * unit;
+        return seconds;
+    }
+
+    private void say(String line) {
+        spec.root().commandLine().getErr().println(line);
+    }
+
+    private void warn(String line) {
+        say("warning: " + line);
     }
 
     boolean hasInputs() {
@@ -142,12 +172,38 @@ final class TaskOptions {
         try {
             Path archive = Files.createTempFile(node, "inputs", ".draft").toAbsolutePath();
             archive.toFile().deleteOnExit();
-            InputArchive.write(archive, base, inputs, excludes, out == null ? List.of(node) : List.of(node, out));
+            IgnoredInputs ignored = new IgnoredInputs(base, inputs, this::warn);
+            List<String> globs = new ArrayList<>(excludes);
+            globs.addAll(excludeIgnored ? IgnoredInputs.GLOBS : List.of());
+            List<Path> files = InputArchive.write(
+                    archive,
+                    base,
+                    inputs,
+                    globs,
+                    out == null ? List.of(node) : List.of(node, out),
+                    excludeIgnored ? ignored.byGit() : List.of());
+            describe(files, ignored.among(files), base.toRealPath());
             return archive;
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new InvalidInputException("--in: the inputs cannot be packed: " + FileTrouble.describe(e), e);
+        }
+    }
+
+    private void describe(List<Path> files, Set<Path> ignored, Path base) {
+        long kibibytes =
+                (files.stream().mapToLong(file -> file.toFile().length()).sum() + 1023) >> 10;
+        say("inputs: " + files.size() + (files.size() == 1 ? " file, " : " files, ")
+                + (kibibytes < 10_240 ? kibibytes + " KiB" : (kibibytes >> 10) + " MiB"));
+        if (!ignored.isEmpty()) {
+            warn("providers will be able to read "
+                    + ignored.stream()
+                            .limit(NAMES_SHOWN)
+                            .map(path -> base.relativize(path).toString())
+                            .collect(Collectors.joining(", "))
+                    + (ignored.size() > NAMES_SHOWN ? " and " + (ignored.size() - NAMES_SHOWN) + " more" : "")
+                    + "; to leave them out, end the job and add --exclude-ignored");
         }
     }
 }

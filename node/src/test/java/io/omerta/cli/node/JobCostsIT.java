@@ -1,15 +1,20 @@
 package io.omerta.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.sun.net.httpserver.HttpServer;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.node.machine.Guests;
+import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -60,19 +65,25 @@ class JobCostsIT {
     }
 
     private String job(String options, String command) {
+        return job(0, options, command).out();
+    }
+
+    private Transcript job(int status, String options, String command) {
         Transcript said = Transcript.ofFiles();
         assertEquals(
-                0,
+                status,
                 Omerta.run(
                         said.terminal(),
                         Stream.concat(
-                                        Stream.of(("swarm run --data ~/bob --machines 1 --allow none " + options)
+                                        Stream.of(("swarm run --data ~/bob --machines 1 "
+                                                        + (options.contains("--allow") ? "" : "--allow none ")
+                                                        + options)
                                                 .replace("~", folder.toString())
                                                 .split(" ")),
                                         Stream.of(command))
                                 .toArray(String[]::new)),
                 said::err);
-        return said.out();
+        return said;
     }
 
     private static double cpuSeconds(String program) {
@@ -124,5 +135,74 @@ class JobCostsIT {
         String expected = ClientTools.run(folder, "sh", "-c", "head -c 1G /dev/urandom >input; md5sum input");
 
         assertEquals(expected, job("--count 1 --in ~/input --memory 5GiB", "md5sum input"));
+    }
+
+    @Test
+    void tasksAtTheLimitsOfOneVmKeepTheirOutputs() throws Exception {
+        String said = job(
+                        1,
+                        "--count 4 --memory 192MiB --output out --out ~/got",
+                        """
+                mkdir out; echo kept | tee out/small
+                case $OMERTA_TASK in
+                0) cat /dev/zero >junk ;;
+                1) tail /dev/zero ;;
+                2) dd if=/dev/zero of=out/large bs=4k count=$(($(stat -f -c %a .) * 6 / 10)); wc -c <out/large >out/size ;;
+                esac""")
+                .err();
+        assertTrue(
+                said.contains("task 0: the VM's disk is full") && said.contains("task 1: the VM ran out of memory"),
+                said);
+        assertFalse(said.contains("is lost") || said.contains("task 2:") || said.contains("task 3:"), said);
+        for (int task = 0; task < 4; task++) {
+            assertEquals("kept\n", Files.readString(folder.resolve("got/" + task + "/out/small")));
+            assertEquals("kept\n", Files.readString(folder.resolve("got/" + task + ".out")));
+        }
+        assertEquals(
+                Files.size(folder.resolve("got/2/out/large")) + "\n",
+                Files.readString(folder.resolve("got/2/out/size")));
+    }
+
+    /** An upload costs what a VM has used when its setup starts, less the same without inputs. The setup then downloads as much. */
+    @Test
+    void upload() throws Exception {
+        int mebibytes = 96;
+        String expected = ClientTools.run(
+                folder, "sh", "-c", "head -c " + mebibytes + "M /dev/urandom >input; tar -cf tar input; md5sum input");
+        List<Double> marks = new CopyOnWriteArrayList<>();
+        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                marks.add(cpuSeconds("qemu"));
+                boolean isDownload = exchange.getRequestURI().getPath().equals("/tar");
+                exchange.sendResponseHeaders(200, isDownload ? Files.size(folder.resolve("tar")) : -1);
+                if (isDownload) {
+                    Files.copy(folder.resolve("tar"), exchange.getResponseBody());
+                }
+            }
+        });
+        server.start();
+        try {
+            int port = server.getAddress().getPort();
+            String options = "--count 1 --memory 1GiB --allow local:" + port;
+            String get = "wget -q -O /tmp/%1$s http://consumer:" + port + "/%1$s; ";
+            job(options, get.formatted("mark"));
+            network.await(
+                    "the first VM to end",
+                    () -> cpuSeconds("qemu") == 0
+                            && network.ask("bob", "offers").at("/offers/0/free").asInt() > 0);
+            Files.writeString(
+                    folder.resolve("job.yaml"),
+                    "in: input\nsetup: " + get.formatted("tar") + get.formatted("mark")
+                            + "tar -xf /tmp/tar -C /tmp; rm /tmp/tar; " + get.formatted("mark"));
+            assertEquals(expected, job(options + " --file ~/job.yaml", "md5sum input"));
+        } finally {
+            server.stop(0);
+        }
+        System.out.printf(
+                "guest CPU ms per MiB: upload %.0f, wget %.0f, wget and tar %.0f%n",
+                1e3 * (marks.get(1) - marks.get(0)) / mebibytes,
+                1e3 * (marks.get(2) - marks.get(1)) / mebibytes,
+                1e3 * (marks.get(3) - marks.get(1)) / mebibytes);
     }
 }

@@ -107,7 +107,15 @@ final class WebClient implements HttpPort {
         if (!(ProxySelector.getDefault().select(target).get(0).address() instanceof InetSocketAddress proxy)) {
             return Optional.empty();
         }
-        return Optional.ofNullable(Authenticator.requestPasswordAuthentication(proxy.getHostString(), null, proxy.getPort(), "http", "", "basic", null, Authenticator.RequestorType.PROXY))
+        return Optional.ofNullable(Authenticator.requestPasswordAuthentication(
+                        proxy.getHostString(),
+                        null,
+                        proxy.getPort(),
+                        "http",
+                        "",
+                        "basic",
+                        null,
+                        Authenticator.RequestorType.PROXY))
                 .map(login -> login.getUserName() + ":" + new String(login.getPassword()))
                 .map(login -> "Basic " + Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8)));
     }

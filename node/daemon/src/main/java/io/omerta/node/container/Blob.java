@@ -38,7 +38,7 @@ record Blob(String name, String digest, long bytes, Opener opener) {
         if (!digest.matches(DigestStream.DIGEST)) {
             throw new IOException("its manifest has \"" + digest + "\" in place of a sha256 or sha512 digest");
         }
-long bytes = descriptor.path("size").asLong(-1);
+        long bytes = descriptor.path("size").asLong(-1);
         return new Blob(digest, digest, bytes, () -> store.open(digest, bytes));
     }
 

@@ -102,7 +102,8 @@ public final class LayerCache implements AutoCloseable {
                     throw new IOException("a file of the image is larger than its limit of " + bytesMax + " bytes");
                 }
                 if (position - before > room) {
-                    throw new IOException("the disk of " + folder + " is full; \"omerta machine image remove\" frees space");
+                    throw new IOException(
+                            "the disk of " + folder + " is full; \"omerta machine image remove\" frees space");
                 }
                 out.write(piece, known, count - known);
                 if (position - before > PIECE_BYTES) {
@@ -141,7 +142,9 @@ public final class LayerCache implements AutoCloseable {
         try (DirectoryStream<Path> blobs = Files.newDirectoryStream(folder, "sha{256,512}-*[0-9a-f]")) {
             for (Path blob : blobs) {
                 String name = blob.toFile().getName();
-                boolean isOld = Files.getLastModifiedTime(blob).toInstant().isBefore(Instant.now().minus(UNUSED_KEPT));
+                boolean isOld = Files.getLastModifiedTime(blob)
+                        .toInstant()
+                        .isBefore(Instant.now().minus(UNUSED_KEPT));
                 if (!needed.contains(name) && (isOld || before.contains(name))) {
                     freed += Files.size(blob);
                     Files.delete(blob);

@@ -81,7 +81,10 @@ public final class Registry {
 
         @Override
         public InputStream open(String digest, long bytes) throws IOException {
-            return cache.open(digest, bytes <= 0 ? Spool.BYTES_MAX : Math.min(bytes, Spool.BYTES_MAX), offset -> get("blobs/" + digest, offset));
+            return cache.open(
+                    digest,
+                    bytes <= 0 ? Spool.BYTES_MAX : Math.min(bytes, Spool.BYTES_MAX),
+                    offset -> get("blobs/" + digest, offset));
         }
     }
 
@@ -161,7 +164,8 @@ public final class Registry {
                                 next(repository, realm),
                                 "",
                                 query + "&client_id=omerta&grant_type=refresh_token&refresh_token="
-                                        + encoded(credentials.get().secret()), 0)
+                                        + encoded(credentials.get().secret()),
+                                0)
                         : follow(next(repository, realm + (realm.contains("?") ? "&" : "?") + query), basic, 0);
         JsonNode json = new Blob("the token service's response", "", -1, () -> body(response, "token service"))
                 .read()
@@ -248,8 +252,11 @@ public final class Registry {
     /** A name or port that has never answered is more likely wrong than busy. */
     private IOException unreachable(URI address, IOException cause) {
         if (cause.getCause() instanceof CertificateException refusal) {
-            return new IOException("the certificate of " + address.getAuthority() + " is not trusted ("
-                    + String.valueOf(refusal.getMessage()).replaceFirst(".*Exception: ", "") + "); " + trust.remedy(), cause);
+            return new IOException(
+                    "the certificate of " + address.getAuthority() + " is not trusted ("
+                            + String.valueOf(refusal.getMessage()).replaceFirst(".*Exception: ", "") + "); "
+                            + trust.remedy(),
+                    cause);
         }
         String message = "cannot reach " + address.getAuthority() + " ("
                 + (cause instanceof UnknownHostException ? "unknown host" : cause.getMessage())
@@ -263,7 +270,9 @@ public final class Registry {
     private static String explanation(HttpURLConnection response) {
         try (InputStream in = response.getErrorStream()) {
             JsonNode json = Blob.JSON.readTree(in == null ? new byte[0] : in.readNBytes(1 << 16));
-            String text = json.at("/errors/0/message").asText(json.path("details").asText()).replaceAll("\\p{C}", " ");
+            String text = json.at("/errors/0/message")
+                    .asText(json.path("details").asText())
+                    .replaceAll("\\p{C}", " ");
             return text.isBlank() ? "" : " (\"" + text.substring(0, Math.min(text.length(), EXPLANATION_MAX)) + "\")";
         } catch (IOException notJson) {
             return "";
@@ -294,8 +303,9 @@ public final class Registry {
                             + what.replaceFirst("s/", " ") + "; check the name and the tag";
                     case TOO_MANY_REQUESTS -> "its rate limit is reached; try again "
                             + (seconds > 0 ? "in " + seconds + " s" : "later") + ", or run " + logIn;
-                    case HttpURLConnection.HTTP_PROXY_AUTH -> "the proxy wants a login; set HTTPS_PROXY to http://USER:PASSWORD@HOST:PORT";
- default -> "it cannot serve the request; try again later, and check that it is a container registry";
+                    case HttpURLConnection
+                            .HTTP_PROXY_AUTH -> "the proxy wants a login; set HTTPS_PROXY to http://USER:PASSWORD@HOST:PORT";
+                    default -> "it cannot serve the request; try again later, and check that it is a container registry";
                 };
         String message = reference.registry() + " answered HTTP " + status + explanation + ": " + reason;
         throw status / 100 == 5 || status == TOO_MANY_REQUESTS || status == HttpURLConnection.HTTP_CLIENT_TIMEOUT

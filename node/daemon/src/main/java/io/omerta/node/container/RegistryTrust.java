@@ -34,7 +34,8 @@ final class RegistryTrust {
     }
 
     String remedy() {
-        return "if it has a private CA, save the CA's certificate as " + folders.get(0).resolve("ca.crt");
+        return "if it has a private CA, save the CA's certificate as "
+                + folders.get(0).resolve("ca.crt");
     }
 
     SSLSocketFactory sockets() throws IOException {
@@ -66,7 +67,8 @@ final class RegistryTrust {
         }
     }
 
-    private static SSLSocketFactory withJavasOwn(List<Certificate> trusted) throws GeneralSecurityException, IOException {
+    private static SSLSocketFactory withJavasOwn(List<Certificate> trusted)
+            throws GeneralSecurityException, IOException {
         TrustManagerFactory factory = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         factory.init((KeyStore) null);
         trusted.addAll(List.of(((X509TrustManager) factory.getTrustManagers()[0]).getAcceptedIssuers()));

@@ -37,7 +37,8 @@ final class ResponseBody extends InputStream {
             bytes += Math.max(0, count);
             return count;
         } catch (IOException e) {
-            throw new Retries.TransientException("the connection to " + response.getURL().getAuthority() + " broke; pull again to resume", -1, e);
+            throw new Retries.TransientException(
+                    "the connection to " + response.getURL().getAuthority() + " broke; pull again to resume", -1, e);
         }
     }
 

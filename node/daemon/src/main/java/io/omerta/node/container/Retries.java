@@ -48,7 +48,8 @@ final class Retries {
                 if (++failures == ATTEMPTS || seconds > WAIT_SECONDS_MAX) {
                     throw e;
                 }
-                say.accept(String.valueOf(e.getMessage()).replaceFirst(";.*", "") + "; attempt " + (failures + 1) + " of " + ATTEMPTS + " in " + seconds + " s");
+                say.accept(String.valueOf(e.getMessage()).replaceFirst(";.*", "") + "; attempt " + (failures + 1)
+                        + " of " + ATTEMPTS + " in " + seconds + " s");
                 sleep(seconds);
             }
         }

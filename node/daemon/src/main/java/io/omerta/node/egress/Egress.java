@@ -28,8 +28,10 @@ import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -74,6 +76,7 @@ public final class Egress implements Tunnels.Worker {
     private final Map<Stream, Consumer<Boolean>> greetings = new HashMap<>();
     private @Nullable PrivateNetwork network;
     private @Nullable StartData startData;
+    private final AtomicReference<@Nullable OfferedFile> offered = new AtomicReference<>();
     private int number;
     private boolean closed;
 
@@ -126,6 +129,16 @@ public final class Egress implements Tunnels.Worker {
         startData = data;
     }
 
+    /** Lets the machine fetch a file once. For any thread. */
+    public void offer(OfferedFile file) {
+        offered.set(file);
+    }
+
+    private void later(Runnable step) {
+        loop.execute(step);
+        loop.execute(line::touch);
+    }
+
     private @Nullable Egress neighbour(int address) {
         return network == null ? null : network.at(address);
     }
@@ -165,7 +178,10 @@ public final class Egress implements Tunnels.Worker {
         if (network != null && PrivateNetwork.covers(target.address())) {
             askNeighbour(stream);
         } else if (startData != null && target.address() == Addresses.ROUTER && target.port() == StartData.PORT) {
-            answerHere(stream, new StartDataPump(stream, startData));
+            answerHere(
+                    stream,
+                    new StartDataPump(
+                            stream, startData, () -> Optional.ofNullable(offered.getAndSet(null)), this::later));
         } else if (target.address() == Addresses.NAMES && target.port() == NameService.PORT) {
             answerHere(stream, new NamesPump(stream, names, line::touch));
         } else {

@@ -2,13 +2,17 @@ package io.omerta.node.egress;
 
 import io.omerta.node.stream.Reason;
 import io.omerta.node.stream.Stream;
+import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.Optional;
+import java.util.concurrent.Executor;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
-/** Answers one request of a machine for its {@link StartData}, as HTTP/1.0. */
+/** Answers one request of a machine for its {@link StartData} or an {@link OfferedFile}, as HTTP/1.0. */
 final class StartDataPump implements Pump {
     private static final int REQUEST_BYTES_MAX = 8 << 10;
     private static final Pattern GET = Pattern.compile("GET (\\S+) HTTP/1\\.[01]\r\n");
@@ -16,8 +20,13 @@ final class StartDataPump implements Pump {
     private final Stream stream;
     private final StartData data;
     private @Nullable ByteBuffer answer;
+    private final Supplier<Optional<OfferedFile>> offered;
+    private final Executor loop;
+    private @Nullable FilePump download;
 
-    StartDataPump(Stream stream, StartData data) {
+    StartDataPump(Stream stream, StartData data, Supplier<Optional<OfferedFile>> offered, Executor loop) {
+        this.offered = offered;
+        this.loop = loop;
         this.stream = stream;
         this.data = data;
     }
@@ -36,7 +45,9 @@ final class StartDataPump implements Pump {
             answer = answer(request);
         }
         stream.consume(stream.readable());
-        if (stream.writeWhatFits(answer)) {
+        if (download != null) {
+            download.changed();
+        } else if (stream.writeWhatFits(answer)) {
             stream.end();
         }
     }
@@ -45,6 +56,15 @@ final class StartDataPump implements Pump {
         Matcher get = GET.matcher(request);
         if (!get.lookingAt()) {
             return answer("400 Bad Request", "");
+        }
+        Optional<OfferedFile> asked = get.group(1).equals(OfferedFile.PATH) ? offered.get() : Optional.empty();
+        if (asked.isPresent()) {
+            try {
+                download = new FilePump(stream, asked.get(), loop);
+                return ByteBuffer.allocate(0);
+            } catch (IOException e) {
+                return answer("500 Internal Server Error", "");
+            }
         }
         String file = data.file(get.group(1));
         return file == null ? answer("404 Not Found", "") : answer("200 OK", file);
@@ -58,7 +78,9 @@ final class StartDataPump implements Pump {
 
     @Override
     public void lost(Stream lost, Reason reason) {
-        // Nothing else is open.
+        if (download != null) {
+            download.lost(lost, reason);
+        }
     }
 
     @Override

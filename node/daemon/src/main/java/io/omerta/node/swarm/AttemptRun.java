@@ -51,7 +51,7 @@ final class AttemptRun {
     private double seconds;
     private @Nullable Symptoms end;
 
-    /** @param isFresh whether it neither restores nor saves the task's checkpoint */
+    /** @param isFresh whether it saves no checkpoint and no unfinished outputs */
     AttemptRun(TaskFiles files, Fleet.Machine machine, Attempt attempt, boolean isFresh, Consumer<String> say) {
         this.files = files;
         this.machine = machine;
@@ -85,7 +85,7 @@ final class AttemptRun {
     }
 
     private void ask() throws IOException {
-        files.stage(machine, attempt, isFresh);
+        files.stage(machine, attempt);
         TaskScript script = files.script();
         int patience = (int) Math.min(looks, 5.0 * files.plan().checkpointSeconds());
         List<Symptoms> reported = new ArrayList<>();

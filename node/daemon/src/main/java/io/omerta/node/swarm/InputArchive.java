@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.PathMatcher;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -47,11 +48,24 @@ public final class InputArchive {
     public static List<Path> write(
             Path archive, Path base, List<String> inputs, List<String> excludes, List<Path> skipped)
             throws IOException {
+        return write(archive, base, inputs, excludes, skipped, List.of());
+    }
+
+    /** The same, and leaves out further entries of input folders. A link among them does not stand for its target. */
+    public static List<Path> write(
+            Path archive,
+            Path base,
+            List<String> inputs,
+            List<String> excludes,
+            List<Path> skipped,
+            Collection<Path> entries)
+            throws IOException {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(
                 new BufferedOutputStream(Files.newOutputStream(archive), 1 << 16), "UTF-8")) {
             InputArchive packing = new InputArchive(tar);
             excludes.forEach(glob -> packing.excluded.add(matcher(glob)));
             packing.skipped.add(archive.toRealPath());
+            packing.skipped.addAll(entries);
             for (Path each : skipped) {
                 packing.skipped.add(each.toRealPath());
             }

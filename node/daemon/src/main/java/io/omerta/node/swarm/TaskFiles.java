@@ -76,13 +76,8 @@ final class TaskFiles {
 
     /** Sends the inputs and the task's checkpoint, unless the VM has them. */
     void stage(Fleet.Machine machine, Attempt attempt) throws IOException {
-        stage(machine, attempt, false);
-    }
-
-    /** The same; a fresh attempt gets no checkpoint. */
-    void stage(Fleet.Machine machine, Attempt attempt, boolean isFresh) throws IOException {
         send(machine, folder.inputs(), "in");
-        if (attempt.number() > 1 && !isFresh) {
+        if (attempt.number() > 1) {
             send(machine, folder.checkpoint(attempt.task()), attempt.name() + ".restore");
         }
     }

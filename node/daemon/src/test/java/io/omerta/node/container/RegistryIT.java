@@ -40,7 +40,9 @@ class RegistryIT {
     private Registry.Pinned resolve(String version) throws IOException {
         return new Registry(
                         ImageReference.parse(registry.host() + "/team/app" + version),
-                        Map.of("DOCKER_CONFIG", folder.toString(), "PATH", folder.toString()), new LayerCache(Files.createTempDirectory(folder, "layers"), line -> {}), line -> {})
+                        Map.of("DOCKER_CONFIG", folder.toString(), "PATH", folder.toString()),
+                        new LayerCache(Files.createTempDirectory(folder, "layers"), line -> {}),
+                        line -> {})
                 .resolve(Architecture.AMD64);
     }
 

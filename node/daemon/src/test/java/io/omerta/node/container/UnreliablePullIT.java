@@ -59,7 +59,8 @@ class UnreliablePullIT {
     private void answer(HttpExchange exchange) throws IOException {
         String name = exchange.getRequestURI().getPath().replaceFirst(".*/", "");
         byte[] body = image.blobs.getOrDefault(name, image.index("linux/amd64"));
-        String range = Objects.toString(exchange.getRequestHeaders().getFirst("Range"), "0").replaceAll("\\D", "");
+        String range = Objects.toString(exchange.getRequestHeaders().getFirst("Range"), "0")
+                .replaceAll("\\D", "");
         int from = honoursRange ? Integer.parseInt(range) : 0;
         int fault = -1;
         if (name.equals(TestImage.digest(base))) {
@@ -89,7 +90,10 @@ class UnreliablePullIT {
 
     private String pull(String name) throws IOException {
         try (LayerCache cache = new LayerCache(folder, line -> {})) {
-            String files = TestImage.files(new Registry(ImageReference.parse(host() + "/app"), Map.of("HOME", folder.toString()), cache, line -> {}).resolve(Architecture.AMD64).image());
+            String files = TestImage.files(new Registry(
+                            ImageReference.parse(host() + "/app"), Map.of("HOME", folder.toString()), cache, line -> {})
+                    .resolve(Architecture.AMD64)
+                    .image());
             cache.assignTo(name);
             return files;
         }
@@ -146,7 +150,24 @@ class UnreliablePullIT {
     @Test
     void aPrivateCaIsReadFromWhereTheRefusalSays() throws Exception {
         String keytool = System.getProperty("java.home") + "/bin/keytool";
-        assertEquals(0, new ProcessBuilder(keytool, "-genkeypair", "-keyalg", "EC", "-dname", "CN=test", "-ext", "san=ip:127.0.0.1", "-keystore", "keys", "-storepass", "secret").directory(folder.toFile()).start().waitFor());
+        assertEquals(
+                0,
+                new ProcessBuilder(
+                                keytool,
+                                "-genkeypair",
+                                "-keyalg",
+                                "EC",
+                                "-dname",
+                                "CN=test",
+                                "-ext",
+                                "san=ip:127.0.0.1",
+                                "-keystore",
+                                "keys",
+                                "-storepass",
+                                "secret")
+                        .directory(folder.toFile())
+                        .start()
+                        .waitFor());
         KeyStore store = KeyStore.getInstance(folder.resolve("keys").toFile(), "secret".toCharArray());
         KeyManagerFactory keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(store, "secret".toCharArray());
@@ -157,10 +178,16 @@ class UnreliablePullIT {
         stop();
         server = serve(secure);
 
-        Path file = Files.createDirectories(folder.resolve(".config/containers/certs.d/" + host())).resolve("ca.crt");
+        Path file = Files.createDirectories(folder.resolve(".config/containers/certs.d/" + host()))
+                .resolve("ca.crt");
         String refusal = refusal();
         assertTrue(refusal.endsWith(file.toString()), refusal);
-        Files.writeString(file, "-----BEGIN CERTIFICATE-----\n" + Base64.getMimeEncoder().encodeToString(store.getCertificate("mykey").getEncoded()) + "\n-----END CERTIFICATE-----\n");
+        Files.writeString(
+                file,
+                "-----BEGIN CERTIFICATE-----\n"
+                        + Base64.getMimeEncoder()
+                                .encodeToString(store.getCertificate("mykey").getEncoded())
+                        + "\n-----END CERTIFICATE-----\n");
         assertEquals("a=first", pull("one"));
     }
 }

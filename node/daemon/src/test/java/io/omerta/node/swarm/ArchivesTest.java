@@ -4,11 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Random;
 import java.util.stream.Stream;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -73,5 +76,32 @@ class ArchivesTest {
                     files.filter(Files::isRegularFile).toList());
         }
         assertThrows(IOException.class, () -> OutputArchive.unpack(archive, folder.resolve("small"), 100));
+    }
+
+    @Test
+    void archivesInARowGiveOnlyWholeFilesWhereverTheyAreCut() throws IOException {
+        ByteArrayOutputStream stream = new ByteArrayOutputStream();
+        for (int blockBytes : new int[] {512, 10_240, 1024}) {
+            try (TarArchiveOutputStream tar = new TarArchiveOutputStream(stream, blockBytes)) {
+                TarArchiveEntry entry = new TarArchiveEntry("f" + blockBytes);
+                entry.setSize(3_000);
+                tar.putArchiveEntry(entry);
+                tar.write(new byte[3_000]);
+                tar.closeArchiveEntry();
+            }
+        }
+        Random random = new Random(1);
+        for (int i = 0; i < 30; i++) {
+            Path out = folder.resolve("out" + i);
+            new OutputArchive(out, 9_000, 9_000)
+                    .read(new ByteArrayInputStream(
+                            stream.toByteArray(), 0, i == 0 ? stream.size() : random.nextInt(stream.size())));
+            for (Path file : JobFolder.content(out)) {
+                assertEquals(3_000, Files.size(file));
+            }
+        }
+        assertEquals(3, JobFolder.content(folder.resolve("out0")).size());
+        assertThrows(TaskScript.KeepingException.class, () -> new OutputArchive(folder.resolve("full"), 9_000, 8_999)
+                .read(new ByteArrayInputStream(stream.toByteArray())));
     }
 }
