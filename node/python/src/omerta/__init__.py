@@ -1,6 +1,7 @@
 """Rent VMs through the Omerta node on this computer. `omerta.dask` runs Dask on them; `omerta.sim` simulates."""
 
 from omerta._connection import NodeUnavailableError, OmertaError
+from omerta._job import Job, JobOptions, JobStatus, ProviderSummary, TaskResult
 from omerta._node import Node, Offer, Rental
 from omerta._options import Credits, VMOptions
 from omerta._pool import Pool, PoolStatus
@@ -10,13 +11,18 @@ __all__ = [
     "VM",
     "CommandError",
     "Credits",
+    "Job",
+    "JobOptions",
+    "JobStatus",
     "Node",
     "NodeUnavailableError",
     "Offer",
     "OmertaError",
     "Pool",
     "PoolStatus",
+    "ProviderSummary",
     "Rental",
     "Result",
+    "TaskResult",
     "VMOptions",
 ]

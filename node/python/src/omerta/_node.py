@@ -9,6 +9,7 @@ from typing import Unpack
 
 from omerta import _options
 from omerta._connection import API_VERSION, Connection, NodeUnavailableError, OmertaError, ask
+from omerta._job import Job, JobOptions, submission
 from omerta._options import Credits, VMOptions
 from omerta._pool import Pool
 from omerta._vm import VM
@@ -87,6 +88,14 @@ class Node:
     def vm(self, id: str) -> VM:
         """Find a running VM by the start of its id."""
         return VM(self._socket, ask(self._socket, "find", id=id))
+
+    def submit(self, command: str | Sequence[str], **options: Unpack[JobOptions]) -> Job:
+        """Start a batch job. It goes on when this program ends."""
+        return Job(self._socket, ask(self._socket, "job_submit", **submission(command, options))["id"])
+
+    def job(self, id: str) -> Job:
+        """Find a job by the start of its id."""
+        return Job(self._socket, ask(self._socket, "job", id=id)["id"])
 
     def pool(
         self,

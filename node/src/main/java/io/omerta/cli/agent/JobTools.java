@@ -10,8 +10,6 @@ import io.omerta.node.rent.shell.Uninterrupted;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.JobFolder;
-import io.omerta.node.swarm.JobOrder;
-import io.omerta.node.swarm.TaskPlan;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -25,7 +23,6 @@ import java.util.stream.Stream;
 
 /** Batch jobs for an agent. A job's whole sum counts against the spending limit until its receipts are final. */
 final class JobTools {
-    private static final int TRIES = 3;
     private static final int LISTED_MAX = 20;
     private static final long POLL_MILLIS = 1_000;
 
@@ -47,38 +44,24 @@ final class JobTools {
                         "swarm_run",
                         "Runs a batch job: one command many times, on VMs that it rents, replaces and releases itself. Read TASK.out, TASK.err and the files in TASK/ with result_read, giving the answer's \"results\" as the run.",
                         false,
-                        MachineTools.withSize(new ToolInput()
-                                .text("command", "A line of sh. $OMERTA_TASK is the task's number, from 0.")
-                                .text(
-                                        "sum",
-                                        "Most credits that the job may cost, such as 2 or 0.5; 0 takes only free VMs.")
-                                .optionalNumber(
-                                        "count",
-                                        1,
-                                        JobOrder.COUNT_MAX,
-                                        "Number of tasks (default: 1, or one for each of args).")
-                                .optionalTexts(
-                                        "args",
-                                        "One for each task: its $OMERTA_ARG, and its last argument unless the command names that variable.")
-                                .optionalTexts(
-                                        "inputs", "Files or folders inside " + out.results() + " that each task gets.")
-                                .optionalTexts(
-                                        "outputs", "Patterns of files to fetch from each task, such as out/*.csv.")
-                                .optionalTexts("env", "Variables, each as NAME=VALUE.")
-                                .optionalText("setup", "A line of sh that runs once on each VM.")
-                                .optionalText(
-                                        "checkpoint",
-                                        "A folder of the task that is restored if it restarts on another VM.")
-                                .optionalNumber(
-                                        "task_seconds", 1, 86_400, "Kill a task after this time (default: 3600).")
-                                .optionalNumber("machines", 1, 200, "Most VMs at once (default: 4).")
-                                .optionalNumber(
-                                        "minutes",
-                                        1,
-                                        MachineTools.MINUTES_MAX,
-                                        "Rent and renew VMs in steps of this length, which the sum must cover (default: 15).")
-                                .optionalFlag(
-                                        BackgroundCalls.ARGUMENT, "Return the job's id at once, for swarm_status.")),
+                        JobArguments.addTo(
+                                new ToolInput()
+                                        .text("command", "A line of sh. $OMERTA_TASK is the task's number, from 0.")
+                                        .text(
+                                                "sum",
+                                                "Most credits that the job may cost, such as 2 or 0.5; 0 takes only free VMs."),
+                                out.results()),
+                        this::run),
+                new AgentTool(
+                        "swarm_retry",
+                        "Runs the failed and unfinished tasks of a job again, and keeps finished tasks and checkpoints. An argument that is left out keeps the job's value, not its default.",
+                        false,
+                        JobArguments.addTo(
+                                new ToolInput()
+                                        .text("job", "Its id, from swarm_run.")
+                                        .text("sum", "Most credits that the job may cost, including its cost so far.")
+                                        .optionalText("command", "A new line of sh."),
+                                out.results()),
                         this::run),
                 new AgentTool(
                         "swarm_status",
@@ -143,7 +126,10 @@ final class JobTools {
     private String run(ToolArguments arguments, Consumer<String> say) throws IOException, InterruptedException {
         Uninterrupted<String> submission = new Uninterrupted<>(() -> submit(arguments));
         try {
-            return follow(submission.await(), arguments.flag(BackgroundCalls.ARGUMENT) ? 0 : Long.MAX_VALUE, say);
+            return follow(
+                    submission.await(),
+                    arguments.flag(BackgroundCalls.ARGUMENT) || arguments.flag("queue") ? 0 : Long.MAX_VALUE,
+                    say);
         } catch (InterruptedException | ClosedByInterruptException cancelled) {
             boolean unused = Thread.interrupted();
             settle(ask("swarm_end", submission.await()));
@@ -153,17 +139,7 @@ final class JobTools {
 
     private String submit(ToolArguments arguments) throws IOException {
         long micros = MachineTools.credits(arguments, "sum");
-        ObjectNode order = DeskClient.command("swarm_submit")
-                .put("line", arguments.text("command"))
-                .put(
-                        "count",
-                        arguments.number(
-                                "count", Math.max(1, arguments.texts("args").size())))
-                .put("machines", arguments.number("machines", 4))
-                .put("tries", TRIES)
-                .put("micros_max", micros);
-        order.set("plan", plan(arguments).toJson());
-        order.set("machine", DeskClient.request(rentals.wish(arguments, arguments.number("minutes", 15) * 60)));
+        ObjectNode order = request(arguments, micros);
         String name = GuestCommand.newName();
         String reservation = "reserved " + name;
         Path archive = socket.resolveSibling("inputs" + name + ".draft").toAbsolutePath();
@@ -192,17 +168,19 @@ final class JobTools {
         InputArchive.write(archive, out.results(), inputs, List.of(), List.of());
     }
 
-    private static TaskPlan plan(ToolArguments arguments) {
-        return new TaskPlan(
-                true,
-                arguments.texts("outputs"),
-                TaskPlan.NONE.outputBytesMax(),
-                TaskPlan.variables(arguments.texts("env")),
-                arguments.text("setup"),
-                arguments.texts("args"),
-                arguments.text("checkpoint"),
-                TaskPlan.NONE.checkpointSeconds(),
-                arguments.number("task_seconds", 3_600));
+    private ObjectNode request(ToolArguments arguments, long micros) throws IOException {
+        ObjectNode machine = DeskClient.request(rentals.wish(arguments, arguments.number("minutes", 15) * 60));
+        if (!arguments.has("job")) {
+            // An older node would ignore the policy; it refuses job_submit.
+            return DeskClient.command(JobArguments.policy(arguments).hasOptions() ? "job_submit" : "swarm_submit")
+                    .setAll(JobArguments.fields(arguments, machine));
+        }
+        String job = mine(arguments);
+        String cost = ask("swarm_view", job).path("credits_at_most").asText("0");
+        if (micros < Amount.micros(cost)) { // the new sum takes the place of the old one in the agents' limit
+            throw new ToolException("the sum includes the job's cost so far, up to " + cost + " credits; raise it");
+        }
+        return DeskClient.command("job_retry").put("id", job).setAll(JobArguments.changes(arguments, machine));
     }
 
     private String follow(String job, long seconds, Consumer<String> say) throws IOException, InterruptedException {
@@ -226,7 +204,7 @@ final class JobTools {
         settle(view);
         String job = view.path("id").asText();
         ObjectNode answer = rentals.withMoney().put("job", job);
-        Stream.of("state", "tasks", "running", "machines", "waiting_for", "credits", "settled")
+        Stream.of("state", "tasks", "running", "machines", "waiting_for", "credits", "settled", "providers")
                 .forEach(key -> answer.set(key, view.get(key)));
         List<JsonNode> failed = view.path("ends")
                 .valueStream()

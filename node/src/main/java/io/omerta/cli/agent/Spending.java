@@ -196,7 +196,7 @@ final class Spending {
 
     /** The jobs that agents have started and may use. */
     List<String> jobs() throws IOException {
-        return jobs(OPEN_JOB, SETTLED_JOB);
+        return jobs(OPEN_JOB, SETTLED_JOB).stream().distinct().toList();
     }
 
     private List<String> jobs(String... prefixes) throws IOException {

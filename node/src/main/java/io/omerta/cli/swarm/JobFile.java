@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Model.OptionSpec;
@@ -34,13 +35,18 @@ final class JobFile {
                 .forEach(option -> options.put(option.longestName().substring(2).replace('-', '_'), option));
     }
 
-    /** Sets the options that the command line has not set; returns the file's command, or an empty text. */
-    static String apply(Path file, CommandSpec spec) {
+    /**
+     * Sets the options that the command line has not set; returns the file's command, or an empty text.
+     *
+     * @param named is told each option in the file
+     */
+    static String apply(Path file, CommandSpec spec, Consumer<String> named) {
         JobFile job = new JobFile(file, spec);
         String text = TextFile.read("--file", file);
         YamlNode root = YamlReader.read(Source.file(file.toString(), text), text, "job file", job.problems);
         if (root instanceof YamlNode.Mapping mapping) {
             mapping.entries().forEach(job::take);
+            mapping.entries().forEach(entry -> named.accept("--" + entry.key().replace('_', '-')));
         } else if (root != null) {
             job.problems.add(root.span(), "a job file has keys and values", "such as run: ./work");
         }

@@ -8,11 +8,11 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeRefusedException;
+import io.omerta.node.service.PeerNames;
 import io.omerta.node.swarm.JobFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
@@ -40,6 +40,7 @@ final class SwarmResults {
     /** Where output files go; null if the job has none. */
     private @Nullable Path outputs;
 
+    private final PeerNames names;
     private long lines;
     private int printed;
 
@@ -48,6 +49,7 @@ final class SwarmResults {
         this.terminal = terminal;
         this.desk = desk;
         this.out = out;
+        this.names = desk.folder().names();
         if (out != null) {
             try {
                 Files.createDirectories(out);
@@ -84,10 +86,11 @@ final class SwarmResults {
     }
 
     private void take(JsonNode view, ProgressLine progress) {
-        view.path("lines").forEach(line -> progress.println(DeskClient.printable(line.asText())));
+        view.path("lines").forEach(line -> progress.println(DeskClient.printable(names.annotate(line.asText()))));
         lines = view.path("lines_ever").asLong();
         view.path("ends").forEach(end -> ends.put(end.path("task").asInt(), end));
-        String waitingFor = view.path("waiting_for").asText();
+        String waitingFor =
+                DeskClient.printable(names.annotate(view.path("waiting_for").asText()));
         int machines = view.path("machines").asInt();
         int coming = view.path("machines_coming").asInt();
         progress.update(() -> ends.size() + " of " + view.path("tasks").asInt() + " tasks done, "
@@ -113,6 +116,23 @@ final class SwarmResults {
                 Thread.sleep(POLL_MILLIS);
             }
         }
+    }
+
+    /** The command that fetches a job's results. */
+    String command(String id) {
+        return "omerta swarm results " + id + (out == null ? "" : " --out " + out);
+    }
+
+    /** Says how to go on after {@link #awaitDeparture}; returns the exit code. */
+    int detach(String id, boolean departed) {
+        terminal.err()
+                .println(
+                        departed
+                                ? "next: " + command(id)
+                                : "the job has ended before its VMs had all tasks; what was done is kept: omerta swarm results "
+                                        + id);
+        terminal.out().println(id);
+        return (departed ? CliExit.HELD : CliExit.INCONCLUSIVE).code();
     }
 
     /** How many tasks of a job have brought a result, by a view that has all ends. */
@@ -202,29 +222,34 @@ final class SwarmResults {
                 twice.add("" + task);
             }
         }
-        writeTable();
+        if (out != null) {
+            JobTables.writeTasks(out.resolve("tasks.csv"), ends.values(), names);
+        }
         ends.values().stream()
                 .filter(end -> !end.path("problem").asText().isEmpty())
                 .limit(NAMED_MAX)
                 .forEach(end -> terminal.err()
                         .println("task " + end.path("task").asInt() + ": "
-                                + DeskClient.printable(end.path("problem").asText())));
+                                + DeskClient.printable(
+                                        names.annotate(end.path("problem").asText()))));
         tell(mixed, "also have files of an earlier run in their folder");
         tell(failed, "failed");
         tell(leftOver(), "have files in " + out + " from an earlier job, and none from this one");
         tell(missing, "brought no result");
-        tell(twice, "may have run more than once, since their VM was lost");
+        tell(twice, "may have run more than once");
         keepPartial(view, missing);
         if (outputs != null) {
             terminal.err().println("output files: " + outputs.resolve("TASK"));
         }
+        JobTables.providers(view, names).forEach(terminal.err()::println);
         if (!missing.isEmpty() || !failed.isEmpty()) {
             String id = view.path("id").asText();
             terminal.err().println("next: omerta swarm logs " + id + " TASK, or omerta swarm retry " + id);
         }
         terminal.err()
                 .println(view.path("tasks").asInt() - missing.size() + " of "
-                        + view.path("tasks").asInt() + " tasks done, for " + cost(view));
+                        + view.path("tasks").asInt() + " tasks done, "
+                        + (failed.isEmpty() ? "" : failed.size() + " of them failed, ") + "for " + cost(view));
         return (!missing.isEmpty() ? CliExit.INCONCLUSIVE : !failed.isEmpty() ? CliExit.VIOLATED : CliExit.HELD).code();
     }
 
@@ -281,31 +306,6 @@ final class SwarmResults {
                     .println("tasks that " + what + ": "
                             + String.join(", ", tasks.subList(0, Math.min(NAMED_MAX, tasks.size())))
                             + (tasks.size() > NAMED_MAX ? " and " + (tasks.size() - NAMED_MAX) + " more" : ""));
-        }
-    }
-
-    private void writeTable() {
-        if (out == null) {
-            return;
-        }
-        StringBuilder table = new StringBuilder("task,exit_code,seconds,begun,machine\n");
-        ends.forEach((task, end) -> table.append(task)
-                .append(',')
-                .append(
-                        end.path("given_up").asBoolean()
-                                ? ""
-                                : end.path("exit_code").asText())
-                .append(',')
-                .append(end.path("seconds").asText())
-                .append(',')
-                .append(end.path("begun").asText())
-                .append(',')
-                .append(end.path("machine").asText())
-                .append('\n'));
-        try {
-            Files.writeString(out.resolve("tasks.csv"), table, StandardCharsets.UTF_8);
-        } catch (IOException e) {
-            throw new InvalidInputException(out.resolve("tasks.csv") + " cannot be written: " + FileTrouble.reason(e));
         }
     }
 }

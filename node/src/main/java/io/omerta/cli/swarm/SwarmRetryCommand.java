@@ -6,19 +6,25 @@ import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.rent.socket.DeskClient;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Repeats the tasks of a job that have not succeeded. */
 @Command(
         name = "retry",
         description =
-                "Run the failed and unfinished tasks of a job again. They get the same inputs and their checkpoints. Ctrl-C leaves the job running.",
-        footer = {"", "Examples:", "  omerta swarm retry 3f2a --sum 10 --out results"},
+                "Run the failed and unfinished tasks of a job again. Finished tasks and checkpoints are kept. An option that is left out keeps the job's value, not its default; --sum includes the cost so far. Ctrl-C leaves the job running.",
+        footer = {
+            "",
+            "Examples:",
+            "  omerta swarm retry 3f2a --sum 10 --out results",
+            "  omerta swarm retry 3f2a --memory 2GiB --from ann",
+            "  omerta swarm retry 3f2a --file job.yaml"
+        },
         sortOptions = false)
 final class SwarmRetryCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -29,18 +35,11 @@ final class SwarmRetryCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "ID", description = "Beginning of the job's id.")
     private String id = "";
 
-    @Option(
-            names = "--sum",
-            paramLabel = "CREDITS",
-            description = "A new spending limit, which includes the cost so far.")
-    private String sum = "";
+    @Mixin
+    private JobOptions options;
 
-    @Option(
-            names = "--out",
-            paramLabel = "DIR",
-            description =
-                    "Write TASK.out, TASK.err, output files and tasks.csv into this folder (default: print, and put output files into job-ID).")
-    private @Nullable Path out;
+    @Parameters(index = "1..*", arity = "0..*", paramLabel = "COMMAND", description = "A new command, after --.")
+    private List<String> command = List.of();
 
     SwarmRetryCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -48,14 +47,21 @@ final class SwarmRetryCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        ObjectNode request = DeskClient.command("swarm_retry").put("id", id);
-        SwarmRunCommand.limit(request, sum);
-        SwarmResults results = new SwarmResults(terminal, desk, out);
-        JsonNode job = desk.ask(request);
+        ObjectNode changes = options.changes(command, desk.folder(), terminal.err()::println);
+        SwarmResults results = new SwarmResults(terminal, desk, options.out());
+        Optional<Path> inputs = options.pack(changes, desk.folder(), terminal.err()::println);
+        // An older node would ignore all changes but the limit; it refuses job_retry.
+        boolean isPlain = changes.size() == (changes.has("micros_max") ? 1 : 0);
+        JsonNode job = desk.ask(DeskClient.command(isPlain ? "swarm_retry" : "job_retry")
+                .put("id", id)
+                .setAll(changes));
+        inputs.ifPresent(archive -> archive.toFile().delete());
         terminal.err()
                 .println("job " + job.path("id").asText() + ": "
                         + (job.path("tasks").asInt() - job.path("ends").size()) + " of "
                         + job.path("tasks").asInt() + " tasks run again");
-        return results.conclude(results.follow(id));
+        return options.isDetached()
+                ? results.detach(id, results.awaitDeparture(id))
+                : results.conclude(results.follow(id));
     }
 }

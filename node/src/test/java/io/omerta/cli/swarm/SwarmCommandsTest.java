@@ -10,6 +10,7 @@ import io.omerta.cli.Transcript;
 import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.swarm.JobFolder;
+import io.omerta.node.swarm.JobPolicy;
 import io.omerta.node.swarm.TaskPlan;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -59,7 +60,9 @@ class SwarmCommandsTest {
                 .readTree(
                         """
     {"done": {"id": "abc", "state": "ended", "tasks": 2, "results": "%s/results", "has_outputs": true, "settled": true,
-     "credits": "0.2", "credits_at_most": "2", "ends": [{"task": 0, "problem": "--output b matches nothing"}]}}"""
+     "credits": "0.2", "credits_at_most": "2",
+     "providers": [{"provider": "00112233aabbccdd", "tasks": 1, "failures": 2, "median_seconds": 1.5, "credits": "0.2"}],
+     "ends": [{"task": 0, "problem": "--output b matches nothing", "provider": "00112233aabbccdd", "argument": "a, b"}]}}"""
                                 .formatted(folder));
         node = AdminSocket.open(new NodeFolder(folder.resolve("node")).machineSocket(), request -> {
             requests.add(request);
@@ -101,8 +104,53 @@ class SwarmCommandsTest {
                 List.of("task 0: --output b matches nothing\n", "failed: 0\n", "earlier run in their folder: 0\n")) {
             assertTrue(said.err().contains(line), said.err());
         }
-        assertTrue(said.err().endsWith("1 of 2 tasks done, for 0.2 credits\n"), said.err());
+        assertTrue(said.err().endsWith("1 of 2 tasks done, 1 of them failed, for 0.2 credits\n"), said.err());
         assertEquals(2, JobFolder.content(folder.resolve("got/partial")).size());
+    }
+
+    @Test
+    void resultsShowWhatEachProviderDid() throws IOException {
+        write("node/names", "00112233aabbccdd ann\n");
+        run("swarm results abc --out ~/got");
+        assertTrue(
+                said.err().contains("00112233aabbccdd ann: 1 task, 2 failures, median 1.5 s, 0.2 credits"), said.err());
+        assertEquals(
+                List.of(
+                        "task,exit_code,seconds,begun,machine,provider,provider_name,argument,problem",
+                        "0,,,,,00112233aabbccdd,ann,\"a, b\",'--output b matches nothing"),
+                Files.readAllLines(folder.resolve("got/tasks.csv")));
+    }
+
+    @Test
+    void aRetrySendsOnlyWhatIsGiven() throws IOException {
+        write("job.yaml", "task_time: 1min\nout: got");
+        run("swarm retry abc -f ~/job.yaml --memory 1GiB --from ann -- ./fixed");
+        assertEquals(
+                new JsonMapper()
+                        .readTree(
+                                """
+                {"command": "job_retry", "id": "abc", "line": "./fixed", "plan": {"task_seconds": 60},
+                 "machine": {"memory_bytes": 1073741824, "from": ["ann"]}}"""),
+                requests.get(0));
+    }
+
+    @Test
+    void aPolicyUsesACommandThatOlderNodesRefuse() {
+        run("swarm run --count 2 --out ~/got --queue --verify 25% --repeat slow,failed -- true");
+        assertEquals("job_submit", requests.get(0).path("command").asText());
+        assertEquals(
+                new JobPolicy(true, true, 0.25, true, true),
+                JobPolicy.of(requests.get(0).path("policy")));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"make\\n./work, true", "./work # all, true", "./work $OMERTA_ARG # all, false", "grep 'a #b' x#y, false"
+    })
+    void aScriptThatMayMisplaceItsArgumentGetsAWarning(String script, boolean warns) throws IOException {
+        write("args", "a\nb\n");
+        write("job.yaml", "args_from: args\nout: got\nrun: \"" + script + "\"");
+        assertEquals(2, run("swarm run -f ~/job.yaml"), said.err());
+        assertEquals(warns, said.err().contains("appended to the last line"), said.err());
     }
 
     @Test
@@ -128,6 +176,8 @@ class SwarmCommandsTest {
                 "each: {i}|in quotes",
                 "task_time: 5|like 90s",
                 "args_from: linked/empty|1 to 100000 lines",
+                "verify: 10|from 0 to 1",
+                "repeat: all|failed, slow or none",
                 "detach: 1|true or false"
             })
     void badInputIsRefusedBeforeTheNodeIsAsked(String line, String message) throws IOException {

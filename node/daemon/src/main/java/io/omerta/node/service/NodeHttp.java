@@ -36,7 +36,7 @@ final class NodeHttp {
                 .flatMap(field -> status.path(field).valueStream())
                 .map(JsonNode::asText)
                 .toList();
-        return new StatusPage("Omerta node " + node.names().text(node.peerId()))
+        StatusPage page = new StatusPage("Omerta node " + node.names().text(node.peerId()))
                 .paragraph("Network " + status.path("network").asText() + ", UDP port " + node.port() + ", up for "
                         + duration(status.path("uptime_seconds").asLong()) + ".")
                 .heading("Needs attention")
@@ -56,7 +56,8 @@ final class NodeHttp {
                 .table(
                         List.of("VM", "Provider", "State", "Image", "Credits an hour", "Until", "Problem"),
                         rented(node),
-                        "None.")
+                        "None.");
+        return JobSection.addTo(page, node.folder().machineSocket(), node.names())
                 .heading("Peers")
                 .table(
                         List.of("Diagnosis"),

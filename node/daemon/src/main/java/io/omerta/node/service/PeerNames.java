@@ -13,6 +13,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -68,8 +70,20 @@ public final class PeerNames {
     }
 
     /** The name of a peer, or an empty text. */
-    synchronized String of(PeerId peer) {
-        Line line = lines.get(ShortPeerId.of(peer).hex());
+    String of(PeerId peer) {
+        return ofShortId(ShortPeerId.of(peer).hex());
+    }
+
+    /** Adds the peer's name after each short id in a text. */
+    public String annotate(String text) {
+        return Pattern.compile("\\b[0-9a-f]{16}\\b")
+                .matcher(text)
+                .replaceAll(id -> Matcher.quoteReplacement((id.group() + " " + ofShortId(id.group())).strip()));
+    }
+
+    /** The name of the peer with a short id, or an empty text. */
+    public synchronized String ofShortId(String id) {
+        Line line = lines.get(id);
         return line != null && line.kind == Kind.HELD ? line.name : "";
     }
 

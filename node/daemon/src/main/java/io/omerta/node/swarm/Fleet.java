@@ -4,6 +4,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
@@ -15,8 +16,13 @@ public interface Fleet {
      *
      * @param free machines that it would rent out now
      * @param micros most that one of them costs
+     * @param isAccelerated whether its VMs are not emulated
      */
-    record Place(PeerId provider, long free, long micros) {}
+    record Place(PeerId provider, long free, long micros, boolean isAccelerated) {
+        public Place(PeerId provider, long free, long micros) {
+            this(provider, free, micros, false);
+        }
+    }
 
     /** What becomes of a machine when this node is away. */
     enum Leave {
@@ -42,8 +48,9 @@ public interface Fleet {
      * The sum of a job's receipts.
      *
      * @param isFinal whether all its sessions are closed
+     * @param byProvider by short id
      */
-    record Cost(long micros, boolean isFinal) {}
+    record Cost(long micros, boolean isFinal, Map<String, Long> byProvider) {}
 
     /** The consumer's account cannot pay for a VM now. */
     final class NoMoneyException extends IOException {
@@ -118,6 +125,11 @@ public interface Fleet {
      */
     Machine rent(PeerId provider, Consumer<String> say) throws IOException;
 
+    /** The same, unless the price has risen beyond what the job has reckoned with. For a fleet whose prices change. */
+    default Machine rent(PeerId provider, long microsMax, Consumer<String> say) throws IOException {
+        return rent(provider, say);
+    }
+
     /** The machines that an earlier life of this node has rented for the job and that still run. */
     List<Machine> present();
 
@@ -126,7 +138,7 @@ public interface Fleet {
 
     /** What the job has cost so far. */
     default Cost cost() {
-        return new Cost(spentMicros(), true);
+        return new Cost(spentMicros(), true, Map.of());
     }
 
     /** The time since 1970 on the clock by which rentals end. */

@@ -1,67 +1,26 @@
 package io.omerta.node.swarm;
 
-import java.io.IOException;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
-/** Gives the machines of a detached job all that is left to do, and sees to it that each is paid for without this node. */
+/** Sees to it that each VM of a detached job is paid for without this node. */
 final class Handover {
     /** Half a minute and more: meters are asked every ten seconds, and those of a large job take a few more machines each time. */
     private static final int PATIENCE_TICKS = 70;
 
-    private final TaskBook book;
-    private final TaskScript script;
     private final Consumer<String> say;
-    private final Set<String> haveTasks = ConcurrentHashMap.newKeySet();
     private final Set<String> goOn = ConcurrentHashMap.newKeySet();
     private final Set<String> needNode = ConcurrentHashMap.newKeySet();
     private long patientUntil = Long.MAX_VALUE;
 
-    Handover(TaskBook book, TaskScript script, Consumer<String> say) {
-        this.book = book;
-        this.script = script;
+    Handover(Consumer<String> say) {
         this.say = say;
     }
 
-    /** Sends a VM the files that an attempt needs. */
-    interface Staging {
-        void stage(Fleet.Machine machine, Attempt attempt) throws IOException;
-    }
-
     /** To be called by one thread, again and again while no more machines are to come. */
-    void look(List<Fleet.Machine> machines, long tick, Staging staging) throws IOException {
-        leave(machines, tick);
-        deal(machines.stream().filter(machine -> !machine.isSilent()).toList(), staging);
-    }
-
-    private void deal(List<Fleet.Machine> machines, Staging staging) throws IOException {
-        if (book.waiting() > 0) {
-            machines.forEach(machine -> haveTasks.remove(machine.id()));
-        }
-        List<Fleet.Machine> lacking = machines.stream()
-                .filter(machine -> !haveTasks.contains(machine.id()))
-                .toList();
-        if (lacking.isEmpty()) {
-            return;
-        }
-        Map<String, List<Attempt>> dealt =
-                book.deal(lacking.stream().map(Fleet.Machine::id).toList());
-        for (Fleet.Machine machine : lacking) {
-            List<Attempt> attempts = dealt.get(machine.id());
-            if (attempts != null) {
-                for (Attempt attempt : attempts) {
-                    staging.stage(machine, attempt);
-                }
-                int unused = machine.run(script.queue(attempts), output -> {});
-                haveTasks.add(machine.id());
-            }
-        }
-    }
-
-    private void leave(List<Fleet.Machine> machines, long tick) {
+    void look(List<Fleet.Machine> machines, long tick) {
         boolean isWaiting = false;
         for (Fleet.Machine machine : machines) {
             Fleet.Leave leave = goOn.contains(machine.id()) ? Fleet.Leave.GOES_ON : machine.leave();
@@ -89,15 +48,13 @@ final class Handover {
         }
     }
 
-    /** Whether the machines have all tasks, and it has been told of each that it needs this node, if it does. For any thread. */
-    boolean isOver() {
-        return book.waiting() == 0
-                && book.machines().stream()
-                        .allMatch(id -> haveTasks.contains(id) && (goOn.contains(id) || needNode.contains(id)));
+    /** Whether a VM goes on alone, or the owner has been told that it does not. For any thread. */
+    boolean isDecided(String vm) {
+        return goesOn(vm) || needNode.contains(vm);
     }
 
-    /** Whether the job is done without this node. For any thread. */
-    boolean isAlone() {
-        return isOver() && goOn.containsAll(book.machines());
+    /** Whether a VM is paid for without this node. For any thread. */
+    boolean goesOn(String vm) {
+        return goOn.contains(vm);
     }
 }

@@ -1,23 +1,32 @@
 package io.omerta.node.swarm;
 
-import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.protocol.job.JobAction;
+import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.job.JobSettings;
+import io.omerta.protocol.job.JobStatus;
+import io.omerta.protocol.job.Scheduler;
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.Deque;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
- * A job that is being done: one thread rents machines while there are tasks for them, and each machine has a thread that gives it task
- * after task. For use by several threads.
+ * Drives the {@link Scheduler} of one job: reports events to it one at a time, and performs its actions in order. Whatever waits for the
+ * network has a thread of its own. For use by several threads.
  */
 public final class Job implements AutoCloseable {
     /** How a job stands, for its owner. */
@@ -55,131 +64,264 @@ public final class Job implements AutoCloseable {
             long linesEver,
             List<String> lines) {}
 
-    /** Between two questions for offers while there is none. */
-    private static final int PLACES_TICKS = 6;
-
-    private static final long PENNILESS_NANOS = 120_000_000_000L;
     static final int FAILURES_MAX = 5;
-    private static final int LINES_MAX = 500;
     static final String ENDED_FILE = "ended";
 
     private final JobOrder order;
-    private final Path folder;
-    private final Path results;
-    private final TaskBook book;
-    private final TaskFiles files;
-    private final RentalTimes times;
-    private final Worker.Shared shared;
     private final Fleet fleet;
-    private final Silences silences;
-    private final Handover handover;
-    private final long tickMillis;
-    private final Map<String, Fleet.Machine> machines = new LinkedHashMap<>();
-    private final List<Fleet.Place> renting = new ArrayList<>();
-    private final ProviderChoice providers;
-    private final Deque<String> lines = new ArrayDeque<>();
-    private final List<Thread> threads = new ArrayList<>();
-    private final long begunAt = System.nanoTime();
-    private long linesEver;
-    private String waitingFor = "";
-    private int machinesMax;
-    private long placesAt = System.nanoTime();
-    private long pennilessSince;
+    private final ProviderRecords records;
+    private final JobStore store;
+    private final JobSettings settings;
+    private final Scheduler scheduler;
+    private final JobMarket market;
+    private final Worker.Shared shared;
+    private final Handover handover = new Handover(this::tell);
+    private final EventLog log = new EventLog();
+    private final JobLines lines = new JobLines();
+    private final ExecutorService threads = Executors.newCachedThreadPool(this::newThread);
+    private final Map<String, Worker> workers = new LinkedHashMap<>();
+    private final Set<String> cannotUnpack = new HashSet<>();
 
-    /** What was last said of a machine that is being rented: on a slow line the first takes minutes. */
-    private volatile String step = "";
+    /** Actions that wait because the disk has refused an earlier one. */
+    private final Deque<JobAction> pending = new ArrayDeque<>();
 
+    /** A job that is opened after its end only completes its results, and rates no provider again. */
+    private final boolean wasOver;
+
+    private String diskProblem = "";
+    private boolean unwanted;
     private volatile boolean closed;
-    private volatile boolean unwanted;
 
-    private Job(JobOrder order, Path folder, Fleet fleet, long tickMillis) throws IOException {
+    private Job(JobOrder order, Path folder, Fleet fleet, ProviderRecords records, long tickMillis) throws IOException {
         this.order = order;
-        this.folder = folder;
-        this.results = Files.createDirectories(folder.resolve("results"));
-        this.book = new TaskBook(order.count(), order.tries(), folder.resolve("tasks"));
-        TaskScript script = new TaskScript(order);
-        this.files = new TaskFiles(order, new JobFolder(results));
-        this.times = new RentalTimes(order, fleet::nowMillis, this::tell);
-        this.providers = new ProviderChoice(tickMillis);
-        this.machinesMax = isPool() ? 0 : order.machines();
         this.fleet = fleet;
-        this.silences = new Silences(fleet, this::tell);
-        this.handover = new Handover(book, script, this::tell);
-        this.tickMillis = tickMillis;
-        this.shared = new Worker.Shared(order.plan(), book, script, files, silences, times, tickMillis);
-        this.unwanted = Files.exists(folder.resolve(ENDED_FILE));
+        this.records = records;
+        this.store = new JobStore(order, folder);
+        this.unwanted = store.isEnded();
+        this.wasOver = unwanted || store.finished() == order.count();
+        this.settings = order.settings(store.isPool(), order.policy().verify() > 0 ? store.seed() : 0, tickMillis);
+        this.scheduler = new Scheduler(settings, store.book().states());
+        this.market = new JobMarket(this, fleet, records);
+        this.shared = new Worker.Shared(
+                fleet,
+                new TaskScript(order),
+                new TaskFiles(order, store.files()),
+                new AttemptResults(store.files()),
+                new Silences(fleet, this::tell),
+                tickMillis);
     }
 
     /**
-     * Begins a job, or goes on with one of an earlier life.
+     * Starts a job, or resumes a stored one.
      *
-     * @param folder of the job, where its results are to be, too
-     * @param tickMillis how often it looks after its machines
+     * @param folder of the job, which also takes its results
+     * @param tickMillis how often it looks after its VMs
      */
-    static Job start(JobOrder order, Path folder, Fleet fleet, long tickMillis) throws IOException {
-        Job job = new Job(order, folder, fleet, tickMillis);
-        if (job.isOver()) {
-            fleet.present().forEach(Fleet.Machine::release); // the earlier life may not have got so far
-        } else {
-            job.run(job::lead, "swarm " + order.id());
-        }
+    static Job start(JobOrder order, Path folder, Fleet fleet, ProviderRecords records, long tickMillis)
+            throws IOException {
+        Job job = new Job(order, folder, fleet, records, tickMillis);
+        job.open(folder);
         return job;
     }
 
-    private synchronized void run(Runnable task, String name) {
-        threads.removeIf(thread -> !thread.isAlive());
-        Thread thread = new Thread(task, name);
+    /** The same for a job that shares its providers' records with no other. */
+    static Job start(JobOrder order, Path folder, Fleet fleet, long tickMillis) throws IOException {
+        return start(order, folder, fleet, new ProviderRecords(folder.resolve("providers"), line -> {}), tickMillis);
+    }
+
+    private synchronized void open(Path folder) {
+        if (wasOver) {
+            fleet.present().forEach(Fleet.Machine::release); // the node may have stopped before it could
+            report(new JobEvent.Opened(List.of()));
+            report(new JobEvent.Cancelled());
+            return;
+        }
+        log.open(folder, new EventLog.Header(settings, store.book().states()));
+        report(new JobEvent.Opened(fleet.present().stream().map(this::add).toList()));
+        threads.execute(this::lead);
+    }
+
+    Thread newThread(Runnable task) {
+        Thread thread = new Thread(task, "swarm " + order.id());
         thread.setDaemon(true);
-        threads.add(thread);
-        thread.start();
+        return thread;
     }
 
-    private boolean isOver() {
-        return closed || unwanted || book.isDone();
+    private JobEvent.Rented add(Fleet.Machine machine) {
+        Worker worker = new Worker(this, shared, machine);
+        workers.put(machine.id(), worker);
+        store.book().count(ProviderTally.Entry.rented(worker.provider()));
+        threads.execute(worker::work);
+        return new JobEvent.Rented(machine.id(), worker.provider());
     }
 
-    /** Whether the job still uses a VM. */
-    synchronized boolean wants(Fleet.Machine machine) {
-        return !closed && !unwanted && machines.containsKey(machine.id());
+    private void lead() {
+        long begunNanos = System.nanoTime();
+        do {
+            try {
+                long tick = TimeUnit.NANOSECONDS.toMillis(System.nanoTime() - begunNanos) / shared.tickMillis();
+                look(tick);
+            } catch (IOException | RuntimeException e) {
+                tell(String.valueOf(e.getMessage()));
+            }
+        } while (pause(shared.tickMillis()) && (state() == State.RUNNING || !isSaved()));
     }
 
-    /** Whether it belongs to a {@link Pool}. */
-    public boolean isPool() {
-        return Files.exists(folder.resolve(Pool.MARK_FILE));
-    }
-
-    /** The VM of each running task. */
-    Map<Integer, String> placement() {
-        return book.placement();
-    }
-
-    /** Changes the number of VMs. Of a surplus, those are released first that are not to be kept. */
-    void resize(int size, Set<String> keep) throws IOException {
-        List<Fleet.Machine> surplus;
+    private void look(long tick) throws IOException {
+        List<Worker> present;
+        boolean isGrowing;
         synchronized (this) {
-            machinesMax = size;
-            surplus = machines.values().stream()
-                    .sorted(Comparator.comparing(machine -> !keep.contains(machine.id())))
-                    .skip(size)
-                    .toList();
-            surplus.forEach(machine -> machines.remove(machine.id()));
+            drain();
+            if (isSaved()) {
+                List.copyOf(workers.values())
+                        .forEach(worker -> worker.watch().changes().forEach(this::report));
+                report(new JobEvent.Tick(fleet.spentMicros()));
+            }
+            present = List.copyOf(workers.values());
+            isGrowing = scheduler.status().renting() > 0;
         }
-        surplus.forEach(Fleet.Machine::release);
-        for (Fleet.Machine machine : surplus) {
-            book.lost(machine.id());
+        shared.silences().look(present.stream().map(Worker::machine).toList(), tick);
+        List<Worker> usable = new ArrayList<>();
+        for (Worker worker : present) {
+            if (shared.silences().trouble(worker.machine()).isEmpty()) {
+                usable.add(worker);
+            } else {
+                worker.machine().interrupt();
+            }
+        }
+        if (order.away() && !isGrowing) {
+            handover.look(usable.stream().map(Worker::machine).toList(), tick);
+            usable.stream().filter(worker -> !worker.machine().isSilent()).forEach(Worker::handOver);
         }
     }
 
-    private synchronized boolean needsMore() {
-        return !isOver() && machines.size() < machinesMax;
+    synchronized void report(JobEvent event) {
+        if (closed) {
+            return;
+        }
+        long nowMillis = fleet.nowMillis();
+        List<JobAction> actions = scheduler.on(nowMillis, event);
+        log.add(new EventLog.Step(nowMillis, event, actions));
+        for (JobAction action : actions) {
+            if (action instanceof JobAction.Save save) {
+                store.book().save(save.state()); // all before the first other action, so that one sync serves them
+            } else if (!wasOver || action instanceof JobAction.Finish) {
+                pending.add(action);
+            }
+        }
+        drain();
+        if (state() != State.RUNNING) {
+            log.close();
+        }
+    }
+
+    private void drain() {
+        try {
+            for (store.book().sync();
+                    !closed && !pending.isEmpty();
+                    store.book().sync()) {
+                perform(pending.getFirst());
+                pending.removeFirst();
+            }
+            diskProblem = "";
+        } catch (IOException e) {
+            diskProblem = "the job waits until its progress can be saved: " + FileTrouble.describe(e);
+        }
+    }
+
+    private void perform(JobAction action) throws IOException {
+        if (action instanceof JobAction.AskOffers) {
+            threads.execute(market::askOffers);
+        } else if (action instanceof JobAction.Rent rent) {
+            threads.execute(() -> market.rent(rent));
+        } else if (action instanceof JobAction.Extend extend) {
+            at(extend.vm(), worker -> worker.watch().extend(extend.seconds()));
+        } else if (action instanceof JobAction.Release release) {
+            at(release.vm(), this::release);
+        } else if (action instanceof JobAction.Start start) {
+            store.prepare(start);
+            at(start.vm(), worker -> worker.start(new Attempt(start.task(), start.attempt()), start.checkpoint()));
+        } else if (action instanceof JobAction.Stop stop) {
+            at(stop.vm(), worker -> worker.stop(new Attempt(stop.task(), stop.attempt())));
+        } else if (action instanceof JobAction.Withdraw back) {
+            at(back.vm(), worker -> worker.withdraw(new Attempt(back.task(), back.attempt())));
+        } else if (action instanceof JobAction.Finish finish) {
+            if (finish.result().succeeded()) {
+                shared.files().tidy(finish.task());
+            }
+            store.finish(finish.task(), finish.result());
+        } else if (action instanceof JobAction.Rate rate) {
+            records.add(rate.provider(), rate.change());
+            if (rate.change().wrongResults() > 0) {
+                store.book()
+                        .count(ProviderTally.Entry.outvoted(
+                                rate.provider(), rate.change().wrongResults()));
+            }
+        } else if (action instanceof JobAction.Say say) {
+            tell(say.line());
+        } else if (action instanceof JobAction.OutOfMoney) {
+            store.markEnded();
+            unwanted = true;
+            tell("the rest of the spending limit pays for no VM"
+                    + (isPool()
+                            ? ""
+                            : "; to run the remaining tasks: omerta swarm retry " + order.id() + " --sum CREDITS"));
+        }
+    }
+
+    private void at(String vm, Consumer<Worker> action) {
+        Optional.ofNullable(workers.get(vm)).ifPresent(action);
+    }
+
+    private void release(Worker worker) {
+        worker.close();
+        worker.machine().release();
+        workers.remove(worker.machine().id());
+    }
+
+    synchronized void rented(Fleet.Machine machine) {
+        if (!closed) {
+            report(add(machine));
+            at(machine.id(), worker -> worker.watch().changes().forEach(this::report));
+        }
+    }
+
+    synchronized void ended(Worker worker, JobEvent.Ended end) {
+        if (worker.has(new Attempt(end.task(), end.attempt()))) {
+            worker.watch().changes().forEach(this::report); // a VM that has just died must not get the next task
+            store.book().count(ProviderTally.Entry.of(worker.provider(), end));
+            report(end);
+        }
+    }
+
+    synchronized void lost(Worker worker, String why) {
+        if (worker.isBusy()) {
+            store.book().count(ProviderTally.Entry.lost(worker.provider()));
+        }
+        report(new JobEvent.Lost(worker.machine().id(), why));
+    }
+
+    /** Inputs that no provider can unpack are bad input, which ends the job. */
+    synchronized void cannotUnpack(String provider, String why) throws IOException {
+        tell(why);
+        cannotUnpack.add(provider);
+        if (cannotUnpack.containsAll(market.offering())
+                && workers.values().stream().map(Worker::provider).allMatch(cannotUnpack::contains)) {
+            end();
+        }
+    }
+
+    /** Whether all that was reported is on the disk. */
+    synchronized boolean isSaved() {
+        return diskProblem.isEmpty();
+    }
+
+    synchronized boolean wantsVms() {
+        return !closed && scheduler.status().wantsVms();
     }
 
     synchronized void tell(String line) {
-        lines.addLast(line);
-        linesEver++;
-        if (lines.size() > LINES_MAX) {
-            lines.removeFirst();
-        }
+        lines.add(line);
     }
 
     /** Waits; gives false if the thread is to end. */
@@ -193,198 +335,19 @@ public final class Job implements AutoCloseable {
         }
     }
 
-    private void lead() {
-        boolean resumed = false;
-        while (!isOver()) {
-            try {
-                if (!resumed) {
-                    resume();
-                    resumed = true;
-                }
-                look();
-            } catch (IOException | RuntimeException e) {
-                tell(String.valueOf(e.getMessage()));
-            }
-            if (!pause(tickMillis)) {
-                return;
-            }
-        }
+    /** Whether it belongs to a {@link Pool}. */
+    public boolean isPool() {
+        return store.isPool();
     }
 
-    /** Goes on with the machines that an earlier life has rented. */
-    private void resume() throws IOException {
-        List<Fleet.Machine> present = fleet.present();
-        for (String machine : book.machines()) {
-            if (present.stream().noneMatch(each -> each.id().equals(machine))) {
-                lose(machine, "it is over");
-            }
-        }
-        for (Fleet.Machine machine : present) {
-            tell("resuming with the VM " + machine.id());
-            add(machine);
-            run(() -> work(machine), "swarm VM " + machine.id());
-        }
+    /** The VM of each running task. */
+    synchronized Map<Integer, String> placement() {
+        return scheduler.placement();
     }
 
-    private synchronized void add(Fleet.Machine machine) {
-        machines.put(machine.id(), machine);
-    }
-
-    private void look() throws IOException {
-        List<Fleet.Machine> present;
-        int wanted;
-        synchronized (this) {
-            present = present();
-            wanted = Math.min(machinesMax - machines.size() - renting.size(), book.waiting() - renting.size());
-        }
-        silences.look(present, tick());
-        present.stream().filter(machine -> !silences.trouble(machine).isEmpty()).forEach(Fleet.Machine::interrupt);
-        times.look(present, this::freeMicros);
-        boolean cannotGrow = wanted <= 0;
-        if (wanted > 0 && System.nanoTime() - placesAt >= 0) {
-            int begun = rentMore(wanted);
-            cannotGrow = begun == 0;
-            placesAt = System.nanoTime() + (begun == 0 ? ticks(PLACES_TICKS) : 0);
-        }
-        if (order.away() && cannotGrow) {
-            handover.look(
-                    allMachines().stream()
-                            .filter(machine -> silences.trouble(machine).isEmpty())
-                            .toList(),
-                    tick(),
-                    files::stage);
-        }
-    }
-
-    /** None while more are being rented, or inputs are being sent. */
-    private synchronized List<Fleet.Machine> allMachines() {
-        return renting.isEmpty() && machines.values().stream().allMatch(files::isReady) ? present() : List.of();
-    }
-
-    /** What is left of the spending limit after all that VMs may still cost. */
-    private long freeMicros() {
-        long promised;
-        synchronized (this) {
-            promised = renting.stream().mapToLong(Fleet.Place::micros).sum();
-        }
-        return order.microsMax() - promised - times.pendingMicros(present()) - fleet.spentMicros();
-    }
-
-    /** Begins to rent up to so many machines, where the job has the fewest; gives how many. */
-    private int rentMore(int wanted) throws IOException {
-        List<Fleet.Place> places = fleet.places();
-        long free = freeMicros();
-        int begun = 0;
-        synchronized (this) {
-            waitingFor = providers.whyNone(places);
-            for (; begun < wanted; begun++) {
-                Fleet.Place place = providers.best(places, Math.max(0, free), renting, present());
-                if (place == null) {
-                    if (providers.best(places, Long.MAX_VALUE, renting, present()) != null) {
-                        waitingFor = "another VM may cost more than is left of the spending limit, since all"
-                                + " of its --time counts";
-                        endIfPenniless();
-                    }
-                    break;
-                }
-                free -= place.micros();
-                renting.add(place);
-                run(() -> rent(place), "swarm rents");
-                waitingFor = "";
-            }
-        }
-        return begun;
-    }
-
-    private long tick() {
-        return (System.nanoTime() - begunAt) / ticks(1);
-    }
-
-    private long ticks(int count) {
-        return TimeUnit.MILLISECONDS.toNanos(count * tickMillis);
-    }
-
-    /** Bills that are still open may leave something of the sum. */
-    private void endIfPenniless() throws IOException {
-        if (!machines.isEmpty() || !renting.isEmpty()) {
-            pennilessSince = 0;
-        } else if (pennilessSince == 0) {
-            pennilessSince = System.nanoTime();
-        } else if (System.nanoTime() - pennilessSince > PENNILESS_NANOS) {
-            tell("the rest of the spending limit pays for no VM"
-                    + (isPool()
-                            ? ""
-                            : "; to run the remaining tasks: omerta swarm retry " + order.id() + " --sum CREDITS"));
-            end();
-        }
-    }
-
-    private void rent(Fleet.Place place) {
-        String name = ShortPeerId.of(place.provider()).hex();
-        Fleet.Machine machine;
-        try {
-            machine = fleet.rent(place.provider(), line -> {
-                if (!needsMore()) {
-                    throw new UncheckedIOException(new IOException("it is no longer needed"));
-                }
-                step = name + ": " + line;
-            });
-        } catch (IOException | RuntimeException e) {
-            synchronized (this) {
-                renting.remove(place);
-                if (needsMore()) {
-                    providers.notRented(place.provider(), e);
-                    tell(name + ": no VM: " + e.getMessage());
-                }
-            }
-            return;
-        }
-        synchronized (this) {
-            renting.remove(place);
-            providers.rented();
-            pennilessSince = 0;
-            if (machines.size() < machinesMax) {
-                add(machine);
-            }
-        }
-        tell(name + ": the VM " + machine.id() + " is ready");
-        work(machine);
-    }
-
-    /** Gives a machine one task after another, until none is left, or it is lost. */
-    private void work(Fleet.Machine machine) {
-        try {
-            new Worker(this, shared, machine).work();
-        } catch (IOException e) {
-            tell("the job's progress cannot be saved: " + e.getMessage());
-        } finally {
-            if (!closed) {
-                machine.release();
-            }
-            synchronized (this) {
-                machines.remove(machine.id());
-            }
-        }
-    }
-
-    void giveUp(Fleet.Machine machine, String why) throws IOException {
-        synchronized (this) {
-            providers.backOff(machine.provider());
-        }
-        lose(machine.id(), why);
-    }
-
-    private void lose(String machine, String why) throws IOException {
-        List<Attempt> begun = book.lost(machine);
-        tell("the VM " + machine + " is lost: " + why
-                + (begun.isEmpty()
-                        ? ""
-                        : "; restarting elsewhere: task "
-                                + String.join(
-                                        ", ",
-                                        begun.stream()
-                                                .map(each -> "" + each.task())
-                                                .toList())));
+    /** Changes the number of VMs. Of a surplus, those are released first that are not to be kept. */
+    void resize(int size, Set<String> keep) {
+        report(new JobEvent.Resized(size, List.copyOf(keep)));
     }
 
     /** What is to be done. */
@@ -394,7 +357,7 @@ public final class Job implements AutoCloseable {
 
     /** Where the output and the error of each task are: {@code 0.out}, {@code 0.err} and so on. */
     public Path results() {
-        return results;
+        return store.files().results();
     }
 
     /** The sum of its receipts. */
@@ -402,26 +365,25 @@ public final class Job implements AutoCloseable {
         return fleet.cost();
     }
 
+    public synchronized List<ProviderSummary> providers() {
+        return store.book().providers();
+    }
+
     /** Whether it has no VM and is renting none. */
-    boolean isIdle() {
-        synchronized (this) {
-            if (!machines.isEmpty() || !renting.isEmpty()) {
-                return false;
-            }
-        }
-        return fleet.present().isEmpty();
+    synchronized boolean isIdle() {
+        return workers.isEmpty()
+                && scheduler.status().renting() == 0
+                && fleet.present().isEmpty();
     }
 
     /** Closes a job that is over, so that its next start repeats the tasks that have not succeeded. */
-    void closeForRetry() throws IOException {
-        closed = true;
-        book.retry();
-        Files.deleteIfExists(folder.resolve(ENDED_FILE));
+    synchronized void closeForRetry() throws IOException {
+        store.reopen();
         close();
     }
 
-    public State state() {
-        return book.isDone() ? State.DONE : unwanted ? State.ENDED : State.RUNNING;
+    public synchronized State state() {
+        return store.finished() == order.count() ? State.DONE : unwanted ? State.ENDED : State.RUNNING;
     }
 
     /**
@@ -431,52 +393,64 @@ public final class Job implements AutoCloseable {
      * @param linesFrom how many lines are
      */
     public synchronized View view(int endsFrom, long linesFrom) {
-        long skipped = Math.max(0, linesFrom - (linesEver - lines.size()));
+        JobStatus status = scheduler.status();
+        List<Worker> busy = workers.values().stream().filter(Worker::isBusy).toList();
+        boolean isHandedOver = order.away()
+                && isSaved()
+                && status.waiting() == 0
+                && status.vms() == workers.size()
+                && busy.stream()
+                        .allMatch(worker -> worker.isHandedOver()
+                                && handover.isDecided(worker.machine().id()));
         return new View(
                 state(),
                 order.count(),
-                book.waiting(),
-                book.running(),
-                machines.size(),
-                renting.size(),
-                whyNoMore(),
-                order.away() && handover.isOver(),
-                order.away() && handover.isAlone(),
+                status.waiting(),
+                status.running(),
+                status.vms(),
+                status.renting(),
+                state() == State.RUNNING ? waitingFor(status) : "",
+                isHandedOver,
+                isHandedOver
+                        && busy.stream()
+                                .allMatch(worker ->
+                                        handover.goesOn(worker.machine().id())),
                 fleet.spentMicros(),
-                book.ends(endsFrom),
-                linesEver,
-                lines.stream().skip(skipped).toList());
+                store.ends(endsFrom),
+                lines.ever(),
+                lines.from(linesFrom));
     }
 
-    private String whyNoMore() {
-        if (machines.isEmpty() && !renting.isEmpty() && !step.isEmpty()) {
-            return step;
-        }
-        return book.waiting() > renting.size() && machines.size() + renting.size() < machinesMax ? waitingFor : "";
+    private String waitingFor(JobStatus status) {
+        return Stream.of(
+                        diskProblem,
+                        shared.files().uploads(),
+                        status.held() == 0 ? "" : "results held until the last check: " + status.held(),
+                        status.vms() == 0 && status.renting() > 0 ? market.step() : status.waitingFor())
+                .filter(part -> !part.isEmpty())
+                .collect(Collectors.joining("; "));
     }
 
     /** Ends it: its machines are given back, and what they have not finished is lost. */
-    public void end() throws IOException {
+    public synchronized void end() throws IOException {
         if (state() == State.RUNNING) {
-            Files.write(folder.resolve(ENDED_FILE), new byte[0]);
+            store.markEnded();
             unwanted = true;
-            // Not left to their threads: one that is just beginning a task would not notice before that is over.
-            present().forEach(Fleet.Machine::release);
+            report(new JobEvent.Cancelled());
+            List.copyOf(workers.values()).forEach(this::release); // even if a full disk holds the actions up
         }
     }
 
-    private synchronized List<Fleet.Machine> present() {
-        return List.copyOf(machines.values());
-    }
-
-    /** Stops looking after it; its machines go on, and so does the job in the next life. */
+    /** Stops looking after it; its machines go on, and so does the job when the node starts again. */
     @Override
-    public void close() throws IOException {
+    public synchronized void close() throws IOException {
         closed = true;
-        present().forEach(Fleet.Machine::interrupt);
-        synchronized (this) {
-            threads.forEach(Thread::interrupt);
+        for (Worker worker : workers.values()) {
+            worker.close();
+            worker.machine().interrupt();
         }
-        book.close();
+        threads.shutdownNow();
+        log.close();
+        store.close();
     }
 }

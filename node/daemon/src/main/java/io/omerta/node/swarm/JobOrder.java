@@ -4,8 +4,12 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.file.DurableFile;
+import io.omerta.protocol.job.JobSettings;
+import io.omerta.protocol.job.JobSettings.Option;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * What somebody wants to be done many times.
@@ -32,9 +36,12 @@ public record JobOrder(
         boolean away,
         JsonNode machine,
         long sinceMillis,
-        TaskPlan plan) {
+        TaskPlan plan,
+        JobPolicy policy) {
     /** More would not fit into memory with all that is known of each. */
     public static final int COUNT_MAX = 100_000;
+
+    public static final int DEFAULT_TRIES = JobSettings.DEFAULT_TRIES;
 
     private static final JsonMapper JSON = new JsonMapper();
     static final int MACHINES_MAX = 200;
@@ -48,6 +55,22 @@ public record JobOrder(
         require(
                 plan.arguments().isEmpty() || plan.arguments().size() == count,
                 "--count is " + count + ", but there are " + plan.arguments().size() + " arguments; leave --count out");
+    }
+
+    /** A job with fixed tries and without repeats. */
+    public JobOrder(
+            String id,
+            int count,
+            String command,
+            String each,
+            int machines,
+            int tries,
+            long microsMax,
+            boolean away,
+            JsonNode machine,
+            long sinceMillis,
+            TaskPlan plan) {
+        this(id, count, command, each, machines, tries, microsMax, away, machine, sinceMillis, plan, JobPolicy.NONE);
     }
 
     /** A job of bare commands. */
@@ -66,13 +89,50 @@ public record JobOrder(
     }
 
     JobOrder withLimit(long micros) {
-        return new JobOrder(id, count, command, each, machines, tries, micros, away, machine, sinceMillis, plan);
+        return new JobOrder(
+                id, count, command, each, machines, tries, micros, away, machine, sinceMillis, plan, policy);
+    }
+
+    /** The order as the scheduler takes it. A pool starts without VMs, and judges the exits of its command itself. */
+    JobSettings settings(boolean isPool, long seed, long tickMillis) {
+        List<Option> options = Stream.of(Option.values())
+                .filter(option -> switch (option) {
+                    case REROUTE -> !isPool;
+                    case SPARE_TRIES -> policy.defaultTries();
+                    case REPEAT_FAILED -> policy.repeatFailed();
+                    case REPEAT_SLOW -> policy.repeatSlow();
+                    case EXTEND -> microsMax < Long.MAX_VALUE || plan.taskSeconds() > 0;
+                    case DETACH -> away;
+                    case QUEUE -> policy.queue();
+                })
+                .toList();
+        return new JobSettings(
+                count,
+                isPool ? 0 : machines,
+                tries,
+                microsMax,
+                machine.path("seconds").asLong(3_600),
+                policy.verify(),
+                seed,
+                tickMillis,
+                options);
     }
 
     private static void require(boolean condition, String otherwise) {
         if (!condition) {
             throw new IllegalArgumentException(otherwise);
         }
+    }
+
+    /** A task's line of {@code --args-from}, or an empty text. */
+    public String argument(int task) {
+        return plan.arguments().isEmpty() ? "" : plan.arguments().get(task);
+    }
+
+    /** Whether the argument is appended to a script in which it may not reach the command that is meant. */
+    public static boolean mayMisplaceArgument(String line) {
+        String unquoted = line.strip().replaceAll("(?s)\\\\.|'[^']*'|\"[^\"]*\"", "_");
+        return !line.contains("OMERTA_ARG") && (line.endsWith("\n") || unquoted.matches("(?s).*(\n|(^|[\\s;])#).*"));
     }
 
     /** The shell's line of a task. */
@@ -94,6 +154,7 @@ public record JobOrder(
                 .put("since_millis", sinceMillis);
         json.set("machine", machine);
         json.set("plan", plan.toJson());
+        json.set("policy", policy.toJson());
         DurableFile.writePrivate(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json));
     }
 
@@ -111,7 +172,8 @@ public record JobOrder(
                     json.path("away").asBoolean(),
                     json.path("machine"),
                     json.path("since_millis").asLong(),
-                    TaskPlan.of(json.path("plan")));
+                    TaskPlan.of(json.path("plan")),
+                    JobPolicy.of(json.path("policy")));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + ": not a valid job: " + e.getMessage(), e);
         }

@@ -1,6 +1,8 @@
 package io.omerta.node.swarm;
 
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.protocol.job.JobSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 /** The jobs of a node, each in its folder; those that are not over go on when the node begins. For use by several threads. */
 public final class Jobs implements AutoCloseable {
     private static final String ORDER = "job.json";
-    private static final long TICK_MILLIS = 500;
+    private static final long TICK_MILLIS = JobSettings.TICK_MILLIS;
     private static final int RELEASE_TICKS = 40;
 
     /** For how long the results of what is over are kept. */
@@ -24,9 +26,11 @@ public final class Jobs implements AutoCloseable {
 
     private final Path folder;
     private final Function<JobOrder, Fleet> fleets;
+    private final ProviderRecords records;
     private final Map<String, Job> jobs = new ConcurrentSkipListMap<>();
 
-    private Jobs(Path folder, Function<JobOrder, Fleet> fleets) {
+    private Jobs(Path folder, Function<JobOrder, Fleet> fleets, ProviderRecords records) {
+        this.records = records;
         this.folder = folder;
         this.fleets = fleets;
     }
@@ -38,7 +42,14 @@ public final class Jobs implements AutoCloseable {
      * @param log is told which job cannot be read
      */
     public static Jobs open(Path folder, Function<JobOrder, Fleet> fleets, Consumer<String> log) throws IOException {
-        Jobs all = new Jobs(Files.createDirectories(folder), fleets);
+        return open(folder, fleets, new ProviderRecords(folder.resolve("providers"), log), log);
+    }
+
+    /** The same with the records that the node's other rentals use. */
+    public static Jobs open(
+            Path folder, Function<JobOrder, Fleet> fleets, ProviderRecords records, Consumer<String> log)
+            throws IOException {
+        Jobs all = new Jobs(Files.createDirectories(folder), fleets, records);
         try (Stream<Path> files = Files.list(folder)) {
             for (Path each : files.filter(Files::isDirectory).toList()) {
                 try {
@@ -48,7 +59,7 @@ public final class Jobs implements AutoCloseable {
                     }
                     Job job = all.start(order, each);
                     if (job.state() != Job.State.RUNNING
-                            && System.currentTimeMillis() - order.sinceMillis() > KEPT_MILLIS) {
+                            && System.currentTimeMillis() - lastActiveMillis(order, each) > KEPT_MILLIS) {
                         all.forget(order.id());
                     }
                 } catch (IOException | RuntimeException e) {
@@ -59,13 +70,18 @@ public final class Jobs implements AutoCloseable {
         return all;
     }
 
+    /** A queued or retried job may finish weeks after it was submitted. */
+    private static long lastActiveMillis(JobOrder order, Path own) {
+        return Math.max(order.sinceMillis(), own.resolve("tasks").toFile().lastModified());
+    }
+
     /** Whether a folder has the job of an id, opened or not. */
     public static boolean isKept(Path folder, String id) {
         return Files.isDirectory(folder.resolve(id));
     }
 
     private Job start(JobOrder order, Path own) throws IOException {
-        Job job = Job.start(order, own, fleets.apply(order), TICK_MILLIS);
+        Job job = Job.start(order, own, fleets.apply(order), records, TICK_MILLIS);
         jobs.put(order.id(), job);
         return job;
     }
@@ -112,7 +128,16 @@ public final class Jobs implements AutoCloseable {
      * @param microsMax the spending limit, which includes what the job has cost so far
      * @throws IOException if the job is not over
      */
-    public synchronized Job retry(Job job, long microsMax) throws IOException {
+    public Job retry(Job job, long microsMax) throws IOException {
+        return retry(job, job.order().withLimit(microsMax), null);
+    }
+
+    /**
+     * The same under a changed order for the same tasks.
+     *
+     * @param inputs replace the job's; null keeps them
+     */
+    public synchronized Job retry(Job job, JobOrder order, @Nullable Path inputs) throws IOException {
         String id = job.order().id();
         if (job.isPool()) {
             throw new IOException("the job " + id + " is the worker pool of a program; run that program again");
@@ -125,7 +150,20 @@ public final class Jobs implements AutoCloseable {
                 throw new IOException("the job " + id + " is still releasing its VMs; try again in a minute");
             }
         }
-        JobOrder order = job.order().withLimit(microsMax);
+        for (TaskEnd end : job.view(0, Long.MAX_VALUE).ends()) {
+            if (end.succeeded()
+                    && !order.argument(end.task()).equals(job.order().argument(end.task()))) {
+                throw new IOException(
+                        "task " + end.task()
+                                + " has succeeded with another argument; change only those of failed tasks, or start a new job");
+            }
+        }
+        if (inputs != null) {
+            Path draft = folder.resolve(id).resolve("inputs" + DurableFile.DRAFT);
+            Files.deleteIfExists(draft);
+            JobFolder.link(inputs, draft);
+            DurableFile.commit(draft, new JobFolder(job.results()).inputs());
+        }
         order.write(folder.resolve(id).resolve(ORDER));
         job.closeForRetry();
         return start(order, folder.resolve(id));

@@ -1,18 +1,41 @@
 package io.omerta.node.swarm;
 
+import io.omerta.protocol.job.TaskResult;
+import io.omerta.protocol.job.TaskState;
+
 /**
  * How a task ended.
  *
  * @param machine the last one that had it
  * @param exitCode of its command; -1 if it has none
- * @param begun on how many machines it was begun, or may have been: all but the last were lost
+ * @param begun on how many machines it was begun, or may have been
  * @param givenUp whether nothing came of it
  * @param problem why it has failed apart from its exit code, such as a missing output; may be empty
+ * @param provider the short id of that machine's provider; empty if an earlier release has stored the task
  */
 public record TaskEnd(
-        int task, String machine, int exitCode, double seconds, int begun, boolean givenUp, String problem) {
+        int task,
+        String machine,
+        int exitCode,
+        double seconds,
+        int begun,
+        boolean givenUp,
+        String problem,
+        String provider) {
     public TaskEnd(int task, String machine, int exitCode, double seconds, int begun, boolean givenUp) {
-        this(task, machine, exitCode, seconds, begun, givenUp, "");
+        this(task, machine, exitCode, seconds, begun, givenUp, "", "");
+    }
+
+    static TaskEnd of(TaskState state, TaskResult end) {
+        return new TaskEnd(
+                state.task(),
+                end.vm(),
+                end.exitCode(),
+                end.millis() / 1e3,
+                state.begun(),
+                end.kind() == TaskResult.Kind.GIVEN_UP,
+                end.problem(),
+                end.provider());
     }
 
     boolean succeeded() {

@@ -1,193 +1,283 @@
 package io.omerta.node.swarm;
 
-import java.io.BufferedInputStream;
+import io.omerta.protocol.job.JobAction;
+import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.job.TaskResult;
 import java.io.IOException;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
-/** Gives one VM task after task and fetches what they produce, until none is left or the VM is lost. */
+/**
+ * Runs on one VM the attempts that the scheduler starts there, and reports what becomes of them and of the VM. One thread follows the
+ * first attempt; a second edits the VM's queue meanwhile. The job's lock may be held when this one is taken, never the reverse.
+ */
 final class Worker {
     private static final long AGAIN_MILLIS = 1_000;
-
-    /** Logs are fetched about every three seconds. */
-    private static final int LOOKS = 15;
-    /** A silent task is asked less often, down to every 15 seconds. */
-    private static final int SILENT_LOOKS = 75;
 
     /** So long before a VM ends, the files of its unfinished task are saved. */
     private static final long LAST_CALL_MILLIS = 30_000;
 
+    private static final int SETUP_EXIT_CODE = 125;
+
     /** What the workers of a job share. */
     record Shared(
-            TaskPlan plan,
-            TaskBook book,
+            Fleet fleet,
             TaskScript script,
             TaskFiles files,
+            AttemptResults results,
             Silences silences,
-            RentalTimes times,
             long tickMillis) {}
 
     private final Job job;
     private final Shared shared;
-    private final TaskBook book;
-    private final TaskFiles files;
     private final Fleet.Machine machine;
+    private final VmWatch watch;
+    private final ExecutorService edits;
+    private final Map<Attempt, JobAction.Checkpoint> queue = new LinkedHashMap<>();
+    private final Set<Attempt> withdrawing = new HashSet<>();
+    private @Nullable Attempt current;
 
-    /** How far the current attempt is. */
-    private static final class Progress {
-        final long beganNanos = System.nanoTime();
-        long checkpointNanos = beganNanos;
-        boolean wasRunning;
-        boolean hasNewLogs;
-        int looks = LOOKS;
-        boolean isSaved;
-        boolean hasEnded;
-        int checkpointFailures;
-        int exitCode;
-        double seconds;
-    }
+    /** How many attempts were started here, and how many of them the VM's own queue has. */
+    private long started;
+
+    private long handedOver;
+    private boolean isHandingOver;
+    private volatile boolean closed;
 
     Worker(Job job, Shared shared, Fleet.Machine machine) {
         this.job = job;
         this.shared = shared;
-        this.book = shared.book();
-        this.files = shared.files();
         this.machine = machine;
+        this.watch = new VmWatch(machine, shared.silences());
+        this.edits = Executors.newSingleThreadExecutor(job::newThread);
     }
 
-    void work() throws IOException {
-        boolean usable = true;
-        while (usable && job.wants(machine)) {
-            String why = shared.silences().trouble(machine);
-            if (!why.isEmpty()) { // before it takes a task, which would pay for it with a try
-                job.giveUp(machine, why);
-                return;
-            }
-            if (machine.isSilent() && book.wouldBegin(machine.id())) { // one that answers may take it meanwhile
-                usable = job.pause(shared.tickMillis());
-            } else if (shared.times().isTooShort(machine) && book.hasUsed(machine.id()) && book.retire(machine.id())) {
-                job.tell("the VM " + machine.id() + " is released: it has less time left than a task has needed");
-                return;
-            } else {
-                Attempt attempt = book.next(machine.id());
-                usable = attempt != null && finish(attempt);
-            }
+    Fleet.Machine machine() {
+        return machine;
+    }
+
+    VmWatch watch() {
+        return watch;
+    }
+
+    String provider() {
+        return ProviderRecords.id(machine.provider());
+    }
+
+    synchronized void start(Attempt attempt, JobAction.Checkpoint checkpoint) {
+        queue.put(attempt, checkpoint);
+        started++;
+        notifyAll();
+    }
+
+    synchronized void stop(Attempt attempt) {
+        queue.remove(attempt);
+        edits.execute(() -> cancel(attempt));
+    }
+
+    private void cancel(Attempt attempt) {
+        try {
+            int unused = machine.run(shared.script().cancel(attempt), output -> {});
+        } catch (IOException e) {
+            // It ends with its VM at the latest.
         }
     }
 
-    /** Follows an attempt to its end; returns false if the VM cannot be used any more. */
-    private boolean finish(Attempt attempt) throws IOException {
-        Progress progress = new Progress();
+    synchronized void withdraw(Attempt attempt) {
+        boolean mayBeUnbegun = queue.containsKey(attempt) && !attempt.equals(current) && withdrawing.add(attempt);
+        edits.execute(() -> {
+            boolean isWithdrawn = mayBeUnbegun && isWithdrawn(attempt);
+            job.report(new JobEvent.Withdrawn(machine.id(), attempt.task(), attempt.number(), isWithdrawn));
+            synchronized (this) {
+                withdrawing.remove(attempt);
+                if (isWithdrawn) {
+                    queue.remove(attempt);
+                }
+                notifyAll();
+            }
+        });
+    }
+
+    /** Asks until the VM answers: a command whose connection broke may have had its effect. */
+    private boolean isWithdrawn(Attempt attempt) {
         int failures = 0;
-        while (job.wants(machine)) {
+        do {
+            try {
+                return machine.run(shared.script().withdraw(attempt), output -> {}) == 0;
+            } catch (IOException e) {
+                failures += machine.isSilent() ? 0 : 1;
+            }
+        } while (!closed && failures < Job.FAILURES_MAX && job.pause(AGAIN_MILLIS));
+        return false;
+    }
+
+    /** Sends the VM its queue and the files for it, so that it works without this node. To be called until {@link #isHandedOver}. */
+    synchronized void handOver() {
+        if (closed || isHandingOver || isHandedOver()) {
+            return;
+        }
+        isHandingOver = true;
+        long upTo = started;
+        List<Attempt> attempts = List.copyOf(queue.keySet());
+        edits.execute(() -> {
+            boolean isSent = send(attempts);
+            synchronized (this) {
+                handedOver = isSent ? upTo : handedOver;
+                isHandingOver = false;
+            }
+        });
+    }
+
+    private boolean send(List<Attempt> attempts) {
+        try {
+            for (Attempt attempt : attempts) {
+                shared.files().stage(machine, attempt);
+            }
+            int unused = machine.run(shared.script().queue(attempts), output -> {});
+            return true;
+        } catch (IOException | RuntimeException e) {
+            if (job.pause(AGAIN_MILLIS) && !closed) {
+                job.tell("VM " + machine.id() + ": " + e.getMessage());
+            }
+            return false;
+        }
+    }
+
+    synchronized boolean isHandedOver() {
+        return handedOver == started;
+    }
+
+    synchronized boolean isBusy() {
+        return !queue.isEmpty();
+    }
+
+    synchronized boolean has(Attempt attempt) {
+        return !closed && queue.containsKey(attempt);
+    }
+
+    /** Returns when the VM is lost or released. Only this thread reports a loss, so none overtakes a result that has arrived. */
+    void work() {
+        String why = "";
+        try {
+            while (!closed && why.isEmpty()) {
+                Attempt attempt = next();
+                why = attempt == null ? "" : follow(attempt);
+                why = why.isEmpty() ? shared.silences().trouble(machine) : why;
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        } catch (RuntimeException e) {
+            why = e.toString();
+        }
+        if (!closed) {
+            job.lost(this, why);
+        }
+    }
+
+    private synchronized @Nullable Attempt next() throws InterruptedException {
+        current = queue.keySet().stream()
+                .findFirst()
+                .filter(first -> !withdrawing.contains(first))
+                .orElse(null);
+        if (current == null) {
+            TimeUnit.MILLISECONDS.timedWait(this, shared.tickMillis());
+        }
+        return current;
+    }
+
+    private synchronized boolean isCopy(Attempt attempt) {
+        return queue.get(attempt) == JobAction.Checkpoint.READ_ONLY;
+    }
+
+    /** Follows an attempt until it ends or is stopped; returns why the VM cannot be used any more, or an empty text. */
+    private String follow(Attempt attempt) throws InterruptedException {
+        AttemptRun run = new AttemptRun(shared.files(), machine, attempt, isCopy(attempt), job::tell);
+        int failures = 0;
+        while (has(attempt)) {
             String why = shared.silences().trouble(machine);
             if (!why.isEmpty() || failures >= Job.FAILURES_MAX) {
-                lose(attempt, why.isEmpty() ? "its commands keep failing" : why);
-                return false;
+                return why.isEmpty() ? "its commands keep failing" : why;
             }
             try {
-                if (!progress.hasEnded) {
-                    poll(attempt, progress);
-                }
-                if (progress.hasEnded) {
-                    keep(attempt, progress);
-                    return true;
+                Optional<AttemptRun.Result> result = poll(attempt, run);
+                if (result.isPresent()) {
+                    end(attempt, run, result.get());
+                    return "";
                 }
                 failures = 0;
-            } catch (TaskFiles.UnpackingException e) {
-                job.tell(String.valueOf(e.getMessage()));
-                job.end();
             } catch (TaskScript.KeepingException e) {
                 job.tell("results cannot be kept, and wait on their VM: " + e.getMessage());
-                if (!job.pause(10 * AGAIN_MILLIS)) {
-                    return false;
-                }
+                Thread.sleep(10 * AGAIN_MILLIS);
             } catch (IOException e) {
-                if (job.wants(machine)
+                if (has(attempt)
                         && !machine.isSilent()
                         && shared.silences().trouble(machine).isEmpty()) {
                     failures++;
                     job.tell("VM " + machine.id() + ": " + e.getMessage());
                 }
-                if (!job.pause(AGAIN_MILLIS)) {
-                    return false;
-                }
+                Thread.sleep(AGAIN_MILLIS);
             }
         }
-        return false;
+        if (!closed) {
+            cancel(attempt); // the last poll may have started it after it was stopped
+        }
+        return "";
     }
 
-    private boolean isNearItsEnd() {
-        return shared.times().leftMillis(machine) < LAST_CALL_MILLIS;
-    }
-
-    private void lose(Attempt attempt, String why) throws IOException {
-        if (isNearItsEnd() && !book.hasUsed(machine.id()) && !files.hasCheckpoint(attempt.task())) {
-            book.giveUp(
-                    attempt,
-                    machine.id(),
-                    "it outlasted a VM's whole --time; raise --time, or allow renewal with a sufficient --sum");
-        }
-        job.giveUp(machine, why);
-    }
-
-    private void poll(Attempt attempt, Progress progress) throws IOException {
-        files.stage(machine, attempt);
-        TaskScript script = shared.script();
-        int looks = (int) Math.min(progress.looks, 5.0 * shared.plan().checkpointSeconds());
-        int unused = machine.run(script.result(attempt, looks, progress.wasRunning) + script.times(attempt), answer -> {
-            BufferedInputStream output = new BufferedInputStream(answer);
-            if (TaskScript.isRunning(output)) {
-                progress.hasNewLogs = files.hasNewLogs(attempt, output);
-            } else {
-                progress.exitCode = TaskScript.keep(output, attempt.task(), job.results());
-                progress.seconds = TaskScript.seconds(output).orElse((System.nanoTime() - progress.beganNanos) / 1e9);
-                progress.hasEnded = true;
-            }
-        });
-        if (progress.hasEnded) {
-            return;
-        }
-        progress.wasRunning = true;
-        progress.looks = progress.hasNewLogs || isNearItsEnd() ? LOOKS : Math.min(progress.looks + LOOKS, SILENT_LOOKS);
-        if (progress.hasNewLogs) {
-            files.fetchLogs(machine, attempt);
-        }
-        save(attempt, progress);
-    }
-
-    private void save(Attempt attempt, Progress progress) throws IOException {
-        boolean isNearItsEnd = isNearItsEnd();
-        boolean isLastCall = isNearItsEnd && !progress.isSaved;
-        if (isLastCall
-                || TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - progress.checkpointNanos)
-                        >= shared.plan().checkpointSeconds()) {
-            String problem = files.fetchCheckpoint(machine, attempt, true);
-            progress.checkpointFailures = problem.isEmpty() ? 0 : progress.checkpointFailures + 1;
-            // One failure is usual when the task has just ended or renamed a file.
-            if (progress.checkpointFailures != 1) {
-                progress.checkpointNanos = System.nanoTime();
-            }
-            if (progress.checkpointFailures == 2) {
-                job.tell("task " + attempt.task() + ": " + problem);
-            }
-        }
-        if (isLastCall) {
-            String unused = files.fetchOutputs(machine, attempt, true);
-        }
-        progress.isSaved = isNearItsEnd;
-    }
-
-    private void keep(Attempt attempt, Progress progress) throws IOException {
-        String problem = files.collect(machine, attempt, progress.exitCode);
-        book.ended(attempt, machine.id(), progress.exitCode, progress.seconds, problem);
-        shared.times().took(progress.seconds);
+    private Optional<AttemptRun.Result> poll(Attempt attempt, AttemptRun run) throws IOException {
         try {
-            if (progress.exitCode == 0 && problem.isEmpty()) {
-                files.tidy(attempt.task());
+            return run.poll(watch.endMillis() - shared.fleet().nowMillis() < LAST_CALL_MILLIS);
+        } catch (TaskFiles.UnpackingException e) {
+            String why = String.valueOf(e.getMessage());
+            shared.results().storeEmpty(attempt);
+            job.cannotUnpack(provider(), why);
+            return Optional.of(new AttemptRun.Result(SETUP_EXIT_CODE, 0, why, AttemptRun.Cause.SETUP));
+        } finally {
+            if (run.takeCheckpointAdvanced()) {
+                job.report(new JobEvent.Checkpointed(machine.id(), attempt.task(), attempt.number()));
             }
-            int unused = machine.run(shared.script().forget(attempt), output -> {});
-        } catch (IOException e) {
-            // The task is done; what is wrong with the VM shows at the next one.
         }
+    }
+
+    private void end(Attempt attempt, AttemptRun run, AttemptRun.Result result)
+            throws IOException, InterruptedException {
+        TaskResult.Kind ran = result.exitCode() == 0 && result.problem().isEmpty()
+                ? TaskResult.Kind.SUCCEEDED
+                : TaskResult.Kind.FAILED;
+        job.ended(
+                this,
+                new JobEvent.Ended(
+                        machine.id(),
+                        attempt.task(),
+                        attempt.number(),
+                        result.cause() == AttemptRun.Cause.SETUP ? TaskResult.Kind.SETUP_FAILED : ran,
+                        result.exitCode(),
+                        Math.max(0, Math.round(result.seconds() * 1_000)),
+                        job.order().policy().verify() > 0 ? shared.results().digest(attempt) : "",
+                        result.problem()));
+        synchronized (this) {
+            queue.remove(attempt);
+        }
+        while (!job.isSaved() && !closed) {
+            Thread.sleep(AGAIN_MILLIS);
+        }
+        if (!closed) {
+            run.forget();
+        }
+    }
+
+    /** Stops using the VM, which goes on. */
+    synchronized void close() {
+        closed = true;
+        edits.shutdownNow();
+        notifyAll();
     }
 }

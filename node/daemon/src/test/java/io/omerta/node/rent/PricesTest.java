@@ -11,14 +11,15 @@ import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.consumer.JobFleet;
-import io.omerta.node.rent.consumer.ProviderBackoff;
 import io.omerta.node.rent.consumer.WishReader;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.Fleet;
+import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.tunnel.Tunnels;
+import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -30,6 +31,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -42,6 +44,7 @@ class PricesTest {
     private final Map<PeerId, Note> offers = new LinkedHashMap<>();
     private final List<PeerId> asked = new ArrayList<>();
     private final Tunnels tunnels = new Tunnels((to, message) -> {});
+    private final AtomicLong clock = new AtomicLong(System.currentTimeMillis());
     private ConsumerService tenant;
     private boolean takesReservations;
 
@@ -78,7 +81,7 @@ class PricesTest {
                         peer -> "",
                         tunnels,
                         name -> List.of(),
-                        System::currentTimeMillis),
+                        clock::incrementAndGet),
                 images,
                 folder);
     }
@@ -179,18 +182,19 @@ class PricesTest {
     }
 
     @Test
-    void aProviderIsAskedLastForAQuarterOfAnHour() {
+    void aProviderIsAskedLastForAQuarterOfAnHourAlsoAfterARestart() throws IOException {
         PeerId cheapest = offers(1, Credits.MICROS, 1);
         PeerId dearer = offers(2, 2 * Credits.MICROS, 1);
-        ProviderBackoff letdowns = new ProviderBackoff();
-        letdowns.add(cheapest, 0);
+        tenant.providerRecords().add(ProviderRecords.id(cheapest), ProviderRecord.failure(clock.get()));
+        tenant.close();
+        open();
 
-        assertEquals(
-                dearer,
-                letdowns.last(tenant.offers(), MINUTES.toNanos(14)).get(0).provider());
-        assertEquals(
-                cheapest,
-                letdowns.last(tenant.offers(), MINUTES.toNanos(15)).get(0).provider());
+        clock.addAndGet(MINUTES.toMillis(14));
+        refusal(ANY);
+        clock.addAndGet(MINUTES.toMillis(1));
+        refusal(ANY);
+
+        assertEquals(List.of(dearer, cheapest, cheapest, dearer), asked);
     }
 
     @Test

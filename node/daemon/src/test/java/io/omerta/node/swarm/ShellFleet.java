@@ -234,6 +234,8 @@ final class ShellFleet implements Fleet {
             ProcessBuilder builder = new ProcessBuilder("/bin/sh", "-c", inFolder(line, own))
                     .redirectError(ProcessBuilder.Redirect.DISCARD);
             builder.environment().put("HOME", own.toString());
+            builder.environment()
+                    .put("PROVIDER", "" + Integer.parseInt(provider.toHex().substring(0, 2), 16));
             Process process;
             synchronized (running) { // an interruption finds every process that has begun
                 process = builder.start();

@@ -12,12 +12,14 @@ import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.GuestFiles;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.rent.socket.MachineDesk;
+import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.Jobs;
 import io.omerta.node.swarm.Pool;
 import io.omerta.node.swarm.TaskPlan;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.Base64;
@@ -77,6 +79,9 @@ final class LocalApi implements MachineDesk.Handler {
                                 client.<Long>whileConnected(() ->
                                         files.download(text(request, "path"), local(request), Math.max(0, bytesMax))));
             }
+            case "job_submit", "job_retry" -> request.has("files")
+                    ? withFiles(request, client)
+                    : commands.answer(request, client);
             case "pool" -> pool(request, client);
             case "pool_scale" -> scale(request);
             default -> commands.answer(request, client);
@@ -116,6 +121,29 @@ final class LocalApi implements MachineDesk.Handler {
     private String machine(JsonNode request) {
         machines.retain(consumer.list().stream().map(Rented::id).collect(Collectors.toSet()));
         return consumer.tenancy(text(request, "id")).rented.id();
+    }
+
+    /** Packs the input files of a job, and passes the request on. */
+    private @Nullable JsonNode withFiles(JsonNode request, MachineDesk.Client client) throws Exception {
+        JsonNode files = request.path("files");
+        Path archive = Files.createTempFile(nodeFolder, "inputs", ".draft");
+        try {
+            InputArchive.write(
+                    archive,
+                    local(files),
+                    texts(files.path("paths")),
+                    texts(files.path("exclude")),
+                    List.of(nodeFolder));
+            return commands.answer(request.<ObjectNode>deepCopy().put("inputs", archive.toString()), client);
+        } catch (IllegalArgumentException e) {
+            throw new RentException(String.valueOf(e.getMessage()), e);
+        } finally {
+            Files.deleteIfExists(archive);
+        }
+    }
+
+    private static List<String> texts(JsonNode list) {
+        return list.valueStream().map(JsonNode::asText).toList();
     }
 
     private JsonNode images() throws IOException {

@@ -12,7 +12,6 @@ import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.consumer.JobFleet;
 import io.omerta.node.rent.consumer.Obstacles;
 import io.omerta.node.rent.consumer.Rented;
-import io.omerta.node.rent.consumer.WishReader;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.offer.PartFetch;
@@ -247,15 +246,12 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         opened.onTunnel(tunnels::received);
         opened.onRequest(new Questions(this::answered, answering));
 
-        WishReader wishes = new WishReader(mine);
         Path swarms = setup.folder().resolve("swarms");
         mine.remember(network -> Jobs.isKept(swarms, network));
         MachineDesk forOwner = MachineDesk.open(socket); // before the jobs, which reach their machines through it
         desk = forOwner;
-        Jobs ofOwner = Jobs.open(
-                swarms,
-                order -> new JobFleet(mine, socket, wishes.read(order.machine()).in(order)),
-                setup.log());
+        Jobs ofOwner =
+                Jobs.open(swarms, order -> new JobFleet(mine, socket, order), mine.providerRecords(), setup.log());
         jobs = ofOwner;
         forOwner.serves(new LocalApi(
                 socket,

@@ -13,6 +13,7 @@ import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.Job;
 import io.omerta.node.swarm.JobOrder;
+import io.omerta.node.swarm.JobPolicy;
 import io.omerta.node.swarm.Jobs;
 import io.omerta.node.swarm.TaskPlan;
 import io.omerta.node.wallet.Amount;
@@ -23,6 +24,7 @@ import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import org.jspecify.annotations.Nullable;
 
 /** The owner's commands about jobs of many tasks. */
 final class SwarmCommands {
@@ -38,14 +40,14 @@ final class SwarmCommands {
 
     JsonNode answer(String command, JsonNode request) throws IOException {
         return switch (command) {
-            case "swarm_run", "swarm_submit" -> run(request);
-            case "swarm_retry" -> retry(find(request.path("id").asText()), request);
-            case "swarm_view" -> view(
+            case "swarm_run", "swarm_submit", "job_submit" -> run(request);
+            case "swarm_retry", "job_retry" -> retry(find(request.path("id").asText()), request);
+            case "swarm_view", "job" -> view(
                     find(request.path("id").asText()),
                     request.path("ends").asInt(),
                     request.path("lines").asLong());
-            case "swarm_list" -> list();
-            case "swarm_end" -> end(find(request.path("id").asText()));
+            case "swarm_list" -> list(request.path("ends").asInt());
+            case "swarm_end", "job_end" -> end(find(request.path("id").asText()));
             case "swarm_forget" -> forget(find(request.path("id").asText()));
             default -> throw new RentException("this node knows no command \"" + command + "\"");
         };
@@ -53,19 +55,46 @@ final class SwarmCommands {
 
     /** Checks a request for a job against the images and offers, before any money is locked. */
     JobOrder order(JsonNode request) throws IOException {
-        ObjectNode machine = request.path("machine").deepCopy();
-        Wish wish = wishes.read(machine);
-        ArrayNode from = machine.putArray("from"); // whole ids, which are understood while nobody can be reached
-        wish.from().forEach(provider -> from.add(provider.toHex()));
+        JobOrder order = read(
+                request, String.format(Locale.ROOT, "%08x", new SecureRandom().nextInt()), System.currentTimeMillis());
+        requireOffer(order);
+        return order;
+    }
+
+    private void requireOffer(JobOrder order) throws IOException {
+        Wish wish = wishes.readForAnyProvider(order.machine());
         EgressRules.of(wish.allow());
         tenant.image(wish);
-        List<Offer> offers = tenant.offers();
-        if (offers.stream().noneMatch(offer -> offer.wouldSuit(wish))) {
-            throw Offer.noneSuits(offers, wish);
+        if (!order.policy().queue()) {
+            Wish named = wishes.read(order.machine());
+            List<Offer> offers = tenant.offers();
+            long suiting =
+                    offers.stream().filter(offer -> offer.wouldSuit(named)).count();
+            if (suiting == 0) {
+                throw Offer.noneSuits(offers, named);
+            }
+            if (suiting == 1 && order.policy().verify() > 0) {
+                throw new RentException(
+                        "--verify needs two providers, and only one has a matching offer; wait for another with --queue, or leave --verify out");
+            }
+        }
+    }
+
+    private JobOrder read(JsonNode request, String id, long sinceMillis) {
+        if (!request.path("machine").isObject()) {
+            throw new RentException("a job needs the object \"machine\", with the fields of the command \"request\"");
+        }
+        ObjectNode machine = request.path("machine").deepCopy();
+        ArrayNode from = machine.putArray("from"); // ids that are understood while nobody can be reached
+        for (JsonNode provider : request.at("/machine/from")) {
+            from.add(
+                    request.at("/policy/queue").asBoolean()
+                            ? wishes.idEvenIfOffline(provider.asText())
+                            : wishes.provider(provider.asText()).toHex());
         }
         try {
             return new JobOrder(
-                    String.format(Locale.ROOT, "%08x", new SecureRandom().nextInt()),
+                    id,
                     request.path("count").asInt(),
                     request.path("line").asText(),
                     request.path("each").asText(),
@@ -74,8 +103,9 @@ final class SwarmCommands {
                     request.path("micros_max").asLong(Long.MAX_VALUE),
                     request.path("away").asBoolean(),
                     machine,
-                    System.currentTimeMillis(),
-                    TaskPlan.of(request.path("plan")));
+                    sinceMillis,
+                    TaskPlan.of(request.path("plan")),
+                    JobPolicy.of(request.path("policy")));
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         }
@@ -83,7 +113,11 @@ final class SwarmCommands {
 
     private ObjectNode run(JsonNode request) throws IOException {
         JobOrder order = order(request);
-        Wish wish = wishes.read(order.machine());
+        return view(jobs.begin(order, inputs(request, order)), 0, 0);
+    }
+
+    private @Nullable Path inputs(JsonNode request, JobOrder order) throws IOException {
+        Wish wish = wishes.readForAnyProvider(order.machine());
         Path inputs = request.has("inputs") ? Path.of(request.path("inputs").asText()) : null;
         long room = wish.size().scratchBytes() > 0
                 ? wish.size().scratchBytes()
@@ -93,12 +127,18 @@ final class SwarmCommands {
                     "--in: a VM holds the " + (Files.size(inputs) >> 20) + " MiB of inputs twice, and has only "
                             + (room >> 20) + " MiB; ask for a larger --disk, or use --exclude");
         }
-        return view(jobs.begin(order, inputs), 0, 0);
+        return inputs;
     }
 
     private ObjectNode retry(Job job, JsonNode request) throws IOException {
-        return view(
-                jobs.retry(job, request.path("micros_max").asLong(job.order().microsMax())), 0, 0);
+        JobOrder order = read(
+                JobChanges.apply(job.order(), request),
+                job.order().id(),
+                job.order().sinceMillis());
+        if (request.has("machine") || request.has("policy")) {
+            requireOffer(order);
+        }
+        return view(jobs.retry(job, order, inputs(request, order)), 0, 0);
     }
 
     private Job find(String id) {
@@ -146,16 +186,27 @@ final class SwarmCommands {
                 .put("problem", end.problem())
                 .put("begun", end.begun())
                 .put("machine", end.machine())
+                .put("provider", end.provider())
+                .put("argument", job.order().argument(end.task()))
                 .put("seconds", Math.round(end.seconds() * 1_000) / 1_000.0));
+        ArrayNode providers = answer.putArray("providers");
+        job.providers().forEach(each -> providers
+                .addObject()
+                .put("provider", each.provider())
+                .put("tasks", each.tasks())
+                .put("failures", each.failures())
+                .put("wrong", each.wrong())
+                .put("median_seconds", each.medianMillis() / 1e3)
+                .put("credits", Amount.text(cost.byProvider().getOrDefault(each.provider(), 0L))));
         ArrayNode lines = answer.putArray("lines");
         view.lines().forEach(lines::add);
         return answer;
     }
 
-    private ObjectNode list() {
+    private ObjectNode list(int endsFrom) {
         ObjectNode answer = MachineDesk.JSON.createObjectNode();
         ArrayNode list = answer.putArray("jobs");
-        jobs.all().forEach(job -> list.add(view(job, 0, Long.MAX_VALUE)));
+        jobs.all().forEach(job -> list.add(view(job, endsFrom, Long.MAX_VALUE)));
         return answer;
     }
 

@@ -15,7 +15,9 @@ import io.omerta.node.rent.offer.PartFetch;
 import io.omerta.node.rent.payment.Bills;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.swarm.Fleet;
+import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.tunnel.Tunnels;
+import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -82,7 +84,7 @@ public final class ConsumerService implements AutoCloseable {
     private final SshKey key;
     private final Rental.Ports renewing;
     private final Holders holders;
-    private final ProviderBackoff letdowns = new ProviderBackoff();
+    private final ProviderRecords records;
     private final PrivateNetworks networks = new PrivateNetworks();
     private final ProviderRequests providers;
     private final ImageChoice imageChoice;
@@ -117,6 +119,7 @@ public final class ConsumerService implements AutoCloseable {
                 warn);
         this.providers = new ProviderRequests(ports.asking(), ports.obstacle());
         this.imageChoice = new ImageChoice(images, providers, new PartFetch(images, ports.asking(), System::nanoTime));
+        this.records = new ProviderRecords(folder.resolve("providers"), warn);
         this.holders = new Holders(folder);
         this.key = SshKey.in(folder.resolve("ssh"));
         for (Rented rented : Rented.readAll(folder)) {
@@ -128,6 +131,7 @@ public final class ConsumerService implements AutoCloseable {
             if (stage != Payment.Stage.OVER && !isGone) {
                 Tenancy tenancy = tenancy(rented);
                 tenancy.unwanted = holders.isUnkept(rented.session());
+                tenancy.hasBooted = !tenancy.unwanted;
                 tenancies.put(rented.session(), tenancy);
             }
         }
@@ -153,8 +157,8 @@ public final class ConsumerService implements AutoCloseable {
         return ports.nowMillis().getAsLong();
     }
 
-    ProviderBackoff letdowns() {
-        return letdowns;
+    public ProviderRecords providerRecords() {
+        return records;
     }
 
     public ImageStore images() {
@@ -202,7 +206,12 @@ public final class ConsumerService implements AutoCloseable {
     /** As {@link #request}, but the machine is not kept yet. */
     public Rented borrow(Wish wish, ProgressListener say) throws IOException {
         EgressRules.of(wish.allow()); // what cannot be meant is said before anything is done
-        return new RentingSteps(this, ports, wish, image(wish), say).take();
+        Rented rented = new RentingSteps(this, ports, wish, image(wish), say).take();
+        Tenancy tenancy = tenancies.get(rented.session());
+        if (tenancy != null) {
+            tenancy.hasBooted = true;
+        }
+        return rented;
     }
 
     /** See {@link ImageChoice#stored}. */
@@ -407,7 +416,9 @@ public final class ConsumerService implements AutoCloseable {
                     rental(tenancy.rented).made().ifPresent(made -> tenancy.machineKey = made.key());
                 }
             } else if (stage.compareTo(Payment.Stage.RUNNING) > 0 || isForgotten(tenancy, stage, nowMillis)) {
-                tenancies.remove(tenancy.rented.session());
+                if (tenancies.remove(tenancy.rented.session()) != null) {
+                    rate(tenancy, nowMillis);
+                }
                 holders.dismiss(tenancy.rented.session());
                 tenancy.close();
             }
@@ -420,6 +431,20 @@ public final class ConsumerService implements AutoCloseable {
                 Tenancy tenancy = tenancies.get(rented.session());
                 rental.look(tenancy != null && !tenancy.unwanted);
             }
+        }
+    }
+
+    /** Records how a rental has ended. A failed boot is recorded already, and a job rates its VMs itself. */
+    private void rate(Tenancy tenancy, long nowMillis) {
+        Rented rented = tenancy.rented;
+        if (tenancy.hasBooted && (rented.network().isEmpty() || !remembered.test(rented.network()))) {
+            boolean isInOrder = tenancy.unwanted
+                    || standing(rented).problem().isEmpty()
+                    || nowMillis
+                            >= rented.sinceMillis() + rental(rented).current().seconds() * 1_000;
+            records.add(
+                    ProviderRecords.id(rented.provider()),
+                    isInOrder ? ProviderRecord.COMPLETED : ProviderRecord.failure(nowMillis));
         }
     }
 

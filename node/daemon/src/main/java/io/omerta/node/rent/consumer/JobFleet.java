@@ -1,12 +1,16 @@
 package io.omerta.node.rent.consumer;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.shell.MachineLine;
+import io.omerta.node.swarm.Downloading;
 import io.omerta.node.swarm.Fleet;
+import io.omerta.node.swarm.JobOrder;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.wire.PeerId;
 import java.io.ByteArrayInputStream;
@@ -19,8 +23,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 
 /** The rented machines of one job, which share a private network. */
@@ -30,6 +36,9 @@ public final class JobFleet implements Fleet {
     private final Path socket;
     private final Wish wish;
 
+    /** The keys or short ids of the only providers to use; empty for any. */
+    private final List<String> named;
+
     /** What the job has reckoned with: a provider that asks for more by the time of renting does not get it. */
     private volatile Map<PeerId, Long> microsPerHour = Map.of();
 
@@ -38,6 +47,20 @@ public final class JobFleet implements Fleet {
      * @param wish what each machine is to be like; its network is the job's alone
      */
     public JobFleet(ConsumerService tenant, Path socket, Wish wish) {
+        this(tenant, socket, wish, List.of());
+    }
+
+    /** The fleet of a job, whose providers need not be online. */
+    public JobFleet(ConsumerService tenant, Path socket, JobOrder order) {
+        this(
+                tenant,
+                socket,
+                new WishReader(tenant).readForAnyProvider(order.machine()).in(order),
+                order.machine().path("from").valueStream().map(JsonNode::asText).toList());
+    }
+
+    private JobFleet(ConsumerService tenant, Path socket, Wish wish, List<String> named) {
+        this.named = named;
         this.tenant = tenant;
         this.socket = socket;
         this.wish = wish;
@@ -50,21 +73,40 @@ public final class JobFleet implements Fleet {
     @Override
     public List<Place> places() {
         List<Offer> offers = tenant.offers();
-        Wish bounded = Offer.bound(wish, offers);
-        List<Offer> suiting =
-                offers.stream().filter(offer -> offer.wouldSuit(bounded)).toList();
+        Wish bounded = named.isEmpty() ? Offer.bound(wish, offers) : wish;
+        List<Offer> suiting = offers.stream()
+                .filter(offer -> isAllowed(offer.provider()) && offer.wouldSuit(bounded))
+                .toList();
         microsPerHour = suiting.stream().collect(Collectors.toMap(Offer::provider, offer -> offer.microsFor(wish)));
         return suiting.stream()
-                .map(offer -> new Place(offer.provider(), offer.free(), price(offer.microsFor(wish), wish.seconds())))
+                .map(offer -> new Place(
+                        offer.provider(),
+                        offer.free(),
+                        price(offer.microsFor(wish), wish.seconds()),
+                        offer.isAccelerated()))
                 .sorted(Comparator.comparingLong(Place::micros))
                 .toList();
     }
 
+    private boolean isAllowed(PeerId provider) {
+        return named.isEmpty()
+                || named.contains(provider.toHex())
+                || named.contains(ShortPeerId.of(provider).hex());
+    }
+
     @Override
     public Machine rent(PeerId provider, Consumer<String> say) throws IOException {
+        return rent(provider, Long.MAX_VALUE, say);
+    }
+
+    @Override
+    public Machine rent(PeerId provider, long microsMax, Consumer<String> say) throws IOException {
+        long rate = microsPerHour.getOrDefault(provider, 0L);
+        if (price(rate, wish.seconds()) > microsMax) {
+            throw new IOException("its price has risen");
+        }
         try {
-            return new JobMachine(
-                    tenant.request(wish.from(provider).atMost(microsPerHour.getOrDefault(provider, 0L)), say::accept));
+            return new JobMachine(tenant.request(wish.from(provider).atMost(rate), say::accept));
         } catch (RentException e) {
             if (e.lacksMoney()) {
                 throw new NoMoneyException(String.valueOf(e.getMessage()));
@@ -111,21 +153,22 @@ public final class JobFleet implements Fleet {
 
     @Override
     public Cost cost() {
-        long micros = 0;
+        Map<String, Long> micros = new TreeMap<>();
         boolean isFinal = true;
         for (Rented rented : tenant.ever(wish.network())) {
             Payment.Standing standing = tenant.standing(rented);
+            String provider = ShortPeerId.of(rented.provider()).hex();
             if (standing.stage() == Payment.Stage.OVER) {
-                micros += standing.paidMicros();
+                micros.merge(provider, standing.paidMicros(), Long::sum);
             } else if (tenant.rental(rented) instanceof PaidRental open) {
-                micros += open.signedMicros();
+                micros.merge(provider, open.signedMicros(), Long::sum);
                 isFinal = false;
             }
         }
-        return new Cost(micros, isFinal);
+        return new Cost(micros.values().stream().mapToLong(Long::longValue).sum(), isFinal, micros);
     }
 
-    private final class JobMachine implements Machine {
+    private final class JobMachine implements Machine, Downloading {
         private final Rented rented;
         private final MachineLine connection;
 
@@ -154,6 +197,15 @@ public final class JobFleet implements Fleet {
         public int run(String line, InputStream input, Reader reader) throws IOException {
             try {
                 return connection.use(shell -> shell.run(line, input, OutputStream.nullOutputStream(), reader::read));
+            } catch (RentException over) {
+                throw new IOException(over.getMessage(), over);
+            }
+        }
+
+        @Override
+        public String offer(Path file, LongConsumer sent) throws IOException {
+            try {
+                return tenant.tenancy(rented.session().toHex()).offer(file, sent);
             } catch (RentException over) {
                 throw new IOException(over.getMessage(), over);
             }

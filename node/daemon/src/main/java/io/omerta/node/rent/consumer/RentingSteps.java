@@ -11,8 +11,12 @@ import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.MeteredPayment;
 import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.swarm.Fleet;
+import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.job.ProviderRecord;
+import io.omerta.protocol.job.VmOffer;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -69,7 +73,7 @@ public final class RentingSteps {
         Wish bounded = Offer.bound(wish, offers);
         List<Offer> suiting = offers.stream()
                 .filter(offer -> offer.suits(bounded))
-                .sorted(Comparator.comparingLong(offer -> offer.microsFor(wish)))
+                .sorted(Comparator.comparing(this::rated, VmOffer.best(tenant.nowMillis())))
                 .toList();
         if (suiting.isEmpty()) {
             throw Offer.noneSuits(offers, wish);
@@ -78,10 +82,15 @@ public final class RentingSteps {
                 .reserve(wish.network())
                 .orElseThrow(() -> new RentException("the private network \"" + wish.network() + "\" is full"));
         try {
-            return take(tenant.letdowns().last(suiting, System.nanoTime()), number);
+            return take(suiting, number);
         } finally {
             tenant.networks().release(wish.network(), number);
         }
+    }
+
+    private VmOffer rated(Offer offer) {
+        return tenant.providerRecords()
+                .offer(new Fleet.Place(offer.provider(), offer.free(), offer.microsFor(wish), offer.isAccelerated()));
     }
 
     /** @throws RentException if no lock can be made now */
@@ -154,7 +163,10 @@ public final class RentingSteps {
                 }
             } catch (RentException e) {
                 // Money may be locked by now, so nobody else is tried unasked.
-                tenant.letdowns().add(offer.provider(), System.nanoTime());
+                if (!e.lacksMoney()) {
+                    tenant.providerRecords()
+                            .add(ProviderRecords.id(offer.provider()), ProviderRecord.failure(tenant.nowMillis()));
+                }
                 throw suiting.size() == 1
                         ? e
                         : new RentException(

@@ -7,6 +7,7 @@ import io.omerta.node.egress.Egress;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.egress.Forward;
 import io.omerta.node.egress.Names;
+import io.omerta.node.egress.OfferedFile;
 import io.omerta.node.egress.PrivateNetwork;
 import io.omerta.node.egress.StartData;
 import io.omerta.node.rent.RentException;
@@ -19,6 +20,7 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +32,7 @@ import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The consumer's side of one machine while it has one: its network, and whether it is there. For use by several threads. */
@@ -59,6 +62,8 @@ public final class Tenancy {
 
     /** Nobody wants it any more: it is to end as soon as it can. */
     volatile boolean unwanted;
+
+    volatile boolean hasBooted;
 
     /** The key that its provider has named for it; no other counts from then on. */
     volatile @Nullable PeerId machineKey;
@@ -199,5 +204,11 @@ public final class Tenancy {
             forwards.forEach(Forward::close);
         }
         tunnels.run(egress::close);
+    }
+
+    /** Lets the VM fetch a file once; returns its address there. */
+    String offer(Path file, LongConsumer sent) {
+        egress.offer(new OfferedFile(file, sent));
+        return OfferedFile.URL;
     }
 }

@@ -1,6 +1,7 @@
 package io.omerta.node.rent.consumer;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
@@ -64,6 +65,17 @@ public final class WishReader {
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         }
+    }
+
+    /** The same without its list of providers, who therefore need not be online. */
+    public Wish readForAnyProvider(JsonNode request) {
+        return read(request.<ObjectNode>deepCopy().without("from"));
+    }
+
+    /** The short id of a provider that is given by it or by name; otherwise the key. */
+    public String idEvenIfOffline(String nameOrId) {
+        String text = tenant.idOf(nameOrId).toLowerCase(Locale.ROOT);
+        return ShortPeerId.isWellFormed(text) ? text : provider(text).toHex();
     }
 
     /** The one asked for, else the stored image's; empty if any will do. */

@@ -116,6 +116,11 @@ public record Offer(
         return Math.min(hours, SESSION_HOURS_MAX) * 3_600;
     }
 
+    /** Whether the provider says that its VMs are not emulated. */
+    public boolean isAccelerated() {
+        return !speed.accelerator().isEmpty() && !speed.accelerator().equals("tcg");
+    }
+
     /** What an hour of a VM costs. */
     public long microsFor(Wish wish) {
         return price.microsFor(wish.size());

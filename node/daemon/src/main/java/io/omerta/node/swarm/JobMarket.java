@@ -1,0 +1,69 @@
+package io.omerta.node.swarm;
+
+import io.omerta.protocol.job.JobAction;
+import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.job.VmOffer;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
+
+/** Asks for offers and rents VMs for a job. Each call blocks, and reports its outcome to the job. For use by several threads. */
+final class JobMarket {
+    private final Job job;
+    private final Fleet fleet;
+    private final ProviderRecords records;
+    private final Map<String, PeerId> keys = new ConcurrentHashMap<>();
+    private volatile List<String> offering = List.of();
+    private volatile String step = "";
+
+    JobMarket(Job job, Fleet fleet, ProviderRecords records) {
+        this.job = job;
+        this.fleet = fleet;
+        this.records = records;
+    }
+
+    void askOffers() {
+        List<Fleet.Place> places = List.of();
+        try {
+            places = fleet.places();
+        } catch (IOException | RuntimeException e) {
+            job.tell("the offers cannot be read: " + e.getMessage());
+        }
+        places.forEach(place -> keys.put(ProviderRecords.id(place.provider()), place.provider()));
+        List<VmOffer> offers = places.stream().map(records::offer).toList();
+        offering = offers.stream().map(VmOffer::provider).toList();
+        job.report(new JobEvent.Offers(offers));
+    }
+
+    void rent(JobAction.Rent order) {
+        String provider = order.provider();
+        Fleet.Machine machine;
+        try {
+            machine = fleet.rent(Objects.requireNonNull(keys.get(provider)), order.microsMax(), line -> {
+                if (!job.wantsVms()) {
+                    throw new UncheckedIOException(new IOException("it is no longer needed"));
+                }
+                step = provider + ": " + line;
+            });
+        } catch (IOException | RuntimeException e) {
+            job.report(new JobEvent.NotRented(
+                    provider, e instanceof Fleet.NoMoneyException, String.valueOf(e.getMessage())));
+            return;
+        }
+        job.rented(machine);
+    }
+
+    /** The providers of the latest offers. */
+    List<String> offering() {
+        return offering;
+    }
+
+    /** What was last said of a VM that is being rented: on a slow line the first takes minutes. */
+    String step() {
+        return step;
+    }
+}

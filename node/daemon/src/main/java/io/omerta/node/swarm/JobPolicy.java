@@ -1,0 +1,77 @@
+package io.omerta.node.swarm;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * How a job deals with absent and unreliable providers.
+ *
+ * @param queue whether the job is accepted although no offer suits it yet
+ * @param defaultTries whether the owner has left the number of tries to the scheduler
+ * @param verify the share of tasks that run again at another provider, from 0 to 1
+ * @param repeatFailed whether a failed task may run again at another provider
+ * @param repeatSlow whether an idle VM may run a copy of the slowest task
+ */
+public record JobPolicy(boolean queue, boolean defaultTries, double verify, boolean repeatFailed, boolean repeatSlow) {
+    /** The policy of a job that was stored without one. */
+    public static final JobPolicy NONE = of(MissingNode.getInstance());
+
+    public JobPolicy {
+        if (!(verify >= 0 && verify <= 1)) {
+            throw new IllegalArgumentException("--verify: give a share from 0 to 1, such as 0.1 or 10%");
+        }
+    }
+
+    /**
+     * Reads options as people type them.
+     *
+     * @param verify such as {@code 0.1} or {@code 10%}
+     * @param repeat of {@code failed}, {@code slow} and {@code none}; one entry may hold several, with commas
+     * @throws IllegalArgumentException with what is allowed
+     */
+    public static JobPolicy parse(boolean queue, boolean defaultTries, String verify, List<String> repeat) {
+        List<String> kinds = repeat.stream()
+                .flatMap(each -> Stream.of(each.split(",", -1)))
+                .map(String::strip)
+                .toList();
+        for (String kind : kinds) {
+            if (!kind.matches("failed|slow|none")) {
+                throw new IllegalArgumentException("--repeat: give failed, slow or none, not \"" + kind + "\"");
+            }
+        }
+        double share = verify.matches("[0-9]*\\.?[0-9]+ ?%?")
+                ? Double.parseDouble(verify.replace("%", "")) / (verify.endsWith("%") ? 100 : 1)
+                : Double.NaN;
+        return new JobPolicy(queue, defaultTries, share, kinds.contains("failed"), kinds.contains("slow"));
+    }
+
+    /** Reads what {@link #toJson} writes. Every field is optional. */
+    public static JobPolicy of(JsonNode json) {
+        return new JobPolicy(
+                json.path("queue").asBoolean(),
+                json.path("default_tries").asBoolean(),
+                json.has("verify") ? json.path("verify").asDouble(Double.NaN) : 0,
+                json.path("repeat_failed").asBoolean(),
+                json.path("repeat_slow").asBoolean());
+    }
+
+    /** Whether the owner has asked for something that a node without policies would silently ignore. */
+    public boolean hasOptions() {
+        return queue || verify > 0 || repeatFailed || repeatSlow;
+    }
+
+    /** The form that is sent to a node and stored with its job. */
+    public ObjectNode toJson() {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("queue", queue)
+                .put("default_tries", defaultTries)
+                .put("verify", verify)
+                .put("repeat_failed", repeatFailed)
+                .put("repeat_slow", repeatSlow);
+    }
+}

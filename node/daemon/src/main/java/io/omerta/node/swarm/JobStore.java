@@ -1,0 +1,102 @@
+package io.omerta.node.swarm;
+
+import io.omerta.node.file.DurableFile;
+import io.omerta.protocol.job.JobAction;
+import io.omerta.protocol.job.TaskResult;
+import io.omerta.protocol.job.TaskState;
+import java.io.Closeable;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.util.ArrayList;
+import java.util.List;
+
+/** What a job keeps on the disk, and its finished tasks. Guarded by its {@link Job}. */
+final class JobStore implements Closeable {
+    private final Path folder;
+    private final JobFolder files;
+    private final TaskBook book;
+    private final AttemptResults results;
+    private final List<TaskEnd> ends = new ArrayList<>();
+
+    /** Also publishes the results that a crash has left in their attempts' folders. */
+    JobStore(JobOrder order, Path folder) throws IOException {
+        this.folder = folder;
+        this.files = new JobFolder(Files.createDirectories(folder.resolve("results")));
+        this.results = new AttemptResults(files);
+        this.book = new TaskBook(order.count(), order.tries(), folder.resolve("tasks"));
+        for (TaskState state : book.states()) {
+            TaskResult end = state.end();
+            if (end != null) {
+                finish(state.task(), end);
+            }
+        }
+    }
+
+    JobFolder files() {
+        return files;
+    }
+
+    TaskBook book() {
+        return book;
+    }
+
+    /** Selects the tasks to verify. Unlike the job's id, providers never see it. */
+    long seed() throws IOException {
+        Path file = folder.resolve("seed");
+        if (!Files.exists(file)) {
+            DurableFile.write(file, Long.toString(new SecureRandom().nextLong()));
+        }
+        return Long.parseLong(Files.readString(file).strip());
+    }
+
+    /** Deletes the checkpoint that an attempt must not use, unless it is the attempt's own from before a restart. */
+    void prepare(JobAction.Start start) throws IOException {
+        if (start.checkpoint() == JobAction.Checkpoint.DISCARD
+                && book.state(start.task()).runs().stream()
+                        .noneMatch(run -> run.attempt() == start.attempt() && run.hasAdvanced())) {
+            Files.deleteIfExists(files.checkpoint(start.task()));
+        }
+    }
+
+    void finish(int task, TaskResult end) throws IOException {
+        results.publish(book.state(task), end);
+        ends.add(TaskEnd.of(book.state(task), end));
+    }
+
+    int finished() {
+        return ends.size();
+    }
+
+    List<TaskEnd> ends(int from) {
+        return List.copyOf(ends.subList(Math.min(from, ends.size()), ends.size()));
+    }
+
+    boolean isPool() {
+        return Files.exists(folder.resolve(Pool.MARK_FILE));
+    }
+
+    boolean isEnded() {
+        return Files.exists(folder.resolve(Job.ENDED_FILE));
+    }
+
+    void markEnded() throws IOException {
+        DurableFile.write(folder.resolve(Job.ENDED_FILE), "");
+    }
+
+    /** Lets the tasks that have not succeeded run again when the job is next opened. */
+    void reopen() throws IOException {
+        book.states().stream()
+                .filter(state -> !state.retried().equals(state))
+                .map(TaskState::retried)
+                .forEach(book::save);
+        book.sync();
+        Files.deleteIfExists(folder.resolve(Job.ENDED_FILE));
+    }
+
+    @Override
+    public void close() throws IOException {
+        book.close();
+    }
+}

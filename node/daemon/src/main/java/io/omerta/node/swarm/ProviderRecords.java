@@ -1,0 +1,78 @@
+package io.omerta.node.swarm;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.file.DurableFile;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.protocol.job.ProviderRecord;
+import io.omerta.protocol.job.VmOffer;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Consumer;
+
+/** This node's stored experience with each provider, by short id, which all its jobs and rentals share. For use by several threads. */
+public final class ProviderRecords {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final Path file;
+    private final Consumer<String> warn;
+    private final Map<String, ProviderRecord> records = new TreeMap<>();
+
+    /** @param warn is told if the file cannot be read or written; renting goes on without it */
+    public ProviderRecords(Path file, Consumer<String> warn) {
+        this.file = file;
+        this.warn = warn;
+        try {
+            if (Files.exists(file)) {
+                JSON.readTree(file.toFile())
+                        .forEachEntry((provider, json) -> records.put(
+                                provider,
+                                new ProviderRecord(
+                                        json.path("completed").asLong(),
+                                        json.path("failures").asLong(),
+                                        json.path("wrong_results").asLong(),
+                                        json.path("failed_at_millis").asLong(),
+                                        json.path("time_percent").asLong())));
+            }
+        } catch (IOException e) {
+            warn.accept(
+                    file + " cannot be read, so all providers start with an empty record: " + FileTrouble.reason(e));
+        }
+    }
+
+    /** How records and jobs name a provider. */
+    public static String id(PeerId provider) {
+        return ShortPeerId.of(provider).hex();
+    }
+
+    public synchronized ProviderRecord of(String provider) {
+        return records.getOrDefault(provider, ProviderRecord.NONE);
+    }
+
+    /** An offer with its provider's record. */
+    public VmOffer offer(Fleet.Place place) {
+        String id = id(place.provider());
+        return new VmOffer(id, id, place.free(), place.micros(), place.isAccelerated(), of(id));
+    }
+
+    public synchronized void add(String provider, ProviderRecord change) {
+        records.merge(provider, change, ProviderRecord::plus);
+        ObjectNode json = JSON.createObjectNode();
+        records.forEach((id, each) -> json.putObject(id)
+                .put("completed", each.completed())
+                .put("failures", each.failures())
+                .put("wrong_results", each.wrongResults())
+                .put("failed_at_millis", each.failedAtMillis())
+                .put("time_percent", each.timePercent()));
+        try {
+            DurableFile.write(file, json.toPrettyString());
+        } catch (IOException e) {
+            warn.accept("the providers' records cannot be saved: " + FileTrouble.describe(e));
+        }
+    }
+}

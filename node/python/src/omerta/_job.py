@@ -1,0 +1,228 @@
+"""Batch jobs, which belong to the node and outlive this program."""
+
+import os
+import shutil
+import time
+from collections.abc import Mapping, Sequence
+from dataclasses import dataclass
+from decimal import Decimal
+from pathlib import Path
+from typing import Literal, Unpack, cast
+
+from omerta import _options
+from omerta._connection import Json, ask
+from omerta._options import Credits, VMOptions
+
+_POLL_SECONDS = 0.5
+_NO_LISTS = {"ends": 2**31 - 1, "lines": 2**63 - 1}
+_VM_FIELDS = {
+    "memory_mib": "memory_bytes",
+    "disk_mib": "scratch_bytes",
+    "minutes": "seconds",
+    "price_max": "micros_per_hour_max",
+    "providers": "from",
+}
+
+
+class JobOptions(VMOptions, total=False):
+    """The options of `omerta swarm run`, with the same defaults. `budget` is its `--sum`."""
+
+    count: int
+    args: Sequence[str]
+    budget: Credits
+    machines: int
+    tries: int
+    queue: bool
+    detach: bool
+    verify: float
+    repeat: Sequence[Literal["failed", "slow"]]
+    inputs: Sequence[str | os.PathLike[str]]
+    exclude: Sequence[str]
+    outputs: Sequence[str]
+    output_max_mib: int
+    env: Mapping[str, str]
+    setup: str
+    checkpoint: str
+    checkpoint_seconds: float
+    task_seconds: float
+
+
+@dataclass(frozen=True)
+class TaskResult:
+    """A task that has ended. `exit_code` is None if it brought no result."""
+
+    task: int
+    argument: str
+    exit_code: int | None
+    problem: str
+    provider: str
+    seconds: float
+
+    @property
+    def succeeded(self) -> bool:
+        return self.exit_code == 0 and not self.problem
+
+
+@dataclass(frozen=True)
+class ProviderSummary:
+    """What one provider did for a job."""
+
+    provider: str
+    tasks: int
+    failures: int
+    wrong: int
+    median_seconds: float
+    credits: Decimal
+
+
+@dataclass(frozen=True)
+class JobStatus:
+    """`state` is running, done or ended. `results` is in task order."""
+
+    state: str
+    tasks: int
+    credits: Decimal
+    waiting_for: str
+    results: list[TaskResult]
+    providers: list[ProviderSummary]
+
+    @property
+    def succeeded(self) -> bool:
+        return sum(each.succeeded for each in self.results) == self.tasks
+
+
+class Job:
+    """A batch job, from `Node.submit` or `Node.job`."""
+
+    def __init__(self, socket: Path, id: str) -> None:
+        self._socket = socket
+        self.id = id
+
+    def status(self) -> JobStatus:
+        view = ask(self._socket, "job", id=self.id)
+        results = [
+            TaskResult(
+                each["task"],
+                each["argument"],
+                None if each["given_up"] else each["exit_code"],
+                each["problem"],
+                each["provider"],
+                each["seconds"],
+            )
+            for each in sorted(view["ends"], key=lambda each: each["task"])
+        ]
+        providers = [
+            ProviderSummary(
+                each["provider"],
+                each["tasks"],
+                each["failures"],
+                each["wrong"],
+                each["median_seconds"],
+                Decimal(each["credits"]),
+            )
+            for each in view["providers"]
+        ]
+        credits = Decimal(view["credits"])
+        return JobStatus(view["state"], view["tasks"], credits, view["waiting_for"], results, providers)
+
+    def wait(self, timeout: float | None = None) -> JobStatus:
+        """Wait until the job is over. After `timeout` seconds, raise TimeoutError and leave it running."""
+        began = time.monotonic()
+        while ask(self._socket, "job", id=self.id, **_NO_LISTS)["state"] == "running":
+            if timeout is not None and time.monotonic() - began >= timeout:
+                raise TimeoutError(f"the job {self.id} still runs after {timeout} s")
+            time.sleep(_POLL_SECONDS)
+        return self.status()
+
+    def download(self, folder: str | os.PathLike[str]) -> None:
+        """Copy TASK.out, TASK.err and the files in TASK/ of every task that has ended."""
+        view = ask(self._socket, "job", id=self.id)
+        source, target = Path(view["results"]), Path(folder)
+        for task in (each["task"] for each in view["ends"] if not each["given_up"]):
+            for path in [source / f"{task}.out", source / f"{task}.err", *(source / str(task)).rglob("*")]:
+                if not path.is_dir():
+                    _copy(path, target / path.relative_to(source))
+
+    def retry(self, command: str | Sequence[str] | None = None, **options: Unpack[JobOptions]) -> None:
+        """Run the failed and unfinished tasks again. What is left out keeps its value."""
+        ask(self._socket, "job_retry", id=self.id, **_fields(command, options))
+
+    def end(self) -> None:
+        """Release the job's VMs. Finished results are kept."""
+        ask(self._socket, "job_end", id=self.id)
+
+
+def _copy(source: Path, target: Path) -> None:
+    target.parent.mkdir(parents=True, exist_ok=True)
+    draft = target.with_name(f".omerta-{os.getpid()}.part")
+    try:
+        shutil.copy2(source, draft)
+        draft.replace(target)
+    finally:
+        draft.unlink(missing_ok=True)
+
+
+def submission(command: str | Sequence[str], options: JobOptions) -> Json:
+    fields = {"count": 1, "machines": 20, "tries": 3} | _fields(command, options)
+    fields["machine"] = _options.machine({}) | fields.get("machine", {})
+    fields["policy"] = {"default_tries": True} | fields.get("policy", {})
+    return fields
+
+
+def _fields(command: str | Sequence[str] | None, options: JobOptions) -> Json:
+    """Convert the options that were given, and no others."""
+    known = JobOptions.__annotations__
+    if unknown := options.keys() - known:
+        raise TypeError(f"unknown option {min(unknown)!r}; the options of a job are {', '.join(known)}")
+    given: Json = dict(options)
+    parts = {"machine": _machine(given), "plan": _plan(given), "policy": _policy(given)}
+    fields: Json = {name: part for name, part in parts.items() if part}
+    if command is not None:
+        fields["line"] = _options.shell_line(command)
+    if "args" in given:
+        fields["count"] = len(fields["plan"]["arguments"])
+    fields |= {name: _options.whole(name, given[name]) for name in ("count", "machines", "tries") if name in given}
+    if "budget" in given:
+        fields["micros_max"] = _options.micros("budget", given["budget"])
+    if "detach" in given:
+        fields["away"] = bool(given["detach"])
+    if inputs := given.get("inputs"):
+        paths = [os.fspath(each) for each in ([inputs] if isinstance(inputs, str | os.PathLike) else inputs)]
+        fields["files"] = {"local": os.getcwd(), "paths": paths, "exclude": _options.words(given.get("exclude", ()))}
+    return fields
+
+
+def _machine(given: Json) -> Json:
+    options = {name: given[name] for name in VMOptions.__annotations__ if name in given}
+    wanted = {_VM_FIELDS.get(name, name) for name in options}
+    return {name: value for name, value in _options.machine(cast(VMOptions, options)).items() if name in wanted}
+
+
+def _plan(given: Json) -> Json:
+    plan = {name: given[name] for name in ("setup", "checkpoint") if name in given}
+    for name in given.keys() & {"checkpoint_seconds", "task_seconds"}:
+        plan[name] = _options.seconds(name, given[name])
+    for name, field in (("args", "arguments"), ("outputs", "outputs")):
+        if name in given:
+            plan[field] = [str(each) for each in _options.words(given[name])]
+    if "env" in given:
+        plan["env"] = dict(given["env"])
+    if "output_max_mib" in given:
+        plan["output_bytes_max"] = _options.whole("output_max_mib", given["output_max_mib"]) << 20
+    if given.get("inputs"):
+        plan["own_folder"] = True
+    return plan
+
+
+def _policy(given: Json) -> Json:
+    policy = {name: given[name] for name in ("queue", "verify") if name in given}
+    if not isinstance(share := given.get("verify", 0), int | float) or not 0 <= share <= 1:
+        raise ValueError(f"verify must be a share from 0 to 1, not {share!r}")
+    if "tries" in given:
+        policy["default_tries"] = False
+    if "repeat" in given:
+        kinds = set(_options.words(given["repeat"]))
+        if not kinds <= {"failed", "slow"}:
+            raise ValueError(f'repeat takes "failed" and "slow", not {given["repeat"]!r}')
+        policy |= {"repeat_failed": "failed" in kinds, "repeat_slow": "slow" in kinds}
+    return policy
