@@ -7,7 +7,7 @@ from omerta import Node
 def view(fake, tmp_path):
     end = {"argument": "a", "exit_code": 0, "given_up": False, "problem": "", "provider": "p", "seconds": 1}
     view = {"id": "abc", "state": "done", "tasks": 2, "credits": "0.2", "waiting_for": "", "providers": []}
-    view |= {"results": str(tmp_path), "ends": [end | {"task": 1, "given_up": True}, end | {"task": 0}]}
+    view |= {"lines": [], "results": str(tmp_path), "ends": [end | {"task": 1, "given_up": True}, end | {"task": 0}]}
     for command in ("job", "job_submit", "job_retry"):
         fake.answers[command] = lambda request: [{"done": view}]
     return view

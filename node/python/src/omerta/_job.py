@@ -77,7 +77,7 @@ class ProviderSummary:
 
 @dataclass(frozen=True)
 class JobStatus:
-    """`state` is running, done or ended. `results` is in task order."""
+    """`state` is running, done or ended. `results` is in task order; `events` has the latest messages and warnings."""
 
     state: str
     tasks: int
@@ -85,6 +85,7 @@ class JobStatus:
     waiting_for: str
     results: list[TaskResult]
     providers: list[ProviderSummary]
+    events: list[str]
 
     @property
     def succeeded(self) -> bool:
@@ -123,7 +124,7 @@ class Job:
             for each in view["providers"]
         ]
         credits = Decimal(view["credits"])
-        return JobStatus(view["state"], view["tasks"], credits, view["waiting_for"], results, providers)
+        return JobStatus(view["state"], view["tasks"], credits, view["waiting_for"], results, providers, view["lines"])
 
     def wait(self, timeout: float | None = None) -> JobStatus:
         """Wait until the job is over. After `timeout` seconds, raise TimeoutError and leave it running."""
@@ -163,7 +164,7 @@ def _copy(source: Path, target: Path) -> None:
 
 
 def submission(command: str | Sequence[str], options: JobOptions) -> Json:
-    fields = {"count": 1, "machines": 20, "tries": 3} | _fields(command, options)
+    fields: Json = {"count": 1, "machines": 20, "tries": 3, **_fields(command, options)}
     fields["machine"] = _options.machine({}) | fields.get("machine", {})
     fields["policy"] = {"default_tries": True} | fields.get("policy", {})
     return fields
@@ -199,7 +200,7 @@ def _machine(given: Json) -> Json:
 
 
 def _plan(given: Json) -> Json:
-    plan = {name: given[name] for name in ("setup", "checkpoint") if name in given}
+    plan: Json = {name: given[name] for name in ("setup", "checkpoint") if name in given}
     for name in given.keys() & {"checkpoint_seconds", "task_seconds"}:
         plan[name] = _options.seconds(name, given[name])
     for name, field in (("args", "arguments"), ("outputs", "outputs")):
@@ -215,7 +216,7 @@ def _plan(given: Json) -> Json:
 
 
 def _policy(given: Json) -> Json:
-    policy = {name: given[name] for name in ("queue", "verify") if name in given}
+    policy: Json = {name: given[name] for name in ("queue", "verify") if name in given}
     if not isinstance(share := given.get("verify", 0), int | float) or not 0 <= share <= 1:
         raise ValueError(f"verify must be a share from 0 to 1, not {share!r}")
     if "tries" in given:

@@ -226,8 +226,7 @@ final class JobOptions {
             warn.accept("warning: {i} is replaced only in --each; in the command, write $OMERTA_TASK");
         }
         if (!plan.arguments().isEmpty() && JobOrder.mayMisplaceArgument(line + each)) {
-            warn.accept(
-                    "warning: each argument is appended to the last line of the script, even inside a comment; write \"$OMERTA_ARG\" where it belongs");
+            warn.accept(JobOrder.ARGUMENT_WARNING);
         }
         return order;
     }

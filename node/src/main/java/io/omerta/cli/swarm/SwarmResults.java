@@ -10,6 +10,7 @@ import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.PeerNames;
 import io.omerta.node.swarm.JobFolder;
+import io.omerta.node.swarm.JobOrder;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.io.PrintStream;
@@ -86,7 +87,11 @@ final class SwarmResults {
     }
 
     private void take(JsonNode view, ProgressLine progress) {
-        view.path("lines").forEach(line -> progress.println(DeskClient.printable(names.annotate(line.asText()))));
+        view.path("lines")
+                .valueStream()
+                .map(JsonNode::asText)
+                .filter(line -> !line.equals(JobOrder.ARGUMENT_WARNING)) // printed before the submission
+                .forEach(line -> progress.println(DeskClient.printable(names.annotate(line))));
         lines = view.path("lines_ever").asLong();
         view.path("ends").forEach(end -> ends.put(end.path("task").asInt(), end));
         String waitingFor =

@@ -43,6 +43,10 @@ public record JobOrder(
 
     public static final int DEFAULT_TRIES = JobSettings.DEFAULT_TRIES;
 
+    /** See {@link #mayMisplaceArgument}. */
+    public static final String ARGUMENT_WARNING =
+            "warning: each argument is appended to the last line of the script, even inside a comment; write \"$OMERTA_ARG\" where it belongs";
+
     private static final JsonMapper JSON = new JsonMapper();
     static final int MACHINES_MAX = 200;
     private static final int TRIES_MAX = 100;

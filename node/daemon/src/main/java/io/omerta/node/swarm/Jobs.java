@@ -97,7 +97,11 @@ public final class Jobs implements AutoCloseable {
      * @param inputs an {@link InputArchive}, which the caller may delete afterwards but must not change
      */
     public Job begin(JobOrder order, @Nullable Path inputs) throws IOException {
-        return start(order, store(order, inputs, false));
+        Job job = start(order, store(order, inputs, false));
+        if (!order.plan().arguments().isEmpty() && JobOrder.mayMisplaceArgument(order.command() + order.each())) {
+            job.tell(JobOrder.ARGUMENT_WARNING);
+        }
+        return job;
     }
 
     /** Starts a pool without VMs. */

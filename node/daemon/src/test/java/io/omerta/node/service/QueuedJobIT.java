@@ -10,6 +10,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.swarm.JobFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,9 +44,13 @@ class QueuedJobIT {
         folder = new NodeFolder(temporary.resolve("consumer"));
         SetClock clock = new SetClock().move(Duration.between(Instant.now(), Instant.parse("2027-01-02T12:36:51Z")));
         Files.writeString(temporary.resolve("work"), "input");
+        JobFolder.delete(folder.images()); // stored without their parts
         String id;
         try (RunningNode node = StoredFolders.resume(folder, clock)) {
-            assertThrows(RentException.class, () -> ask("job_submit", JOB));
+            String refusal = assertThrows(
+                            RentException.class, () -> ask("job_submit", JOB.replace("'00112233aabbccdd'", "")))
+                    .getMessage();
+            assertTrue(refusal.contains("--queue"), refusal);
             id = ask(
                             "job_submit",
                             JOB + ", 'policy': {'queue': true}, 'files': {'paths': ['work'], 'local': '" + temporary

@@ -28,6 +28,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The owner's commands about jobs of many tasks. */
 final class SwarmCommands {
+    private static final String QUEUE_HINT = "; with --queue the job waits for an offer";
+
     private final ConsumerService tenant;
     private final Jobs jobs;
     private final WishReader wishes;
@@ -57,11 +59,11 @@ final class SwarmCommands {
     JobOrder order(JsonNode request) throws IOException {
         JobOrder order = read(
                 request, String.format(Locale.ROOT, "%08x", new SecureRandom().nextInt()), System.currentTimeMillis());
-        requireOffer(order);
+        requireOffer(order, request.path("command").asText().equals("pool") ? "" : QUEUE_HINT);
         return order;
     }
 
-    private void requireOffer(JobOrder order) throws IOException {
+    private void requireOffer(JobOrder order, String hint) throws IOException {
         Wish wish = wishes.readForAnyProvider(order.machine());
         EgressRules.of(wish.allow());
         tenant.image(wish);
@@ -71,7 +73,7 @@ final class SwarmCommands {
             long suiting =
                     offers.stream().filter(offer -> offer.wouldSuit(named)).count();
             if (suiting == 0) {
-                throw Offer.noneSuits(offers, named);
+                throw new RentException(Offer.noneSuits(offers, named).getMessage() + hint);
             }
             if (suiting == 1 && order.policy().verify() > 0) {
                 throw new RentException(
@@ -136,7 +138,7 @@ final class SwarmCommands {
                 job.order().id(),
                 job.order().sinceMillis());
         if (request.has("machine") || request.has("policy")) {
-            requireOffer(order);
+            requireOffer(order, QUEUE_HINT);
         }
         return view(jobs.retry(job, order, inputs(request, order)), 0, 0);
     }

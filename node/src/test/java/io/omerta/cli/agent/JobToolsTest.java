@@ -1,0 +1,64 @@
+package io.omerta.cli.agent;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.rent.Credits;
+import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.swarm.JobPolicy;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class JobToolsTest {
+    @TempDir
+    private Path folder;
+
+    private MachineTools tools;
+
+    private JsonNode call(String name, Map<String, Object> arguments) throws Exception {
+        return new JsonMapper()
+                .readTree(Tools.action(tools.tools(folder.resolve("desk"), folder.resolve("out")), name)
+                        .run(new ToolArguments(arguments), line -> {}));
+    }
+
+    private void assertRetryRefused(String job, String sum, String reason) {
+        String message = assertThrows(IOException.class, () -> call("swarm_retry", Map.of("job", job, "sum", sum)))
+                .getMessage();
+        assertTrue(message.contains(reason), message);
+    }
+
+    @Test
+    void aQueuedJobReturnsAtOnceAndItsRetrySendsOnlyChangesWithinTheLimit() throws Exception {
+        try (StandInDesk node = StandInDesk.open(folder.resolve("desk"));
+                RentedMachines machines = new RentedMachines(folder.resolve("desk"))) {
+            tools = new MachineTools(machines, folder.resolve("spent.json"), 10 * Credits.MICROS, List.of("none"));
+            call(
+                    "swarm_run",
+                    Map.of("command", "true", "sum", "6", "queue", true, "verify", "0.5", "repeat", List.of("slow")));
+            assertEquals(
+                    new JobPolicy(true, true, 0.5, false, true),
+                    JobPolicy.of(node.last("job_submit").path("policy")));
+            call("swarm_end", Map.of("job", "job1"));
+
+            assertRetryRefused("other", "1", "you have no job");
+            assertRetryRefused("job1", "11", "9.5 are left");
+            assertRetryRefused("job1", "0.1", "cost so far");
+            JsonNode answer = call("swarm_retry", Map.of("job", "job1", "sum", "2", "cpus", 4));
+
+            assertEquals("9.5", answer.path("credits_left").asText());
+            assertEquals(
+                    new JsonMapper()
+                            .readTree(
+                                    """
+                    {"command": "job_retry", "id": "job1", "micros_max": 2000000, "machine": {"cpus": 4, "allow": ["none"]}}"""),
+                    node.last("job_retry"));
+        }
+    }
+}
