@@ -70,13 +70,10 @@ final class Availability {
     /** Whether a task should wait for such a provider rather than fail. */
     boolean anyUsable(Predicate<Provider> suits) {
         return board.nowMillis < reconnectingUntilMillis
-                || (board.settings.has(JobSettings.Option.QUEUE) ? any(suits, DAY_TICKS, DAY_TICKS) : anySoon(suits));
+                || any(suits, board.settings.has(JobSettings.Option.QUEUE) ? DAY_TICKS : ABSENT_TICKS, DAY_TICKS);
     }
 
-    /** The same, or one that is online and may be busy for hours. */
-    boolean anyEventually(Predicate<Provider> suits) {
-        return anyUsable(suits) || any(suits, ABSENT_TICKS, DAY_TICKS);
-    }
+    
 
     private boolean any(Predicate<Provider> suits, long absentTicks, long busyTicks) {
         for (Provider provider : board.providers.values()) {

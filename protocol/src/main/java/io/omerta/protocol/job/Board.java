@@ -12,7 +12,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
+
 
 /** The tasks, VMs and providers of a job, and the actions of the current step. It keeps them consistent; the rules decide. */
 final class Board {
@@ -160,7 +160,7 @@ final class Board {
         }
         return new Constraint(
                 results(task).stream()
-                        .flatMap(result -> result.succeeded() ? result.authors() : Stream.of(result.provider()))
+                        .filter(result -> !result.succeeded() || result.resumedFrom().isEmpty()).map(TaskResult::provider)
                         .distinct()
                         .sorted()
                         .toList(),

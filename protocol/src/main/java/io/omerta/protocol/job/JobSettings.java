@@ -40,7 +40,7 @@ public record JobSettings(
         EXTEND,
         /** The VMs get all tasks beforehand. */
         DETACH,
-        /** The job waits for providers that are busy or offline. */
+        /** The job waits for an affordable offer, and counts on a provider that has gone offline for a day. */
         QUEUE
     }
 

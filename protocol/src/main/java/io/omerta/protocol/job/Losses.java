@@ -54,25 +54,32 @@ final class Losses {
     private void charge(Attempt attempt, boolean hasRunOut) {
         Task task = attempt.task;
         Vm vm = attempt.vm;
-        if (!vm.isGone && Collections.frequency(task.lostAt, vm.provider.id) < LOSSES_NOTED_MAX) {
+        boolean isOwnFault = vm.isGone || (hasRunOut && wasNeglected(vm));
+if (!isOwnFault && Collections.frequency(task.lostAt, vm.provider.id) < LOSSES_NOTED_MAX) {
             task.lostAt.add(vm.provider.id);
         }
         if (!task.attempts.isEmpty() || isSpared(attempt)) {
             return;
         }
-        if (hasRunOut && vm.tasksEnded == 0 && task.checkpointBy.isEmpty()) {
+        if (hasRunOut && !isOwnFault && vm.tasksEnded == 0 && task.checkpointBy.isEmpty()) {
             giveUp(attempt, "it outlasted a VM's whole --time; raise --time, or allow renewal with a sufficient --sum");
         } else {
             useTry(attempt);
         }
     }
 
-    private boolean isSpared(Attempt attempt) {
+    /** Whether the consumer, being down or suspended, asked for an extension too late or not at all. */
+private boolean wasNeglected(Vm vm) {
+long lateMillis = Math.min(END_MILLIS, board.settings.vmSeconds() * 1_000 / 4);
+return board.settings.has(JobSettings.Option.EXTEND) && vm.firstAskedMillis > vm.endMillis - lateMillis;
+}
+
+private boolean isSpared(Attempt attempt) {
         Constraint constraint = board.constraint(attempt.task);
         return board.settings.has(JobSettings.Option.SPARE_TRIES)
                 && (board.settings.microsMax() < Long.MAX_VALUE || isFree(attempt.vm.provider))
                 && (attempt.hasAdvanced
-                        || availability.anyEventually(
+                        || availability.anyUsable(
                                 other -> constraint.losses(other) == 0 && rerouting.suits(constraint, other)));
     }
 

@@ -94,7 +94,9 @@ final class Stragglers {
                         .noneMatch(other -> other.equals(provider) || (task.attempts.size() > 1 && isProven(other)))
                 && (board.settings.has(JobSettings.Option.REPEAT_FAILED)
                         || board.results(task).stream().allMatch(TaskResult::succeeded))
-                && !task.lostAt.contains(provider.id)
+                // A copy shares the checkpoint, and so would give one more vote that depends on two providers.
+&& task.results.stream().allMatch(result -> result.resumedFrom().isEmpty())
+&& !task.lostAt.contains(provider.id)
                 && rerouting.suits(board.constraint(task), provider);
     }
 

@@ -13,13 +13,16 @@ import java.util.stream.Collectors;
 
 /**
  * Repeats a sample of the tasks, and at least one from each provider, at another provider. Two equal outputs outvote a third.
- * Only successful attempts vote, and no provider has a part in two of a task's votes. Providers that collude defeat this.
+ * Only successful attempts vote, and two votes agree only if no provider has a part in both. Providers that collude defeat this.
  */
 final class Verification {
     /** Limits the extra runs of a job whose tasks are not deterministic. */
     private static final int UNDECIDED_PROBES_MAX = 3;
 
-    private static final int VOTES_MAX = 3;
+    private static final int OUTPUTS_MAX = 3;
+
+/** Votes that have moved between providers with a checkpoint may not be independent, so three are not always enough. */
+private static final int VOTES_MAX = 6;
 
     private final Board board;
     private final BitSet selected;
@@ -59,14 +62,18 @@ final class Verification {
         return board.results(task).stream().filter(TaskResult::succeeded).toList();
     }
 
-    /** The votes that equal another one. */
+    /** The votes that agree with another one. */
     private List<TaskResult> majority(Task task) {
         List<TaskResult> votes = votes(task);
-        List<String> digests = votes.stream().map(TaskResult::digest).toList();
-        return votes.stream()
-                .filter(vote -> Collections.frequency(digests, vote.digest()) > 1)
-                .toList();
-    }
+        return votes.stream().filter(vote -> votes.stream().anyMatch(other -> agree(vote, other))).toList(); }
+
+private static boolean agree(TaskResult one, TaskResult other) {
+return one.digest().equals(other.digest()) && Collections.disjoint(one.authors().toList(), other.authors().toList());
+}
+
+private static long outputs(List<TaskResult> votes) {
+return votes.stream().map(TaskResult::digest).distinct().count();
+}
 
     /** For a task that has succeeded at least once. */
     boolean wantsRun(Task task) {
@@ -75,7 +82,7 @@ final class Verification {
         }
         List<TaskResult> votes = votes(task);
         if (votes.size() > 1) {
-            return votes.size() < VOTES_MAX;
+            return outputs(votes) < OUTPUTS_MAX && votes.size() < VOTES_MAX;
         }
         votes.get(0).authors().forEach(author -> probe(author, task));
         return selected.get(task.number);
@@ -104,13 +111,13 @@ final class Verification {
         List<TaskResult> votes = votes(task);
         List<TaskResult> majority = majority(task);
         majority.stream().flatMap(TaskResult::authors).forEach(confirmed::add);
-        if (majority.isEmpty() && votes.size() > 1) {
+        if (majority.isEmpty() && outputs(votes) > 1) {
             board.say("task " + task.number + ": the outputs of " + names(votes) + " differ");
         }
         for (TaskResult vote : votes) {
             // After a checkpoint from elsewhere, nobody can tell whose fault it is.
             if (!majority.isEmpty()
-                    && !majority.contains(vote)
+                    && !majority.get(0).digest().equals(vote.digest())
                     && vote.resumedFrom().isEmpty()) {
                 task.results.set(task.results.indexOf(vote), vote.as(TaskResult.Kind.OUTVOTED, ""));
                 blame(board.provider(vote.provider()), task, majority);
@@ -164,21 +171,21 @@ final class Verification {
                     .min(Comparator.comparing(TaskResult::kind).thenComparingInt(result -> -result.attempt()))
                     .orElseThrow();
         }
-        if (votes.size() == 1) {
-            TaskResult only = votes.get(0);
-            if (isOn() && !confirmed.contains(only.provider())) {
-                return only.as(
-                        TaskResult.Kind.FAILED,
-                        "not verified: no second provider has confirmed any result of " + names(votes));
-            }
-            return selected.get(task.number)
-                    ? only.as(TaskResult.Kind.FAILED, "not verified: no second provider has completed it")
-                    : only;
+        List<TaskResult> majority = majority(task);
+        if (!majority.isEmpty()) {
+            return majority.get(0);
         }
-        String reason =
-                votes.size() < VOTES_MAX ? "no third provider has decided" : "the task may not be deterministic";
-        return majority(task).stream().findFirst().orElseGet(() -> votes.get(0)
-                .as(TaskResult.Kind.FAILED, "mismatch: the outputs of " + names(votes) + " differ; " + reason));
+        String doubt = isOn() ? doubt(task, votes) : "";
+        return doubt.isEmpty() ? votes.get(0) : votes.get(0).as(TaskResult.Kind.FAILED, doubt);
+    }
+
+    private String doubt(Task task, List<TaskResult> votes) {
+        if (outputs(votes) > 1) {
+            return "mismatch: the outputs of " + names(votes) + " differ; " + (outputs(votes) < OUTPUTS_MAX ? "no third provider has decided" : "the task may not be deterministic");
+        } else if (selected.get(task.number) || votes.size() > 1) {
+            return "not verified: no second provider has completed it";
+        }
+        return votes.get(0).authors().allMatch(confirmed::contains) ? "" : "not verified: no result of its provider has been confirmed by another";
     }
 
     void report() {

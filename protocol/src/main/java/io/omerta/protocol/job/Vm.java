@@ -34,6 +34,9 @@ final class Vm {
     long extendAtMillis;
     boolean cannotExtend;
 
+/** When the extension past its present end was first tried. */
+long firstAskedMillis = Long.MAX_VALUE;
+
     Vm(String id, Provider provider) {
         this.id = id;
         this.provider = provider;

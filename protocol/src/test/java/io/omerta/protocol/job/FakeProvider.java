@@ -1,0 +1,29 @@
+package io.omerta.protocol.job;
+
+import java.util.function.IntPredicate;
+
+/** A provider in a {@link FakeHost}; a good one unless a field is changed. */
+final class FakeProvider {
+    final String id;
+    int slots = 1;
+    long microsPerSecond = 10;
+    long bootMillis = 20_000;
+    double slowdown = 1;
+    boolean isAccelerated;
+    boolean failsBoot;
+    boolean failsSetup;
+    IntPredicate fails = task -> false;
+    IntPredicate lies = task -> false;
+
+    /** 0 if its VMs last. */
+    long lifeMillis;
+
+    long offersFromMillis;
+    long fullUntilMillis;
+    ProviderRecord record = ProviderRecord.NONE;
+    int rentals;
+
+    FakeProvider(String id) {
+        this.id = id;
+    }
+}

@@ -1,0 +1,252 @@
+package io.omerta.protocol.job;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+import io.omerta.protocol.job.JobSettings.Option;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+/** One case for each rule. Unless a test says otherwise, a job has 12 tasks of a minute and a spending limit. */
+class SchedulerTest {
+    private static final long MINUTE = 60_000;
+
+    private final FakeHost host = new FakeHost(1);
+    private final FakeProvider a = host.provider("a");
+
+    private long count(TaskResult.Kind kind) {
+        return host.results().stream().filter(result -> result.kind() == kind).count();
+    }
+
+    private long problems(String part) {
+        return host.results().stream().filter(result -> result.problem().contains(part)).count();
+    }
+
+    private List<String> blamed() {
+        return host.providers.values().stream().filter(provider -> provider.record.wrongResults() > 0).map(provider -> provider.id).toList();
+    }
+
+    @Test
+    void aFailedSetupCostsNoTaskThoughTheGoodProviderIsStillBooting() {
+        a.failsSetup = true;
+        host.provider("b").bootMillis = 20 * MINUTE;
+        host.run();
+        assertEquals(12, host.right());
+        assertEquals(1, a.rentals);
+        assertEquals(1, a.record.failures());
+    }
+
+    @Test
+    void aSetupThatFailsEverywhereFailsTheTasksAndBlamesNobody() {
+        a.failsSetup = true;
+        host.provider("b").failsSetup = true;
+        host.provider("c").failsBoot = true;
+        host.run();
+        assertEquals(12, count(TaskResult.Kind.SETUP_FAILED));
+        assertEquals(ProviderRecord.NONE, a.record);
+    }
+
+    @Test
+    void aVmWhoseTasksKeepFailingGetsNoMoreAndTheyAreNotRepeated() {
+        a.fails = task -> true;
+        host.provider("b");
+        host.run();
+        assertEquals(9, host.right());
+        assertEquals(12, host.runs());
+    }
+
+    @Test
+    void failedTasksRunElsewhereOnRequest() {
+        a.fails = task -> true;
+        host.provider("b").fails = task -> task == 0;
+        host.options.add(Option.REPEAT_FAILED);
+        host.run();
+        assertEquals(11, host.right());
+        assertEquals(List.of("a", "b"), host.begunAt.get(0));
+    }
+
+    @Test
+    void aStretchOfBadInputsDoesNotCostTheJobItsProviders() {
+        host.tasks = 200;
+        Stream.of("a", "b", "c", "d").forEach(id -> host.provider(id).fails = task -> task >= 20 && task < 40);
+        host.run();
+        assertTrue(host.now < 55 * MINUTE, host.now / MINUTE + " minutes for 45 of work");
+        host.providers.values().forEach(provider -> assertEquals(0, provider.record.failures()));
+    }
+
+    private void runWithInterruptions() {
+        host.tasks = 1;
+        host.workMillis = task -> 60 * MINUTE;
+        a.lifeMillis = 11 * MINUTE;
+        host.run();
+    }
+
+    @Test
+    void aLossAfterANewCheckpointCostsNoTry() {
+        host.checkpointMillis = 5 * MINUTE;
+        runWithInterruptions();
+        assertEquals(List.of(1L, 6), List.of(host.right(), host.runs()));
+    }
+
+    @Test
+    void withoutALimitEveryPaidLossCostsATry() {
+        host.checkpointMillis = 5 * MINUTE;
+        host.microsMax = Long.MAX_VALUE;
+        runWithInterruptions();
+        assertEquals(List.of(1L, 3), List.of(count(TaskResult.Kind.GIVEN_UP), host.runs()));
+    }
+
+    @Test
+    void aTaskThatEveryProviderLosesIsGivenUp() {
+        host.provider("b").lifeMillis = MINUTE;
+        runWithInterruptions();
+        assertEquals(List.of(1L, 4), List.of(count(TaskResult.Kind.GIVEN_UP), host.runs()));
+    }
+
+    @Test
+    void aLostTaskWaitsForTheBusyProviderThatHasNotLostIt() {
+        host.tasks = 2;
+        host.workMillis = task -> 30 * MINUTE;
+        a.lifeMillis = MINUTE;
+        host.provider("b");
+        host.run();
+        assertEquals(List.of("a", "b"), host.begunAt.get(0));
+    }
+
+    @Test
+    void anIdleVmRepeatsTheSlowestTaskOnRequest() {
+        a.slowdown = 50;
+        host.provider("b");
+        host.options.add(Option.REPEAT_SLOW);
+        host.run();
+        assertEquals(12, host.now / MINUTE);
+        assertTrue(a.record.timePercent() > 1_000, a.record::toString);
+    }
+
+    @Test
+    void aSlowVmMakesRoomForAnotherProvider() {
+        host.tasks = 60;
+        host.vmsMax = 2;
+        a.slowdown = 50;
+        host.provider("b");
+        host.provider("c");
+        host.options.add(Option.REPEAT_SLOW);
+        host.run();
+        assertTrue(host.now < 35 * MINUTE, host.now / MINUTE + " minutes");
+    }
+
+    @Test
+    void aDetachedJobMovesTasksThatHaveNotBegun() {
+        a.slowdown = 15;
+        host.provider("b");
+        host.options.add(Option.DETACH);
+        host.run();
+        assertEquals(List.of(15L, 12), List.of(host.now / MINUTE, host.runs()));
+    }
+
+    @Test
+    void aDetachedJobRunsWhileItsConsumerIsDown() {
+        host.options.add(Option.DETACH);
+        host.after(MINUTE, () -> host.crash(20 * MINUTE));
+        host.run();
+        assertEquals(List.of(21L, 12), List.of(host.now / MINUTE, host.runs()));
+    }
+
+    @Test
+    void recordAndAcceleratorDecideBetweenOffers() {
+        host.vmsMax = 1;
+        a.microsPerSecond = 1;
+        a.record = ProviderRecord.WRONG_RESULT;
+        host.provider("emulated");
+        host.provider("slow").isAccelerated = true;
+        host.provider("slow").record = ProviderRecord.speed(400);
+        host.provider("best").isAccelerated = true;
+        host.run();
+        assertEquals(List.of("best"), host.begunAt.get(0));
+    }
+
+    @Test
+    void aQueuedJobWaitsForAnOfferThatItCanAfford() {
+        host.microsMax = 0;
+        host.provider("friend").microsPerSecond = 0;
+        host.provider("friend").offersFromMillis = 600 * MINUTE;
+        host.run();
+        assertTrue(host.isOutOfMoney && host.now < 3 * MINUTE);
+        host.options.add(Option.QUEUE);
+        host.retry();
+        assertEquals(12, host.right());
+    }
+
+    @Test
+    void verificationRepeatsItsShareAndOneTaskOfEachProvider() {
+        host.tasks = 100;
+        host.verify = 0.2;
+        host.provider("b");
+        host.run();
+        assertEquals(100, host.right());
+        assertEquals(121, host.runs(), 1);
+        host.begunAt.values().forEach(at -> assertEquals(at.size(), Set.copyOf(at).size()));
+    }
+
+    @Test
+    void anOutvotedProvidersTasksAreRedone() {
+        host.verify = 0.01;
+        a.lies = task -> true;
+        a.slowdown = 0.01;
+        host.provider("b");
+        host.provider("c");
+        host.run();
+        assertEquals(12, host.right());
+        assertEquals(List.of("a"), blamed());
+    }
+
+    @Test
+    void everyResultOfAKnownLiarIsChecked() {
+        host.verify = 0.01;
+        a.record = ProviderRecord.WRONG_RESULT;
+        a.lies = task -> task > 8;
+        a.slowdown = 0.01;
+        host.provider("b");
+        host.provider("c");
+        host.run();
+        assertEquals(12, host.right());
+    }
+
+    @Test
+    void twoProvidersThatDisagreeAreReportedAndNotBlamed() {
+        host.verify = 0.1;
+        a.lies = task -> true;
+        host.provider("b");
+        host.run();
+        assertTrue(problems("no third provider") > 0);
+        assertEquals(0, host.wrong());
+        assertEquals(List.of(), blamed());
+    }
+
+    @Test
+    void aTaskThatIsNotDeterministicBlamesNobody() {
+        host.verify = 1;
+        Stream.of("a", "b", "c", "d").forEach(id -> host.provider(id).lies = task -> task == 5);
+        host.run();
+        assertEquals(List.of(11L, 1L), List.of(host.right(), problems("may not be deterministic")));
+        assertEquals(List.of(), blamed());
+    }
+
+    @Test
+    void aCancelledJobPublishesHeldResultsAsNotVerified() {
+        host.verify = 0.1;
+        host.after(5 * MINUTE, () -> host.tell(new JobEvent.Cancelled()));
+        host.run();
+        assertEquals(4, problems("not verified"));
+    }
+
+    @Test
+    void aRetryKeepsWhatHasSucceeded() {
+        a.fails = task -> task < 2;
+        host.run();
+        a.fails = task -> false;
+        host.retry();
+        assertEquals(List.of(12L, 14), List.of(host.right(), host.runs()));
+    }
+}
