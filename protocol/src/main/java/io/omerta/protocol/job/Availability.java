@@ -73,8 +73,6 @@ final class Availability {
                 || any(suits, board.settings.has(JobSettings.Option.QUEUE) ? DAY_TICKS : ABSENT_TICKS, DAY_TICKS);
     }
 
-    
-
     private boolean any(Predicate<Provider> suits, long absentTicks, long busyTicks) {
         for (Provider provider : board.providers.values()) {
             boolean isExpected = provider.hasOffered

@@ -13,7 +13,6 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
 
-
 /** The tasks, VMs and providers of a job, and the actions of the current step. It keeps them consistent; the rules decide. */
 final class Board {
     final JobSettings settings;
@@ -160,7 +159,9 @@ final class Board {
         }
         return new Constraint(
                 results(task).stream()
-                        .filter(result -> !result.succeeded() || result.resumedFrom().isEmpty()).map(TaskResult::provider)
+                        .filter(result ->
+                                !result.succeeded() || result.resumedFrom().isEmpty())
+                        .map(TaskResult::provider)
                         .distinct()
                         .sorted()
                         .toList(),

@@ -31,7 +31,7 @@ final class Extensions {
 
     private void extend(Vm vm) {
         vm.firstAskedMillis = Math.min(vm.firstAskedMillis, board.nowMillis);
-long microsPerSecond = (vm.microsPerHour + 3_599) / 3_600;
+        long microsPerSecond = (vm.microsPerHour + 3_599) / 3_600;
         long seconds = Math.min(
                 Math.max(board.settings.vmSeconds(), STEP_SECONDS_MIN),
                 microsPerSecond == 0 ? Long.MAX_VALUE : board.freeMicros() / microsPerSecond);
@@ -54,7 +54,7 @@ long microsPerSecond = (vm.microsPerHour + 3_599) / 3_600;
         vm.extensionMicros = 0;
         vm.isExtending = false;
         if (problem.isEmpty()) {
-vm.firstAskedMillis = Long.MAX_VALUE;
+            vm.firstAskedMillis = Long.MAX_VALUE;
             board.say("the VM " + vm.id + " is renewed");
         } else {
             vm.extendAtMillis = board.nowMillis + AGAIN_MILLIS;

@@ -55,7 +55,7 @@ final class Losses {
         Task task = attempt.task;
         Vm vm = attempt.vm;
         boolean isOwnFault = vm.isGone || (hasRunOut && wasNeglected(vm));
-if (!isOwnFault && Collections.frequency(task.lostAt, vm.provider.id) < LOSSES_NOTED_MAX) {
+        if (!isOwnFault && Collections.frequency(task.lostAt, vm.provider.id) < LOSSES_NOTED_MAX) {
             task.lostAt.add(vm.provider.id);
         }
         if (!task.attempts.isEmpty() || isSpared(attempt)) {
@@ -69,12 +69,12 @@ if (!isOwnFault && Collections.frequency(task.lostAt, vm.provider.id) < LOSSES_N
     }
 
     /** Whether the consumer, being down or suspended, asked for an extension too late or not at all. */
-private boolean wasNeglected(Vm vm) {
-long lateMillis = Math.min(END_MILLIS, board.settings.vmSeconds() * 1_000 / 4);
-return board.settings.has(JobSettings.Option.EXTEND) && vm.firstAskedMillis > vm.endMillis - lateMillis;
-}
+    private boolean wasNeglected(Vm vm) {
+        long lateMillis = Math.min(END_MILLIS, board.settings.vmSeconds() * 1_000 / 4);
+        return board.settings.has(JobSettings.Option.EXTEND) && vm.firstAskedMillis > vm.endMillis - lateMillis;
+    }
 
-private boolean isSpared(Attempt attempt) {
+    private boolean isSpared(Attempt attempt) {
         Constraint constraint = board.constraint(attempt.task);
         return board.settings.has(JobSettings.Option.SPARE_TRIES)
                 && (board.settings.microsMax() < Long.MAX_VALUE || isFree(attempt.vm.provider))

@@ -95,8 +95,8 @@ final class Stragglers {
                 && (board.settings.has(JobSettings.Option.REPEAT_FAILED)
                         || board.results(task).stream().allMatch(TaskResult::succeeded))
                 // A copy shares the checkpoint, and so would give one more vote that depends on two providers.
-&& task.results.stream().allMatch(result -> result.resumedFrom().isEmpty())
-&& !task.lostAt.contains(provider.id)
+                && task.results.stream().allMatch(result -> result.resumedFrom().isEmpty())
+                && !task.lostAt.contains(provider.id)
                 && rerouting.suits(board.constraint(task), provider);
     }
 

@@ -21,8 +21,8 @@ final class Verification {
 
     private static final int OUTPUTS_MAX = 3;
 
-/** Votes that have moved between providers with a checkpoint may not be independent, so three are not always enough. */
-private static final int VOTES_MAX = 6;
+    /** Votes that have moved between providers with a checkpoint may not be independent, so three are not always enough. */
+    private static final int VOTES_MAX = 6;
 
     private final Board board;
     private final BitSet selected;
@@ -65,15 +65,19 @@ private static final int VOTES_MAX = 6;
     /** The votes that agree with another one. */
     private List<TaskResult> majority(Task task) {
         List<TaskResult> votes = votes(task);
-        return votes.stream().filter(vote -> votes.stream().anyMatch(other -> agree(vote, other))).toList(); }
+        return votes.stream()
+                .filter(vote -> votes.stream().anyMatch(other -> agree(vote, other)))
+                .toList();
+    }
 
-private static boolean agree(TaskResult one, TaskResult other) {
-return one.digest().equals(other.digest()) && Collections.disjoint(one.authors().toList(), other.authors().toList());
-}
+    private static boolean agree(TaskResult one, TaskResult other) {
+        return one.digest().equals(other.digest())
+                && Collections.disjoint(one.authors().toList(), other.authors().toList());
+    }
 
-private static long outputs(List<TaskResult> votes) {
-return votes.stream().map(TaskResult::digest).distinct().count();
-}
+    private static long outputs(List<TaskResult> votes) {
+        return votes.stream().map(TaskResult::digest).distinct().count();
+    }
 
     /** For a task that has succeeded at least once. */
     boolean wantsRun(Task task) {
@@ -181,11 +185,16 @@ return votes.stream().map(TaskResult::digest).distinct().count();
 
     private String doubt(Task task, List<TaskResult> votes) {
         if (outputs(votes) > 1) {
-            return "mismatch: the outputs of " + names(votes) + " differ; " + (outputs(votes) < OUTPUTS_MAX ? "no third provider has decided" : "the task may not be deterministic");
+            return "mismatch: the outputs of " + names(votes) + " differ; "
+                    + (outputs(votes) < OUTPUTS_MAX
+                            ? "no third provider has decided"
+                            : "the task may not be deterministic");
         } else if (selected.get(task.number) || votes.size() > 1) {
             return "not verified: no second provider has completed it";
         }
-        return votes.get(0).authors().allMatch(confirmed::contains) ? "" : "not verified: no result of its provider has been confirmed by another";
+        return votes.get(0).authors().allMatch(confirmed::contains)
+                ? ""
+                : "not verified: no result of its provider has been confirmed by another";
     }
 
     void report() {

@@ -34,8 +34,8 @@ final class Vm {
     long extendAtMillis;
     boolean cannotExtend;
 
-/** When the extension past its present end was first tried. */
-long firstAskedMillis = Long.MAX_VALUE;
+    /** When the extension past its present end was first tried. */
+    long firstAskedMillis = Long.MAX_VALUE;
 
     Vm(String id, Provider provider) {
         this.id = id;

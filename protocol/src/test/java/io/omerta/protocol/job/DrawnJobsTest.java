@@ -3,6 +3,7 @@ package io.omerta.protocol.job;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.omerta.protocol.job.JobSettings.Option;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,14 +21,17 @@ class DrawnJobsTest {
         FakeHost host = new FakeHost(random.nextLong());
         host.tasks = 1 + random.nextInt(random.nextInt(10) == 0 ? 60 : 10);
         host.tickMillis = random.nextLong(20_000, 120_000);
-host.vmsMax = 1 + random.nextInt(10);
-        long[] work = random.longs(host.tasks, 1_000, random.nextInt(10) == 0 ? 900_000 : 90_000).toArray();
+        host.vmsMax = 1 + random.nextInt(10);
+        long[] work = random.longs(host.tasks, 1_000, random.nextInt(10) == 0 ? 900_000 : 90_000)
+                .toArray();
         host.workMillis = task -> work[task];
         host.vmSeconds = random.nextBoolean() ? 300 : 3_600;
         host.checkpointMillis = random.nextInt(3) == 0 ? 20_000 : 0;
         host.crashesLeft = random.nextInt(5);
         host.crashChance = random.nextDouble(0.05);
-        Stream.of(Option.DETACH, Option.QUEUE, Option.REPEAT_FAILED, Option.REPEAT_SLOW).filter(option -> random.nextInt(4) == 0).forEach(host.options::add);
+        Stream.of(Option.DETACH, Option.QUEUE, Option.REPEAT_FAILED, Option.REPEAT_SLOW)
+                .filter(option -> random.nextInt(4) == 0)
+                .forEach(host.options::add);
         for (int bad = random.nextInt(7); bad > 0; bad--) {
             FakeProvider provider = add(host, "bad" + bad, random);
             provider.failsBoot = random.nextInt(8) == 0;
@@ -57,7 +61,12 @@ host.vmsMax = 1 + random.nextInt(10);
             try {
                 check.accept(host, random);
             } catch (AssertionError | RuntimeException e) {
-                failures.add("\nseed " + seed + " " + host.options + ": " + e + "; " + host.saved.values().stream().filter(state -> state.end() == null || !state.end().succeeded() || !state.end().digest().isEmpty()).findFirst());
+                failures.add("\nseed " + seed + " " + host.options + ": " + e + "; "
+                        + host.saved.values().stream()
+                                .filter(state -> state.end() == null
+                                        || !state.end().succeeded()
+                                        || !state.end().digest().isEmpty())
+                                .findFirst());
             }
         }
         return failures;
@@ -85,10 +94,13 @@ host.vmsMax = 1 + random.nextInt(10);
     @Test
     void withoutReroutingOrSpareTriesSomeDoNot() {
         for (Option rule : List.of(Option.REROUTE, Option.SPARE_TRIES)) {
-            assertFalse(failures(1_000, (host, random) -> {
-                host.options.remove(rule);
-                assertAllRight(host);
-            }).isEmpty(), rule.name());
+            assertFalse(
+                    failures(1_000, (host, random) -> {
+                                host.options.remove(rule);
+                                assertAllRight(host);
+                            })
+                            .isEmpty(),
+                    rule.name());
         }
     }
 
@@ -112,7 +124,10 @@ host.vmsMax = 1 + random.nextInt(10);
             add(host, "second", random);
             add(host, "liar", random).lies = task -> true;
             assertAllRight(host);
-            host.providers.values().forEach(provider -> assertTrue(provider.id.equals("liar") || provider.record.wrongResults() == 0, provider.id));
+            host.providers
+                    .values()
+                    .forEach(provider ->
+                            assertTrue(provider.id.equals("liar") || provider.record.wrongResults() == 0, provider.id));
         }));
     }
 

@@ -2,6 +2,7 @@ package io.omerta.protocol.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.omerta.protocol.job.JobSettings.Option;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -20,7 +21,7 @@ import java.util.function.IntToLongFunction;
 
 /** Runs a scheduler against fake VMs in virtual time. It keeps its own books, and checks every action against them. */
 final class FakeHost {
-    
+
     private static final long END_MILLIS = 10 * 86_400_000L;
 
     final Map<String, FakeProvider> providers = new LinkedHashMap<>();
@@ -32,7 +33,7 @@ final class FakeHost {
     final Map<Integer, List<String>> begunAt = new TreeMap<>();
 
     long tickMillis = 15_000;
-int tasks = 12;
+    int tasks = 12;
     int vmsMax = 20;
     long microsMax = 1_000_000_000;
     long vmSeconds = 3_600;
@@ -50,7 +51,8 @@ int tasks = 12;
 
     private final SplittableRandom random;
     private final long seed;
-    private final PriorityQueue<Timer> timers = new PriorityQueue<>(Comparator.comparingLong(Timer::at).thenComparingLong(Timer::order));
+    private final PriorityQueue<Timer> timers =
+            new PriorityQueue<>(Comparator.comparingLong(Timer::at).thenComparingLong(Timer::order));
     private final Map<String, Guest> guests = new LinkedHashMap<>();
     private final Map<Integer, Progress> checkpoints = new TreeMap<>();
     private final Set<Integer> published = new TreeSet<>();
@@ -105,11 +107,16 @@ int tasks = 12;
     }
 
     List<TaskResult> results() {
-        return saved.values().stream().map(TaskState::end).filter(end -> end != null).toList();
+        return saved.values().stream()
+                .map(TaskState::end)
+                .filter(end -> end != null)
+                .toList();
     }
 
     long right() {
-        return results().stream().filter(end -> end.succeeded() && end.digest().isEmpty()).count();
+        return results().stream()
+                .filter(end -> end.succeeded() && end.digest().isEmpty())
+                .count();
     }
 
     long wrong() {
@@ -121,9 +128,22 @@ int tasks = 12;
     }
 
     private void open() {
-        scheduler = new Scheduler(new JobSettings(tasks, vmsMax, JobSettings.DEFAULT_TRIES, microsMax, vmSeconds, verify, seed, JobSettings.TICK_MILLIS, options), saved.values());
+        scheduler = new Scheduler(
+                new JobSettings(
+                        tasks,
+                        vmsMax,
+                        JobSettings.DEFAULT_TRIES,
+                        microsMax,
+                        vmSeconds,
+                        verify,
+                        seed,
+                        JobSettings.TICK_MILLIS,
+                        options),
+                saved.values());
         List.copyOf(guests.values()).stream().filter(guest -> !guest.isUp).forEach(this::delete);
-        tell(new JobEvent.Opened(guests.values().stream().map(guest -> new JobEvent.Rented(guest.id, guest.provider.id)).toList()));
+        tell(new JobEvent.Opened(guests.values().stream()
+                .map(guest -> new JobEvent.Rented(guest.id, guest.provider.id))
+                .toList()));
         List.copyOf(guests.values()).forEach(this::tellTerm);
     }
 
@@ -193,7 +213,9 @@ int tasks = 12;
             guest(stop.vm()).ifPresent(guest -> remove(guest, stop.task()));
         } else if (action instanceof JobAction.Withdraw ask) {
             answer(500, () -> guest(ask.vm()).ifPresent(guest -> {
-                boolean waits = guest.queue.stream().skip(1).anyMatch(start -> start.task() == ask.task() && start.attempt() == ask.attempt());
+                boolean waits = guest.queue.stream()
+                        .skip(1)
+                        .anyMatch(start -> start.task() == ask.task() && start.attempt() == ask.attempt());
                 if (waits) {
                     remove(guest, ask.task());
                 }
@@ -223,7 +245,13 @@ int tasks = 12;
                 free -= guest.provider.equals(provider) ? 1 : 0;
             }
             if (now >= provider.offersFromMillis) {
-                offers.add(new VmOffer(provider.id, provider.id, free, provider.microsPerSecond * vmSeconds, provider.isAccelerated, provider.record));
+                offers.add(new VmOffer(
+                        provider.id,
+                        provider.id,
+                        free,
+                        provider.microsPerSecond * vmSeconds,
+                        provider.isAccelerated,
+                        provider.record));
             }
         }
         return offers;
@@ -282,7 +310,8 @@ int tasks = 12;
         JobEvent.Ended end = guest.ends.get(start.task() + "." + start.attempt());
         if (end != null) {
             answer(0, () -> tell(end));
-        } else if (guest.queue.stream().noneMatch(known -> known.task() == start.task() && known.attempt() == start.attempt())) {
+        } else if (guest.queue.stream()
+                .noneMatch(known -> known.task() == start.task() && known.attempt() == start.attempt())) {
             if (start.checkpoint() == JobAction.Checkpoint.DISCARD) {
                 checkpoints.remove(start.task());
             }
@@ -336,7 +365,15 @@ int tasks = 12;
     private void end(Guest guest, JobAction.Start start, TaskResult.Kind kind, long millis, String digest) {
         after(millis, () -> {
             if (start.equals(guest.queue.peek())) {
-                JobEvent.Ended end = new JobEvent.Ended(guest.id, start.task(), start.attempt(), kind, kind == TaskResult.Kind.SUCCEEDED ? 0 : 1, millis, digest, "");
+                JobEvent.Ended end = new JobEvent.Ended(
+                        guest.id,
+                        start.task(),
+                        start.attempt(),
+                        kind,
+                        kind == TaskResult.Kind.SUCCEEDED ? 0 : 1,
+                        millis,
+                        digest,
+                        "");
                 guest.ends.put(start.task() + "." + start.attempt(), end);
                 remove(guest, start.task());
                 tell(end);

@@ -2,6 +2,7 @@ package io.omerta.protocol.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
+
 import io.omerta.protocol.job.JobSettings.Option;
 import java.util.List;
 import java.util.Set;
@@ -20,11 +21,16 @@ class SchedulerTest {
     }
 
     private long problems(String part) {
-        return host.results().stream().filter(result -> result.problem().contains(part)).count();
+        return host.results().stream()
+                .filter(result -> result.problem().contains(part))
+                .count();
     }
 
     private List<String> blamed() {
-        return host.providers.values().stream().filter(provider -> provider.record.wrongResults() > 0).map(provider -> provider.id).toList();
+        return host.providers.values().stream()
+                .filter(provider -> provider.record.wrongResults() > 0)
+                .map(provider -> provider.id)
+                .toList();
     }
 
     @Test
@@ -186,7 +192,9 @@ class SchedulerTest {
         host.run();
         assertEquals(100, host.right());
         assertEquals(121, host.runs(), 1);
-        host.begunAt.values().forEach(at -> assertEquals(at.size(), Set.copyOf(at).size()));
+        host.begunAt
+                .values()
+                .forEach(at -> assertEquals(at.size(), Set.copyOf(at).size()));
     }
 
     @Test

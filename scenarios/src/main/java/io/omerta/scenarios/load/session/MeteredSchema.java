@@ -7,7 +7,6 @@ import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.SelectorSchema;
 import io.omerta.sim.network.workload.NodeGossip;
 import io.omerta.sim.network.workload.SessionsSpec.Absence;
-import io.omerta.sim.network.workload.SessionsSpec.Job;
 import io.omerta.sim.network.workload.SessionsSpec.Machines;
 import io.omerta.sim.network.workload.SessionsSpec.Metered;
 import io.omerta.sim.schema.ChoiceSchema;
@@ -16,11 +15,9 @@ import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
-import io.omerta.sim.schema.Names;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.ProbabilitySchema;
 import io.omerta.sim.schema.QuantitySchema;
-import io.omerta.sim.schema.TextSchema;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Set;
@@ -133,39 +130,6 @@ public final class MeteredSchema {
             "VMs start at once and never fail",
             "Life cycle of rented VMs. A VM is also lost when its host crashes.");
 
-    private static final Key<String> JOB_CONSUMER =
-            Key.required("consumer", TextSchema.reference(Names.Kind.NODE, "node_0"), "The node that runs the job.");
-    private static final Key<Long> TASKS = Key.required("tasks", new IntegerSchema(1, 1_000_000), "Number of tasks.");
-    private static final Key<Long> WORK =
-            Key.required("work", QuantitySchema.durationAtLeast(1), "How long a task takes on a VM.");
-    private static final Key<Long> AT_ONCE =
-            Key.withDefault("machines", new IntegerSchema(1, 10_000), "50", "Maximum number of VMs rented at once.");
-    private static final Key<Long> CHECKPOINT = Key.optional(
-            "checkpoint",
-            QuantitySchema.durationAtLeast(1),
-            "never",
-            "Work between checkpoints, from which another VM can resume a task.");
-    private static final Key<Long> SAVING = Key.withDefault(
-            "saving",
-            QuantitySchema.durationAtLeast(0),
-            "5 s",
-            "Time to save a checkpoint, during which the task pauses.");
-    private static final Key<Job> JOB = Key.optional(
-            "job",
-            ObjectSchema.of(
-                    "a job",
-                    List.of(JOB_CONSUMER, TASKS, WORK, AT_ONCE, CHECKPOINT, SAVING),
-                    fields -> new Job(
-                            fields.get(JOB_CONSUMER),
-                            fields.get(TASKS).intValue(),
-                            fields.get(WORK),
-                            fields.get(AT_ONCE).intValue(),
-                            orZero(fields.find(CHECKPOINT)),
-                            fields.get(SAVING))),
-            "no batch job",
-            "A batch job: one consumer runs many tasks, one at a time on each rented VM. The run ends when all"
-                    + " are done and paid for.");
-
     static final Key<Metered> METERED = Key.withDefault(
             "metered",
             ObjectSchema.of(
@@ -188,7 +152,7 @@ public final class MeteredSchema {
                                     FROM,
                                     WITHOUT,
                                     MACHINES,
-                                    JOB,
+                                    JobSchema.JOB,
                                     REQUIRED,
                                     GOSSIP),
                             MeteredSchema::bind)
@@ -216,7 +180,7 @@ public final class MeteredSchema {
                 fields.get(FROM),
                 rules,
                 fields.find(MACHINES),
-                fields.find(JOB),
+                fields.find(JobSchema.JOB),
                 (int) (fields.get(GRACE) / VirtualTime.DAY),
                 MembersSchema.bind(fields),
                 fields.get(REQUIRED),

@@ -221,6 +221,14 @@ final class MachineLives implements SessionListener, NodeLifecycle {
         }
     }
 
+    /** The provider will end a running VM after some time. */
+    void breakOff(Hash session, long afterNanos) {
+        Life life = lives.get(session);
+        if (life != null && afterNanos <= EventKernel.MAX_TIME_NANOS - kernel.now()) {
+            kernel.schedule(kernel.now() + afterNanos, 0, broken, life.provider, 0, 0, 0, life);
+        }
+    }
+
     private void broken(Life life) {
         if (!life.isGone) {
             end(life);

@@ -124,7 +124,7 @@ public final class SessionWorkload implements Workload {
                 commands);
         leaveNodes(choice, network);
         MachineReach reach = new MachineReach(network, population);
-        this.job = task == null || machines == null ? null : job(task, machines, reach);
+        this.job = task == null || machines == null ? null : job(task, machines, reach, streams);
         Absences absences = new Absences(nodes.nodes());
         this.failures = new RentalFailures(network, population, absences);
         WholePeers whole =
@@ -228,9 +228,10 @@ public final class SessionWorkload implements Workload {
         }
     }
 
-    private JobOwner job(SessionsSpec.Job task, MachineLives machines, MachineReach reach) {
+    private JobOwner job(SessionsSpec.Job task, MachineLives machines, MachineReach reach, RandomStreams streams) {
         int consumer = nodes.indexOf(task.consumer());
-        JobOwner owner = new JobOwner(consumer, spec, task, network, population, owners, machines, reach);
+        JobOwner owner = new JobOwner(consumer, spec, task, network, population, owners, machines, reach, streams);
+        network.addLifecycle(owner);
         owners.leave(consumer, owner);
         return owner;
     }

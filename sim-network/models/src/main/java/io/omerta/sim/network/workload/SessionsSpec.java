@@ -341,9 +341,32 @@ public record SessionsSpec(
      * @param machines most at once
      * @param checkpointNanos of work, after each of which its state is saved; 0 for never
      * @param savingNanos that this takes
+     * @param spread by which a task's work differs from the mean at most, as a share of it
      */
     public record Job(
-            String consumer, int tasks, long workNanos, int machines, long checkpointNanos, long savingNanos) {}
+            String consumer,
+            int tasks,
+            long workNanos,
+            int machines,
+            long checkpointNanos,
+            long savingNanos,
+            double spread,
+            JobRules rules,
+            BadProviders badProviders) {
+        /** Equal tasks on good providers. */
+        public Job(String consumer, int tasks, long workNanos, int machines, long checkpointNanos, long savingNanos) {
+            this(
+                    consumer,
+                    tasks,
+                    workNanos,
+                    machines,
+                    checkpointNanos,
+                    savingNanos,
+                    0,
+                    JobRules.DEFAULT,
+                    BadProviders.NONE);
+        }
+    }
 
     /**
      * A lock that begins at a time, whether the consumer can afford it or not.

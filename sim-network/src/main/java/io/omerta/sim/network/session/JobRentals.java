@@ -1,0 +1,261 @@
+package io.omerta.sim.network.session;
+
+import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.job.ProviderRecord;
+import io.omerta.protocol.job.VmOffer;
+import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.SessionPayment;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.workload.SessionsSpec.Job;
+import java.util.ArrayDeque;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Optional;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
+import org.jspecify.annotations.Nullable;
+
+/** Rents, renews and pays for a simulated job's VMs, one per provider. Locks follow each other in an account, so they are made in turn. */
+final class JobRentals {
+    /** A provider may be paid so far ahead, which must fit a spending limit too. */
+    private static final long AHEAD_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private static final String NO_MONEY = "the balance does not cover a lock";
+
+    /** Told what becomes of rentals. */
+    interface Listener {
+        void up(JobRental rental);
+
+        void lost(JobRental rental);
+
+        void tell(JobEvent event);
+    }
+
+    private final int node;
+    private final SessionsSpec spec;
+    private final EventKernel kernel;
+    private final SessionOwners owners;
+    private final MachineLives machines;
+    private final MachineReach reach;
+    private final JobMetrics metrics;
+    private final Listener listener;
+    private final long amountMicros;
+    private final long marginNanos;
+    private final Deque<Integer> wanted = new ArrayDeque<>();
+    private final Map<String, JobRental> open = new LinkedHashMap<>();
+    private final BitSet busy = new BitSet();
+
+    /** By each of their sessions that is not paid for yet. */
+    private final Map<Hash, JobRental> unpaid = new LinkedHashMap<>();
+
+    private @Nullable Hash locking;
+    private int count;
+
+    JobRentals(
+            int node,
+            SessionsSpec spec,
+            Job job,
+            EventKernel kernel,
+            SessionOwners owners,
+            MachineLives machines,
+            MachineReach reach,
+            JobMetrics metrics,
+            Listener listener) {
+        this.node = node;
+        this.spec = spec;
+        this.kernel = kernel;
+        this.owners = owners;
+        this.machines = machines;
+        this.reach = reach;
+        this.metrics = metrics;
+        this.listener = listener;
+        this.amountMicros = spec.arrivals().amountMicros();
+        this.marginNanos = job.rules().microsMax() < Long.MAX_VALUE ? AHEAD_NANOS : 0;
+    }
+
+    /** How long one lock lasts, in time or in money. */
+    long lockNanos() {
+        return Math.min(spec.metered().lockNanos(), (long)
+                (3_600e9 * amountMicros / spec.arrivals().hourlyRateMicros()));
+    }
+
+    VmOffer offer(int provider, ProviderRecord record) {
+        String id = Integer.toString(provider);
+        return new VmOffer(id, id, busy.get(provider) ? 0 : 1, amountMicros, false, record);
+    }
+
+    Collection<JobRental> open() {
+        return open.values();
+    }
+
+    Optional<JobRental> inUse(String vm) {
+        return Optional.ofNullable(open.get(vm)).filter(JobRental::isInUse);
+    }
+
+    long spentMicros() {
+        return metrics.paidMicros
+                + open.values().stream()
+                        .mapToLong(rental -> Math.max(0, rental.microsMax - rental.paidMicros))
+                        .sum();
+    }
+
+    void rent(int provider) {
+        wanted.add(provider);
+    }
+
+    /** Forgets the rentals under way. */
+    void abandon() {
+        wanted.clear();
+        open.values().forEach(rental -> rental.isReleased |= !rental.isUp);
+    }
+
+    void release(JobRental rental) {
+        rental.isReleased = true;
+        rental.sessions.release();
+    }
+
+    JobEvent.Term term(JobRental rental) {
+        return new JobEvent.Term(
+                rental.id,
+                SessionWorkload.clockMillis(rental.endNanos),
+                spec.arrivals().hourlyRateMicros());
+    }
+
+    void extend(JobRental rental, long seconds) {
+        boolean isCovered = rental.lockEndNanos - marginNanos > rental.endNanos || owners.canAfford(node, amountMicros);
+        if (isCovered) {
+            rental.endNanos += TimeUnit.SECONDS.toNanos(seconds);
+            rental.microsMax += seconds * ((spec.arrivals().hourlyRateMicros() + 3_599) / 3_600);
+            listener.tell(term(rental));
+        }
+        listener.tell(new JobEvent.Extended(rental.id, isCovered ? "" : NO_MONEY));
+    }
+
+    /** Takes the next step of each renewal and release. */
+    void advance() {
+        for (JobRental rental : open.values()) {
+            if (rental.isReleased) {
+                rental.sessions.release();
+            } else if (rental.sessions.advance(SessionWorkload.clockMillis(kernel.now()))) {
+                metrics.renewals++;
+            }
+        }
+    }
+
+    /** Makes the next lock: for a VM that is needed beyond its present one, or else for a new VM. */
+    void lock(ToLongFunction<JobRental> neededMillis) {
+        for (JobRental rental : open.values()) {
+            if (locking == null
+                    && rental.isInUse()
+                    && rental.sessions.isDue(
+                            SessionWorkload.clockMillis(kernel.now()), neededMillis.applyAsLong(rental))
+                    && owners.canAfford(node, amountMicros)) {
+                locks(rental.sessions.renew(amountMicros), rental);
+            }
+        }
+        while (locking == null && !wanted.isEmpty()) {
+            int provider = wanted.remove();
+            if (owners.canAfford(node, amountMicros)) {
+                Hash session = owners.lock(node, provider, amountMicros);
+                JobRental rental = new JobRental(
+                        "vm" + count++,
+                        session,
+                        provider,
+                        new RentalSessions(session, node, provider, owners, machines, reach));
+                rental.microsMax = amountMicros;
+                open.put(rental.id, rental);
+                busy.set(provider);
+                locks(session, rental);
+            } else {
+                listener.tell(new JobEvent.NotRented(Integer.toString(provider), true, NO_MONEY));
+            }
+        }
+    }
+
+    private void locks(Hash session, JobRental rental) {
+        locking = session;
+        unpaid.put(session, rental);
+        rental.lockEndNanos = kernel.now() + lockNanos();
+    }
+
+    /** True if the step has changed anything for the job. */
+    boolean stepped(SessionKey key, Outcome outcome) {
+        JobRental rental = unpaid.get(key.session());
+        if (rental == null || !key.role().equals("Consumer")) {
+            return false;
+        }
+        rental.sessions.stepped(key, outcome.next());
+        switch (key.transaction() + "." + outcome.next().state().name()) {
+            case "01@2.METERED" -> {
+                if (rental.isUp) {
+                    return false;
+                }
+                up(rental);
+            }
+            case "01@2.ENDED" -> ended(rental);
+            case "00@2.LOCKED" -> locked(key.session());
+            case "00@2.FAILED", "00@2.ABANDONED", "00@2.UNWANTED" -> close(key.session());
+            case "02@2.PAID", "02@2.UNCLOSED" -> {
+                long micros = SessionPayment.micros(outcome.next());
+                rental.paidMicros += micros;
+                metrics.paidMicros += micros;
+                close(key.session());
+            }
+            default -> {
+                return false;
+            }
+        }
+        return true;
+    }
+
+    private void up(JobRental rental) {
+        rental.isUp = true;
+        rental.endNanos = kernel.now() + Math.max(0, lockNanos() - marginNanos);
+        metrics.booted++;
+        if (rental.isReleased) {
+            release(rental);
+        } else {
+            listener.up(rental);
+        }
+    }
+
+    private void locked(Hash session) {
+        if (locking != null && locking.equals(session)) {
+            locking = null;
+        }
+    }
+
+    /** A session is paid for, or its lock was never made. */
+    void close(Hash session) {
+        JobRental rental = unpaid.remove(session);
+        if (rental == null) {
+            return;
+        }
+        locked(session);
+        rental.sessions.over(session);
+        ended(rental); // a closing may be the first news that a VM is gone
+        if (!unpaid.containsValue(rental)) {
+            open.remove(rental.id);
+            busy.clear(rental.provider);
+            metrics.machineNanos += machines.workedNanos(rental.session);
+        }
+    }
+
+    private void ended(JobRental rental) {
+        if (rental.isReleased || rental.sessions.goesOn()) {
+            return;
+        }
+        rental.isReleased = true;
+        if (rental.isUp) {
+            listener.lost(rental);
+        } else {
+            listener.tell(new JobEvent.NotRented(Integer.toString(rental.provider), false, "it did not start"));
+        }
+    }
+}
