@@ -117,6 +117,8 @@ def test_only_a_disk_is_used_for_spilling():
 def test_a_task_that_kills_its_worker_fails_alone(fake, cluster):
     source = Path(_dask_worker.__file__).read_text().replace(_dask_worker.CONSUMER, "127.0.0.1")
     source = source.replace("10_000", "0").replace("20_000", "0")  # any free ports
+    # The task is to strike before the nanny has noticed that its worker runs.
+    source = "import distributed; distributed.nanny.WorkerProcess._init_msg_interval = 3\n" + source
     cluster.scheduler.allowed_failures = 0
     options = '{"nthreads": 1, "dashboard_address": "127.0.0.1:0"}'
     with TemporaryDirectory(dir="/dev/shm") as folder, Client(cluster) as client:

@@ -6,6 +6,7 @@ import os
 import socket
 import sys
 from pathlib import Path
+from typing import Any
 
 import dask
 from distributed import Nanny
@@ -22,6 +23,25 @@ def is_in_memory(folder: Path, mounts: str) -> bool:
     return next((kinds[each] for each in (folder, *folder.parents) if each in kinds), "rootfs") in IN_MEMORY
 
 
+async def supervise(scheduler: str, **options: Any) -> None:
+    """Run a nanny. A waiting task can kill its first worker so soon that the nanny takes that for a failed start."""
+    ready = Path(os.environ["OMERTA_TASK_DIR"], "worker-ready")
+    given = options.pop("preload", None) or dask.config.get("distributed.worker.preload")
+    mark = f"def dask_setup(worker):\n    open({str(ready)!r}, 'w').close()\n"
+    preload = [*([given] if isinstance(given, str) else given), mark]
+    if (arguments := options.get("preload_argv")) and isinstance(arguments[0], list):
+        arguments.append([])
+    while True:
+        ready.unlink(missing_ok=True)
+        try:
+            async with Nanny(scheduler, preload=preload, **options) as nanny:
+                await nanny.finished()
+            return
+        except RuntimeError as error:
+            if not ready.exists() or "failed to start worker process" not in str(error.__cause__):
+                raise
+
+
 async def main() -> None:
     scheduler_port = int(sys.argv[1])
     with socket.socket(type=socket.SOCK_DGRAM) as probe:
@@ -32,16 +52,9 @@ async def main() -> None:
     if is_in_memory(Path(options["local_directory"]).resolve(), Path("/proc/mounts").read_text()):
         # Spilling would free nothing, and so a worker that paused would never resume.
         dask.config.set({f"distributed.worker.memory.{step}": False for step in ("target", "spill", "pause")})
-    async with Nanny(
-        f"tcp://{CONSUMER}:{scheduler_port}",
-        name=name,
-        host=address,
-        # A replacement VM may get the IP address of a lost one.
-        port=FIRST_NANNY_PORT + int(name),
-        worker_port=FIRST_WORKER_PORT + int(name),
-        **options,
-    ) as nanny:
-        await nanny.finished()
+    # A replacement VM may get the IP address of a lost one, so it has other ports.
+    ports = {"port": FIRST_NANNY_PORT + int(name), "worker_port": FIRST_WORKER_PORT + int(name)}
+    await supervise(f"tcp://{CONSUMER}:{scheduler_port}", name=name, host=address, **ports, **options)
 
 
 if __name__ == "__main__":
