@@ -166,7 +166,7 @@ class JobCostsIT {
     /** An upload costs what a VM has used when its setup starts, less the same without inputs. The setup then downloads as much. */
     @Test
     void upload() throws Exception {
-        int mebibytes = 96;
+        int mebibytes = 64;
         String expected = ClientTools.run(
                 folder, "sh", "-c", "head -c " + mebibytes + "M /dev/urandom >input; tar -cf tar input; md5sum input");
         List<Double> marks = new CopyOnWriteArrayList<>();

@@ -1,6 +1,5 @@
 package io.omerta.node.swarm;
 
-import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.swarm.TaskScript.KeepingException;
 import java.io.BufferedInputStream;
@@ -12,16 +11,14 @@ import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
-import java.util.HashSet;
 import java.util.Optional;
-import java.util.Set;
 import java.util.UUID;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
  * Unpacks archives whose content a provider decides. It creates only plain files and folders, so no link can lead out. A file gets
- * its name once it is whole and on disk, and one that cannot be stored does not keep the others from arriving.
+ * its name once it is whole, and one that cannot be stored does not keep the others from arriving.
  */
 public final class OutputArchive {
     private static final int ENTRIES_MAX = 100_000;
@@ -132,19 +129,13 @@ public final class OutputArchive {
             problem = Optional.of("the archive is cut short or damaged");
         } finally {
             Files.deleteIfExists(draft);
-            Set<Path> folders = new HashSet<>();
-            for (Path each : names.paths()) {
-                if (folders.add(each.getParent())) {
-                    DurableFile.syncFolderOf(each);
-                }
-            }
         }
     }
 
     private void readArchive(Limited in) throws IOException {
         TarArchiveInputStream tar = new TarArchiveInputStream(in, RECORD_BYTES, "ISO-8859-1");
         for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-            if (++entries > ENTRIES_MAX || names.paths().size() > ENTRIES_MAX) {
+            if (++entries > ENTRIES_MAX || names.count() > ENTRIES_MAX) {
                 throw new RefusedException("there are more than " + ENTRIES_MAX + " files; let the task pack them");
             }
             hasEnd = false;
@@ -218,7 +209,7 @@ public final class OutputArchive {
             throw new KeepingException(new IOException(
                     "the disk of " + root.getParent() + " has no room for " + (storedBytes >> 20) + " MiB"));
         }
-        TaskScript.copy(content, bytes, draft);
+        TaskScript.write(content, bytes, draft);
     }
 
     /** Why the first file that is missing could not be stored. */

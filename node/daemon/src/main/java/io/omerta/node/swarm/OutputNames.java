@@ -7,7 +7,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collection;
 import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.Map;
@@ -79,9 +78,9 @@ final class OutputNames {
         return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
     }
 
-    /** The files and folders that have a path. */
-    Collection<Path> paths() {
-        return paths.values();
+    /** How many files and folders have a path. */
+    int count() {
+        return paths.size();
     }
 
     Optional<String> renamed() {

@@ -1,8 +1,12 @@
 package io.omerta.node.swarm;
 
+import io.omerta.node.file.DurableFile;
 import io.omerta.node.swarm.FolderScript.Part;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -95,6 +99,31 @@ final class OutputTransfer implements AutoCloseable {
 
     private void incomplete(String why) {
         problems.add((part == Part.OUTPUTS ? "the output" : "the checkpoint") + " is incomplete: " + why);
+    }
+
+    /** Makes the files durable. */
+    void sync() throws TaskScript.KeepingException {
+        try {
+            sync(draft);
+        } catch (IOException e) {
+            throw new TaskScript.KeepingException(e);
+        }
+    }
+
+    private static void sync(Path folder) throws IOException {
+        List<Path> content = JobFolder.content(folder);
+        for (Path each : content) {
+            if (Files.isDirectory(each)) {
+                sync(each);
+            } else {
+                try (FileChannel file = FileChannel.open(each, StandardOpenOption.WRITE)) {
+                    file.force(true);
+                }
+            }
+        }
+        if (!content.isEmpty()) {
+            DurableFile.syncFolderOf(content.get(0));
+        }
     }
 
     Path files() {

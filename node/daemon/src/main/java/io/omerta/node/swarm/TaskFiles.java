@@ -68,12 +68,6 @@ final class TaskFiles {
                         + (all.stream().mapToLong(each -> each.sent().get()).sum() >> 20) + " of " + mebibytes + " MiB";
     }
 
-    /** Whether a VM has the job's inputs. */
-    boolean isReady(Fleet.Machine machine) {
-        return !Files.exists(folder.inputs())
-                || sent.getOrDefault(machine.id(), Set.of()).contains("in");
-    }
-
     /** Sends the inputs and the task's checkpoint, unless the VM has them. */
     void stage(Fleet.Machine machine, Attempt attempt) throws IOException {
         send(machine, folder.inputs(), "in");
@@ -158,21 +152,6 @@ final class TaskFiles {
         }
     }
 
-    String collect(Fleet.Machine machine, Attempt attempt, int exitCode) throws IOException {
-        String outputs = collect(machine, attempt, folder.results(), line -> {});
-        String checkpoint = exitCode == 0 ? "" : fetchCheckpoint(machine, attempt, false);
-        return outputs.isEmpty() ? checkpoint : outputs;
-    }
-
-    String fetchOutputs(Fleet.Machine machine, Attempt attempt, boolean isRunning) throws IOException {
-        fetchPartialOutputs(machine, attempt);
-        return "";
-    }
-
-    String fetchCheckpoint(Fleet.Machine machine, Attempt attempt, boolean isRunning) throws IOException {
-        return fetchCheckpoint(machine, attempt, isRunning, () -> {});
-    }
-
     /** Creates the folder for an attempt's result. */
     Path createFolder(Attempt attempt) throws TaskScript.KeepingException {
         try {
@@ -201,6 +180,7 @@ final class TaskFiles {
         }
         try (OutputTransfer transfer = transfer(attempt, Part.OUTPUTS)) {
             String problem = transfer.run(machine, false);
+            transfer.sync();
             replace(transfer.files(), new JobFolder(to).outputs(attempt.task()));
             transfer.renamed()
                     .ifPresent(name -> say.accept(
@@ -209,12 +189,15 @@ final class TaskFiles {
         }
     }
 
-    /** Saves the outputs of an attempt that still runs. */
+    /** Saves the outputs of an attempt that still runs. Only a complete set replaces an earlier one. */
     void fetchPartialOutputs(Fleet.Machine machine, Attempt attempt) throws IOException {
         if (!plan.outputs().isEmpty()) {
             try (OutputTransfer transfer = transfer(attempt, Part.OUTPUTS)) {
-                String unused = transfer.run(machine, true);
-                replace(transfer.files(), folder.partialOutputs(attempt.task()));
+                boolean isComplete = transfer.run(machine, true).isEmpty();
+                Path saved = folder.partialOutputs(attempt.task());
+                if (!JobFolder.content(transfer.files()).isEmpty() && (isComplete || !Files.exists(saved))) {
+                    replace(transfer.files(), saved);
+                }
             }
         }
     }
@@ -262,10 +245,6 @@ final class TaskFiles {
         } finally {
             Files.deleteIfExists(draft);
         }
-    }
-
-    boolean hasCheckpoint(int task) {
-        return Files.exists(folder.checkpoint(task));
     }
 
     /** Deletes what a task that has succeeded no longer needs. */

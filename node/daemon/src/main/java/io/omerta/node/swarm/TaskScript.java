@@ -314,8 +314,18 @@ final class TaskScript {
     }
 
     /** Stores so many bytes durably, or nothing. */
-    static void copy(InputStream from, long bytes, Path file) throws IOException {
+    private static void copy(InputStream from, long bytes, Path file) throws IOException {
         Path draft = file.resolveSibling(file.getFileName() + ".part");
+        write(from, bytes, draft);
+        try {
+            DurableFile.commit(draft, file);
+        } catch (IOException e) {
+            throw new KeepingException(e);
+        }
+    }
+
+    /** Writes so many bytes to a draft, which is deleted if that fails. */
+    static void write(InputStream from, long bytes, Path draft) throws IOException {
         byte[] piece = new byte[64 << 10];
         try (OutputStream to = opened(draft)) {
             for (long left = bytes; left > 0; ) {
@@ -333,11 +343,6 @@ final class TaskScript {
         } catch (IOException e) {
             Files.deleteIfExists(draft);
             throw e;
-        }
-        try {
-            DurableFile.commit(draft, file);
-        } catch (IOException e) {
-            throw new KeepingException(e);
         }
     }
 

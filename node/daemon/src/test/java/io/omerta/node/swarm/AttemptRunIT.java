@@ -270,4 +270,12 @@ class AttemptRunIT {
         assertThrows(IOException.class, () -> finish(follow(SECOND)));
         assertFalse(Files.exists(folder.resolve("ran1")));
     }
+
+    @Test
+    void savedOutputsOutlastAnAttemptThatHasNoneYet() throws IOException {
+        finish(task("echo >a", "{'outputs':['a']}"));
+        files.fetchPartialOutputs(vm, FIRST);
+        files.fetchPartialOutputs(vm, new Attempt(0, 2));
+        assertEquals("a=1", list("results/0.partial"));
+    }
 }
