@@ -28,8 +28,15 @@ final class Outcomes {
         if (rerouting.avoidsSetupAt(provider)) {
             task.begun--;
             if (!failedSetupBefore) {
-                board.say(provider.name() + ": the setup failed on the VM " + end.vm()
-                        + "; its tasks go to other providers");
+                long failing = board.providers.values().stream()
+                        .filter(each -> each.failsSetup)
+                        .count();
+                board.say(provider.name() + ": the setup failed on the VM " + end.vm() + " (see the logs of task "
+                        + task.number + "); its tasks go to other providers"
+                        + (failing > 1
+                                ? ". It has failed at " + failing
+                                        + " providers: if it is wrong, end the job and correct it"
+                                : ""));
             }
         } else {
             task.results.add(attempt.result(end.kind(), end.exitCode(), end.millis(), end.digest(), end.problem()));

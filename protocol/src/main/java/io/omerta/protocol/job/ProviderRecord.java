@@ -3,7 +3,7 @@ package io.omerta.protocol.job;
 /**
  * A consumer's experience with one provider, over all jobs and rentals.
  *
- * @param completed rentals that ended in order
+ * @param completed rentals that ended in order since its last wrong result
  * @param failures VMs that broke off, or failed where those of others worked
  * @param wrongResults results that two other providers outvoted
  * @param failedAtMillis time of the last failure; 0 if a rental was completed since
@@ -14,6 +14,7 @@ public record ProviderRecord(long completed, long failures, long wrongResults, l
     public static final ProviderRecord COMPLETED = new ProviderRecord(1, 0, 0, 0, 0);
     public static final ProviderRecord WRONG_RESULT = new ProviderRecord(0, 0, 1, 0, 0);
 
+    private static final long PROBATION_RENTALS = 10;
     private static final long SUSPECT_MILLIS = 15 * 60_000;
 
     public static ProviderRecord failure(long nowMillis) {
@@ -24,15 +25,20 @@ public record ProviderRecord(long completed, long failures, long wrongResults, l
         return new ProviderRecord(0, 0, 0, 0, timePercent);
     }
 
-    /** Whether even dearer providers are asked first: after any wrong result, and for 15 minutes after a failure. */
+    /** A wrong result is not held against it for ever: a task with two possible outputs can outvote an honest provider. */
+    public boolean isOnProbation() {
+        return completed < PROBATION_RENTALS * wrongResults;
+    }
+
+    /** Whether even dearer providers are asked first: during probation, and for 15 minutes after a failure. */
     public boolean isSuspect(long nowMillis) {
-        return wrongResults > 0 || (failedAtMillis > 0 && nowMillis - failedAtMillis < SUSPECT_MILLIS);
+        return isOnProbation() || (failedAtMillis > 0 && nowMillis - failedAtMillis < SUSPECT_MILLIS);
     }
 
     /** Adds later experience. The latest speed weighs as much as all earlier ones. */
     public ProviderRecord plus(ProviderRecord later) {
         return new ProviderRecord(
-                completed + later.completed,
+                (later.wrongResults > 0 ? 0 : completed) + later.completed,
                 failures + later.failures,
                 wrongResults + later.wrongResults,
                 later.failures > 0 || later.completed > 0 ? later.failedAtMillis : failedAtMillis,

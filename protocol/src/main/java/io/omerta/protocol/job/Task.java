@@ -12,6 +12,7 @@ final class Task {
     final List<Attempt> attempts = new ArrayList<>();
     final List<TaskResult> results = new ArrayList<>();
     int lastAttempt;
+    int restoredAttempt;
     int begun;
     int triesUsed;
 
@@ -29,6 +30,7 @@ final class Task {
     /** Restores all but the running attempts, which need their VMs. */
     void restore(TaskState state) {
         lastAttempt = state.attempts();
+        restoredAttempt = lastAttempt;
         begun = state.begun();
         triesUsed = state.triesUsed();
         lostAt.addAll(state.lostAt());

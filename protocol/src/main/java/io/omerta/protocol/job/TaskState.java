@@ -44,4 +44,18 @@ public record TaskState(
                 ? new TaskState(task, attempts, begun, 0, List.of(), List.of(), List.of(), List.of(), end)
                 : new TaskState(task, attempts, 0, 0, List.of(), checkpointBy, List.of(), List.of(), null);
     }
+
+    /** The same for a retry with unchanged command and inputs: a result that has only failed verification is kept and checked again. */
+    public TaskState retriedUnchanged() {
+        TaskResult published = end;
+        List<TaskResult> kept = results.stream()
+                .filter(result -> published != null
+                        && !published.succeeded()
+                        && result.succeeded()
+                        && result.attempt() == published.attempt())
+                .toList();
+        return kept.isEmpty()
+                ? retried()
+                : new TaskState(task, attempts, begun, 0, List.of(), List.of(), List.of(), kept, null);
+    }
 }

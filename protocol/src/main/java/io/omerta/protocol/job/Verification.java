@@ -88,12 +88,15 @@ final class Verification {
         if (votes.size() > 1) {
             return outputs(votes) < OUTPUTS_MAX && votes.size() < VOTES_MAX;
         }
+        if (task.lastAttempt > votes.get(0).attempt() && task.lastAttempt == task.restoredAttempt) {
+            selected.set(task.number); // its check had begun before a crash or a retry
+        }
         votes.get(0).authors().forEach(author -> probe(author, task));
         return selected.get(task.number);
     }
 
     private void probe(String provider, Task task) {
-        if (board.provider(provider).offer.record().wrongResults() > 0) {
+        if (board.provider(provider).offer.record().isOnProbation()) {
             selected.set(task.number);
         } else if (!confirmed.contains(provider)) {
             List<Task> open = probes.computeIfAbsent(provider, unused -> new ArrayList<>());
@@ -114,7 +117,7 @@ final class Verification {
         }
         List<TaskResult> votes = votes(task);
         List<TaskResult> majority = majority(task);
-        majority.stream().flatMap(TaskResult::authors).forEach(confirmed::add);
+        confirm(task);
         if (majority.isEmpty() && outputs(votes) > 1) {
             board.say("task " + task.number + ": the outputs of " + names(votes) + " differ");
         }
@@ -129,6 +132,15 @@ final class Verification {
             }
         }
         return false;
+    }
+
+    /** Only a task's first vote speaks for its provider: the others can tell from their attempt numbers that they are checks. */
+    private void confirm(Task task) {
+        votes(task).stream()
+                .limit(1)
+                .filter(majority(task)::contains)
+                .flatMap(TaskResult::authors)
+                .forEach(confirmed::add);
     }
 
     private void blame(Provider provider, Task task, List<TaskResult> majority) {
@@ -161,7 +173,7 @@ final class Verification {
                 board.save(task);
             }
             if (task.results.size() > 1) {
-                majority(task).stream().flatMap(TaskResult::authors).forEach(confirmed::add);
+                confirm(task);
             }
         }
     }

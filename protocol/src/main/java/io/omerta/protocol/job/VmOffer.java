@@ -11,9 +11,9 @@ import java.util.Comparator;
  */
 public record VmOffer(
         String provider, String name, long free, long micros, boolean isAccelerated, ProviderRecord record) {
-    /** The best first: providers with wrong results go last, and before them those that failed recently, in that order. */
+    /** The best first: providers on probation go last, and before them those that failed recently. */
     public static Comparator<VmOffer> best(long nowMillis) {
-        return Comparator.<VmOffer, Boolean>comparing(offer -> offer.record.wrongResults() > 0)
+        return Comparator.<VmOffer, Boolean>comparing(offer -> offer.record.isOnProbation())
                 .thenComparingLong(offer -> offer.record.isSuspect(nowMillis) ? offer.record.failedAtMillis() : 0)
                 .thenComparingLong(VmOffer::micros)
                 .thenComparing(offer -> offer.record.failedAtMillis() > 0)

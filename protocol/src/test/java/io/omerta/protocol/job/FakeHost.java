@@ -101,7 +101,7 @@ final class FakeHost {
     }
 
     void retry() {
-        saved.replaceAll((task, state) -> state.retried());
+        saved.replaceAll((task, state) -> state.retriedUnchanged());
         published.removeIf(task -> saved.get(task).end() == null);
         run();
     }

@@ -1,11 +1,14 @@
 package io.omerta.protocol.job;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.job.JobSettings.Option;
+import java.util.Collections;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -247,6 +250,34 @@ class SchedulerTest {
         host.after(5 * MINUTE, () -> host.tell(new JobEvent.Cancelled()));
         host.run();
         assertEquals(4, problems("not verified"));
+
+        host.provider("b");
+        host.retry();
+        assertEquals(12, host.right());
+        IntStream.range(0, 4).forEach(task -> assertEquals(1, Collections.frequency(host.begunAt.get(task), "a")));
+        assertTrue(host.runs() <= 12 + 1 + 3, "one run was cancelled, and three are checks");
+    }
+
+    @Test
+    void honestChecksDoNotVouchForAProvidersOwnTasks() {
+        host.verify = 0.01;
+        a.bootMillis = 90_000;
+        a.lies = task -> host.begunAt.get(task).size() == 1;
+        host.provider("b");
+        host.provider("c").bootMillis = 5 * MINUTE;
+        host.run();
+        assertEquals(List.of("b", "a"), host.begunAt.get(0).subList(0, 2));
+        assertEquals(12, host.right());
+    }
+
+    @Test
+    void probationEndsAfterTenRentalsHoweverManyCameBefore() {
+        ProviderRecord record = new ProviderRecord(500, 0, 0, 0, 0).plus(ProviderRecord.WRONG_RESULT);
+        for (int i = 0; i < 10; i++) {
+            assertTrue(record.isOnProbation());
+            record = record.plus(ProviderRecord.COMPLETED);
+        }
+        assertFalse(record.isOnProbation());
     }
 
     @Test
