@@ -25,7 +25,10 @@ _VM_FIELDS = {
 
 
 class JobOptions(VMOptions, total=False):
-    """The options of `omerta swarm run`, with the same defaults. `budget` is its `--sum`."""
+    """The options of `omerta swarm run`, with the same defaults. `budget` is its `--sum`.
+
+    `.git`, `.env` and `.env.*` are sent only if they are themselves in `inputs`. `.gitignore` is not read.
+    """
 
     count: int
     args: Sequence[str]
@@ -189,7 +192,11 @@ def _fields(command: str | Sequence[str] | None, options: JobOptions) -> Json:
         fields["away"] = bool(given["detach"])
     if inputs := given.get("inputs"):
         paths = [os.fspath(each) for each in ([inputs] if isinstance(inputs, str | os.PathLike) else inputs)]
-        fields["files"] = {"local": os.getcwd(), "paths": paths, "exclude": _options.words(given.get("exclude", ()))}
+        fields["files"] = {"local": os.getcwd(), "paths": paths}
+    if "exclude" in given:
+        if "files" not in fields:
+            raise ValueError("exclude applies to inputs, and there are none")
+        fields["files"]["exclude"] = _options.words(given["exclude"])
     return fields
 
 

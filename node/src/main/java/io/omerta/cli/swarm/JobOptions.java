@@ -1,5 +1,6 @@
 package io.omerta.cli.swarm;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.machine.MachineWishOptions;
@@ -19,6 +20,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -241,6 +243,28 @@ final class JobOptions {
         }
     }
 
+    /** Lets the new inputs of a retry leave out what the job's did, unless these options are given again. */
+    void keepFilter(Supplier<JsonNode> job) {
+        if (!tasks.hasInputs()) {
+            if (given.contains("--exclude-ignored")) {
+                throw new InvalidInputException("--exclude-ignored applies to --in, and there is none");
+            }
+            return;
+        }
+        JsonNode filter = job.get().path("filter");
+        if (!given.contains("--exclude")) {
+            spec.findOption("--exclude")
+                    .setValue(filter.path("exclude")
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .toList());
+        }
+        if (!given.contains("--exclude-ignored")) {
+            spec.findOption("--exclude-ignored")
+                    .setValue(filter.path("exclude_ignored").asBoolean());
+        }
+    }
+
     /** Packs the inputs, if there are any, into a temporary file that the request then names. */
     Optional<Path> pack(ObjectNode request, NodeFolder node, Consumer<String> say) {
         if (!tasks.hasInputs()) {
@@ -251,6 +275,9 @@ final class JobOptions {
                 : file.resolveSibling("");
         say.accept("packing the inputs");
         Path archive = tasks.pack(base, node.root(), out);
+        ObjectNode filter = request.putObject("filter")
+                .put("exclude_ignored", spec.findOption("--exclude-ignored").<Boolean>getValue());
+        spec.findOption("--exclude").<List<String>>getValue().forEach(filter.putArray("exclude")::add);
         request.put("inputs", archive.toString());
         return Optional.of(archive);
     }

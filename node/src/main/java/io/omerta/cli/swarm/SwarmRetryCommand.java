@@ -49,6 +49,7 @@ final class SwarmRetryCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ObjectNode changes = options.changes(command, desk.folder(), terminal.err()::println);
         SwarmResults results = new SwarmResults(terminal, desk, options.out());
+        options.keepFilter(() -> desk.ask(DeskClient.command("swarm_view").put("id", id)));
         Optional<Path> inputs = options.pack(changes, desk.folder(), terminal.err()::println);
         // An older node would ignore all changes but the limit; it refuses job_retry.
         boolean isPlain = changes.size() == (changes.has("micros_max") ? 1 : 0);

@@ -60,7 +60,7 @@ class SwarmCommandsTest {
                 .readTree(
                         """
     {"done": {"id": "abc", "state": "ended", "tasks": 2, "results": "%s/results", "has_outputs": true, "settled": true,
-     "credits": "0.2", "credits_at_most": "2",
+     "credits": "0.2", "credits_at_most": "2", "filter": {"exclude": ["keys"], "exclude_ignored": true},
      "providers": [{"provider": "00112233aabbccdd", "tasks": 1, "failures": 2, "median_seconds": 1.5, "credits": "0.2"}],
      "ends": [{"task": 0, "problem": "--output b matches nothing", "provider": "00112233aabbccdd", "argument": "a, b"}]}}"""
                                 .formatted(folder));
@@ -132,6 +132,16 @@ class SwarmCommandsTest {
                 {"command": "job_retry", "id": "abc", "line": "./fixed", "plan": {"task_seconds": 60},
                  "machine": {"memory_bytes": 1073741824, "from": ["ann"]}}"""),
                 requests.get(0));
+    }
+
+    @Test
+    void newInputsOfARetryLeaveOutWhatTheJobLeftOut() throws IOException {
+        for (String name : List.of("script", "keys/a", ".env")) {
+            write("project/" + name, "");
+        }
+        run("swarm retry abc --in ~/project --out ~/got");
+        assertTrue(said.err().contains("inputs: 1 file,"), said.err());
+        assertEquals("keys", requests.get(1).at("/filter/exclude/0").asText());
     }
 
     @Test

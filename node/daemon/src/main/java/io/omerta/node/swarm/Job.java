@@ -220,7 +220,11 @@ public final class Job implements AutoCloseable {
             for (store.book().sync();
                     !closed && !pending.isEmpty();
                     store.book().sync()) {
-                perform(pending.getFirst());
+                try {
+                    perform(pending.getFirst());
+                } catch (RuntimeException e) {
+                    tell(pending.getFirst() + " has failed: " + e); // later actions must still release their VMs
+                }
                 pending.removeFirst();
             }
             diskProblem = "";
@@ -275,8 +279,8 @@ public final class Job implements AutoCloseable {
 
     private void release(Worker worker) {
         worker.close();
-        worker.machine().release();
         workers.remove(worker.machine().id());
+        worker.machine().release();
     }
 
     synchronized void rented(Fleet.Machine machine) {

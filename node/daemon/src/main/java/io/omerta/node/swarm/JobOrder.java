@@ -2,6 +2,7 @@ package io.omerta.node.swarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.file.DurableFile;
 import io.omerta.protocol.job.JobSettings;
@@ -24,6 +25,7 @@ import java.util.stream.Stream;
  * @param away whether the tasks are given to the machines beforehand, so that they go on without this node
  * @param machine what the machines are to be like, as the fleet understands it
  * @param sinceMillis when it was asked for, since 1970
+ * @param filter what was left out of the inputs, kept for whoever packs new ones: {@code exclude} and {@code exclude_ignored}
  */
 public record JobOrder(
         String id,
@@ -37,7 +39,8 @@ public record JobOrder(
         JsonNode machine,
         long sinceMillis,
         TaskPlan plan,
-        JobPolicy policy) {
+        JobPolicy policy,
+        JsonNode filter) {
     /** More would not fit into memory with all that is known of each. */
     public static final int COUNT_MAX = 100_000;
 
@@ -74,7 +77,20 @@ public record JobOrder(
             JsonNode machine,
             long sinceMillis,
             TaskPlan plan) {
-        this(id, count, command, each, machines, tries, microsMax, away, machine, sinceMillis, plan, JobPolicy.NONE);
+        this(
+                id,
+                count,
+                command,
+                each,
+                machines,
+                tries,
+                microsMax,
+                away,
+                machine,
+                sinceMillis,
+                plan,
+                JobPolicy.NONE,
+                MissingNode.getInstance());
     }
 
     /** A job of bare commands. */
@@ -94,7 +110,7 @@ public record JobOrder(
 
     JobOrder withLimit(long micros) {
         return new JobOrder(
-                id, count, command, each, machines, tries, micros, away, machine, sinceMillis, plan, policy);
+                id, count, command, each, machines, tries, micros, away, machine, sinceMillis, plan, policy, filter);
     }
 
     /** The order as the scheduler takes it. A pool starts without VMs, and judges the exits of its command itself. */
@@ -159,6 +175,7 @@ public record JobOrder(
         json.set("machine", machine);
         json.set("plan", plan.toJson());
         json.set("policy", policy.toJson());
+        json.set("filter", filter);
         DurableFile.writePrivate(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json));
     }
 
@@ -177,7 +194,8 @@ public record JobOrder(
                     json.path("machine"),
                     json.path("since_millis").asLong(),
                     TaskPlan.of(json.path("plan")),
-                    JobPolicy.of(json.path("policy")));
+                    JobPolicy.of(json.path("policy")),
+                    json.path("filter"));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + ": not a valid job: " + e.getMessage(), e);
         }

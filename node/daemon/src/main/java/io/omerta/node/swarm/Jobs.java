@@ -168,9 +168,32 @@ public final class Jobs implements AutoCloseable {
             JobFolder.link(inputs, draft);
             DurableFile.commit(draft, new JobFolder(job.results()).inputs());
         }
+        int resuming = keepCheckpoints(job, order);
         order.write(folder.resolve(id).resolve(ORDER));
         job.closeForRetry();
-        return start(order, folder.resolve(id));
+        Job again = start(order, folder.resolve(id));
+        if (resuming > 0) {
+            again.tell("tasks with a checkpoint from before the retry: " + resuming);
+        }
+        return again;
+    }
+
+    /** Sets aside the checkpoints that were computed for another argument; returns how many others there are. */
+    private static int keepCheckpoints(Job job, JobOrder order) throws IOException {
+        int kept = 0;
+        for (int task = 0; task < order.count(); task++) {
+            Path checkpoint = new JobFolder(job.results()).checkpoint(task);
+            if (!Files.exists(checkpoint)) {
+                continue;
+            }
+            if (order.argument(task).equals(job.order().argument(task))
+                    && order.each().equals(job.order().each())) {
+                kept++;
+            } else {
+                DurableFile.rename(checkpoint, Path.of(checkpoint + ".earlier"));
+            }
+        }
+        return kept;
     }
 
     /** All that are known, the oldest first. */

@@ -12,6 +12,7 @@ import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.JobFolder;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -43,7 +44,9 @@ class QueuedJobIT {
         StoredFolders.unpack("steward", temporary);
         folder = new NodeFolder(temporary.resolve("consumer"));
         SetClock clock = new SetClock().move(Duration.between(Instant.now(), Instant.parse("2027-01-02T12:36:51Z")));
-        Files.writeString(temporary.resolve("work"), "input");
+        for (String name : List.of("script", "keys", ".env")) {
+            Files.writeString(Files.createDirectories(temporary.resolve("work")).resolve(name), "");
+        }
         JobFolder.delete(folder.images()); // stored without their parts
         String id;
         try (RunningNode node = StoredFolders.resume(folder, clock)) {
@@ -53,8 +56,9 @@ class QueuedJobIT {
             assertTrue(refusal.contains("--queue"), refusal);
             id = ask(
                             "job_submit",
-                            JOB + ", 'policy': {'queue': true}, 'files': {'paths': ['work'], 'local': '" + temporary
-                                    + "'}")
+                            JOB
+                                    + ", 'policy': {'queue': true}, 'files': {'paths': ['work'], 'exclude': ['keys'], 'local': '"
+                                    + temporary + "'}")
                     .path("id")
                     .asText();
             assertTrue(NodeHttp.page(node, new NodeAdmin(node)).contains(id));
@@ -66,7 +70,10 @@ class QueuedJobIT {
             assertThrows(RentException.class, () -> ask("job_retry", job + ", 'count': 3"));
             assertEquals(
                     "running",
-                    ask("job_retry", job + ", 'machine': {'cpus': 2}")
+                    ask(
+                                    "job_retry",
+                                    job + ", 'machine': {'cpus': 2}, 'files': {'paths': ['work'], 'local': '"
+                                            + temporary + "'}")
                             .path("state")
                             .asText());
 
@@ -77,7 +84,10 @@ class QueuedJobIT {
                     Stream.of("/machine/cpus", "/machine/seconds", "/machine/from/0", "/policy/queue")
                             .map(field -> order.at(field).asText())
                             .toList());
-            assertTrue(Files.exists(own.resolve("inputs.tar")));
+            String inputs = Files.readString(own.resolve("inputs.tar"), StandardCharsets.ISO_8859_1);
+            assertEquals(
+                    List.of("script"),
+                    Stream.of("script", "keys", ".env").filter(inputs::contains).toList());
         }
     }
 }

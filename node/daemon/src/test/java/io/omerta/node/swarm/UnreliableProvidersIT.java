@@ -62,7 +62,8 @@ class UnreliableProvidersIT {
                 MissingNode.getInstance(),
                 0,
                 TaskPlan.of(json),
-                JobPolicy.of(json.put("default_tries", true)));
+                JobPolicy.of(json.put("default_tries", true)),
+                MissingNode.getInstance());
     }
 
     private void start(int providers, int count, String command, String options) throws IOException {
@@ -271,17 +272,18 @@ class UnreliableProvidersIT {
 
     @Test
     void aRetryWithNewInputsKeepsFinishedTasksAndCheckpoints() throws Exception {
-        define(1, 2, "echo step >>s/n; sh work", "{'checkpoint':'s','arguments':['0','1']}");
+        define(1, 3, "echo step >>s/n; sh work", "{'checkpoint':'s','arguments':['0','1','2']}");
         try (Jobs jobs = Jobs.open(folder.resolve("jobs"), any -> fleet, System.err::println)) {
             job = jobs.begin(order, inputs("echo first; exit $1"));
             await(() -> job.state() == Job.State.DONE);
-            define(1, 2, "cat work s/n; echo", "{'checkpoint':'s','arguments':['other','1']}");
+            define(1, 3, "cat work s/n; echo", "{'checkpoint':'s','arguments':['other','1','2']}");
             assertThrows(IOException.class, () -> jobs.retry(job, order, null));
-            define(1, 2, "cat work s/n; echo", "{'checkpoint':'s','arguments':['0','fixed']}");
+            define(1, 3, "cat work s/n; echo", "{'checkpoint':'s','arguments':['0','1','fixed']}");
             job = jobs.retry(job, order, inputs("second\n"));
             await(() -> job.state() == Job.State.DONE);
         }
-        assertEquals("first\nsecond\nstep\nfixed\n", read("0.out") + read("1.out"));
+        assertEquals("first\nsecond\nstep\n1\n", read("0.out") + read("1.out"));
+        assertEquals("second\nfixed\n", read("2.out"), "a new argument starts without the checkpoint");
     }
 
     private Path inputs(String work) throws IOException {

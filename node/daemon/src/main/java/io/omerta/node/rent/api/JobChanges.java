@@ -24,6 +24,7 @@ final class JobChanges {
         request.set("machine", order.machine().deepCopy());
         request.set("plan", order.plan().toJson());
         request.set("policy", order.policy().toJson());
+        request.set("filter", order.filter().deepCopy());
         merge(request, changes);
         if (request.path("count").asInt() != order.count()) {
             throw new RentException("the job " + order.id() + " has " + order.count() + " tasks, not "

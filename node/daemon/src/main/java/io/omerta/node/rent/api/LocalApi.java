@@ -25,14 +25,19 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The versioned interface for programs (node/docs/local-api.md). It adds what the command line does in its own process. */
 final class LocalApi implements MachineDesk.Handler {
     private static final int VERSION = 1;
     private static final long STATUS_MILLIS = 1_000;
+
+    /** Left out of input folders, since nobody reads the warnings of a program. */
+    private static final List<String> PRIVATE_NAMES = List.of(".git", ".env", ".env.*");
 
     private final ConsumerService consumer;
     private final Jobs jobs;
@@ -126,20 +131,35 @@ final class LocalApi implements MachineDesk.Handler {
     /** Packs the input files of a job, and passes the request on. */
     private @Nullable JsonNode withFiles(JsonNode request, MachineDesk.Client client) throws Exception {
         JsonNode files = request.path("files");
+        List<String> excludes = Stream.concat(PRIVATE_NAMES.stream(), excludes(request, client).stream())
+                .distinct()
+                .toList();
+        ObjectNode packed = request.deepCopy();
+        excludes.forEach(packed.putObject("filter").putArray("exclude")::add);
         Path archive = Files.createTempFile(nodeFolder, "inputs", ".draft");
         try {
-            InputArchive.write(
-                    archive,
-                    local(files),
-                    texts(files.path("paths")),
-                    texts(files.path("exclude")),
-                    List.of(nodeFolder));
-            return commands.answer(request.<ObjectNode>deepCopy().put("inputs", archive.toString()), client);
+            InputArchive.write(archive, local(files), texts(files.path("paths")), excludes, List.of(nodeFolder));
+            return commands.answer(packed.put("inputs", archive.toString()), client);
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         } finally {
             Files.deleteIfExists(archive);
         }
+    }
+
+    /** Those of the request; a retry without any keeps the job's. */
+    private List<String> excludes(JsonNode request, MachineDesk.Client client) throws Exception {
+        if (request.path("files").has("exclude") || !request.has("id")) {
+            return texts(request.at("/files/exclude"));
+        }
+        JsonNode filter = Objects.requireNonNull(
+                        commands.answer(object().put("command", "job").put("id", text(request, "id")), client))
+                .path("filter");
+        if (filter.path("exclude_ignored").asBoolean()) {
+            throw new RentException(
+                    "the job leaves out what Git ignores; give \"exclude\", or use \"omerta swarm retry\"");
+        }
+        return texts(filter.path("exclude"));
     }
 
     private static List<String> texts(JsonNode list) {

@@ -107,7 +107,8 @@ final class SwarmCommands {
                     machine,
                     sinceMillis,
                     TaskPlan.of(request.path("plan")),
-                    JobPolicy.of(request.path("policy")));
+                    JobPolicy.of(request.path("policy")),
+                    request.path("filter"));
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         }
@@ -180,6 +181,7 @@ final class SwarmCommands {
                 .put("has_outputs", !job.order().plan().outputs().isEmpty())
                 .put("results", job.results().toAbsolutePath().toString())
                 .put("lines_ever", view.linesEver());
+        answer.set("filter", job.order().filter());
         ArrayNode ends = answer.putArray("ends");
         view.ends().forEach(end -> ends.addObject()
                 .put("task", end.task())
