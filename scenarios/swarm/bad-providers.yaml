@@ -6,7 +6,7 @@ description: |
   off or answer wrongly. The live node's scheduler runs the job, and every VM is paid through the real protocol.
 
   "omerta run" has a third of the providers bad. "omerta sweep" varies that share, and turns each rule off in turn.
-replications: 5
+replications: 3
 duration: 6 h
 network: {preset: omerta, nodes: 13, overlay: {type: complete}}
 workload:
@@ -31,7 +31,7 @@ workload:
       bad_providers: {share: 0.33, kinds: [wrong, slow, fails-setup, breaks-off]}
 sweep:
   axes:
-    - {key: workload.metered.job.bad_providers.share, values: [0, 0.17, 0.33, 0.67], label: share of bad providers}
+    - {key: workload.metered.job.bad_providers.share, values: [0, 0.33, 0.67], label: share of bad providers}
     - key: workload.metered.job.without
       values: [none, rerouting, spare-tries, repeats, verification, all]
       label: rule off
