@@ -12,13 +12,12 @@ import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
 import java.nio.file.Path;
 import java.util.Optional;
-import java.util.UUID;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 
 /**
- * Unpacks archives whose content a provider decides. It creates only plain files and folders, so no link can lead out. A file gets
- * its name once it is whole, and one that cannot be stored does not keep the others from arriving.
+ * Unpacks archives whose content a provider decides. It creates only plain files and folders, so no link can lead out. The folder
+ * is a draft that the caller renames. A file that is cut short is deleted, and one that cannot be stored does not keep the others out.
  */
 public final class OutputArchive {
     private static final int ENTRIES_MAX = 100_000;
@@ -29,7 +28,6 @@ public final class OutputArchive {
     private static final int RECORD_BYTES = 512;
 
     private final Path root;
-    private final Path draft;
     private final OutputNames names;
     private final long bytesMax;
     private final long roomBytes;
@@ -68,7 +66,6 @@ public final class OutputArchive {
         } catch (IOException e) {
             throw new KeepingException(e);
         }
-        this.draft = root.resolve(".omerta-" + UUID.randomUUID());
         this.names = new OutputNames(root);
         this.bytesMax = bytesMax;
         this.roomBytes = roomBytes;
@@ -127,8 +124,6 @@ public final class OutputArchive {
             // If the connection is the cause, the command that reads from it fails too.
             isCut = true;
             problem = Optional.of("the archive is cut short or damaged");
-        } finally {
-            Files.deleteIfExists(draft);
         }
     }
 
@@ -190,17 +185,16 @@ public final class OutputArchive {
         if (entry.isLink()) {
             Path original = names.resolve(bytes(entry, entry.getLinkName()));
             try (InputStream content = Files.newInputStream(original)) {
-                writeDraft(content, Files.size(original), shown);
+                write(content, file, Files.size(original), shown);
             }
         } else {
-            writeDraft(tar, entry.getSize(), shown);
+            write(tar, file, entry.getSize(), shown);
         }
-        draft.toFile().setExecutable((entry.getMode() & 0100) != 0);
-        Files.setLastModifiedTime(draft, entry.getLastModifiedTime());
-        Files.move(draft, file);
+        file.toFile().setExecutable((entry.getMode() & 0100) != 0);
+        Files.setLastModifiedTime(file, entry.getLastModifiedTime());
     }
 
-    private void writeDraft(InputStream content, long bytes, String shown) throws IOException {
+    private void write(InputStream content, Path file, long bytes, String shown) throws IOException {
         if (bytes > bytesMax - storedBytes) {
             throw new LimitException(shown, bytes);
         }
@@ -209,7 +203,7 @@ public final class OutputArchive {
             throw new KeepingException(new IOException(
                     "the disk of " + root.getParent() + " has no room for " + (storedBytes >> 20) + " MiB"));
         }
-        TaskScript.write(content, bytes, draft);
+        TaskScript.write(content, bytes, file);
     }
 
     /** Why the first file that is missing could not be stored. */
