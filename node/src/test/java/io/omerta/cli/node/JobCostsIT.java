@@ -4,17 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.sun.net.httpserver.HttpServer;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.node.machine.Guests;
-import java.net.InetSocketAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.Future;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -75,9 +72,7 @@ class JobCostsIT {
                 Omerta.run(
                         said.terminal(),
                         Stream.concat(
-                                        Stream.of(("swarm run --data ~/bob --machines 1 "
-                                                        + (options.contains("--allow") ? "" : "--allow none ")
-                                                        + options)
+                                        Stream.of(("swarm run --data ~/bob --machines 1 --allow none " + options)
                                                 .replace("~", folder.toString())
                                                 .split(" ")),
                                         Stream.of(command))
@@ -161,48 +156,5 @@ class JobCostsIT {
         assertEquals(
                 Files.size(folder.resolve("got/2/out/large")) + "\n",
                 Files.readString(folder.resolve("got/2/out/size")));
-    }
-
-    /** An upload costs what a VM has used when its setup starts, less the same without inputs. The setup then downloads as much. */
-    @Test
-    void upload() throws Exception {
-        int mebibytes = 64;
-        String expected = ClientTools.run(
-                folder, "sh", "-c", "head -c " + mebibytes + "M /dev/urandom >input; tar -cf tar input; md5sum input");
-        List<Double> marks = new CopyOnWriteArrayList<>();
-        HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
-        server.createContext("/", exchange -> {
-            try (exchange) {
-                marks.add(cpuSeconds("qemu"));
-                boolean isDownload = exchange.getRequestURI().getPath().equals("/tar");
-                exchange.sendResponseHeaders(200, isDownload ? Files.size(folder.resolve("tar")) : -1);
-                if (isDownload) {
-                    Files.copy(folder.resolve("tar"), exchange.getResponseBody());
-                }
-            }
-        });
-        server.start();
-        try {
-            int port = server.getAddress().getPort();
-            String options = "--count 1 --memory 1GiB --allow local:" + port;
-            String get = "wget -q -O /tmp/%1$s http://consumer:" + port + "/%1$s; ";
-            job(options, get.formatted("mark"));
-            network.await(
-                    "the first VM to end",
-                    () -> cpuSeconds("qemu") == 0
-                            && network.ask("bob", "offers").at("/offers/0/free").asInt() > 0);
-            Files.writeString(
-                    folder.resolve("job.yaml"),
-                    "in: input\nsetup: " + get.formatted("tar") + get.formatted("mark")
-                            + "tar -xf /tmp/tar -C /tmp; rm /tmp/tar; " + get.formatted("mark"));
-            assertEquals(expected, job(options + " --file ~/job.yaml", "md5sum input"));
-        } finally {
-            server.stop(0);
-        }
-        System.out.printf(
-                "guest CPU ms per MiB: upload %.0f, wget %.0f, wget and tar %.0f%n",
-                1e3 * (marks.get(1) - marks.get(0)) / mebibytes,
-                1e3 * (marks.get(2) - marks.get(1)) / mebibytes,
-                1e3 * (marks.get(3) - marks.get(1)) / mebibytes);
     }
 }

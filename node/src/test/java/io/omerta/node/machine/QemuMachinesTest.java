@@ -8,8 +8,10 @@ import io.omerta.node.compute.Machines;
 import io.omerta.node.egress.Egress;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.egress.Forward;
+import io.omerta.node.egress.OfferedFile;
 import io.omerta.node.egress.StartData;
 import io.omerta.node.rent.consumer.SshKey;
+import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.TaskScriptTrial;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.crypto.Ed25519Verifier;
@@ -28,14 +30,18 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.security.SecureRandom;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A real machine, between two ends of a tunnel without a mesh. */
@@ -167,6 +173,73 @@ class QemuMachinesTest {
         }
     }
 
+    private OfferedFile inputs(byte[] content) throws IOException {
+        Files.write(folder.resolve("input"), content);
+        InputArchive.write(folder.resolve("tar"), folder, List.of("input"), List.of(), List.of());
+        return new OfferedFile(folder.resolve("tar"), sent -> {});
+    }
+
+    private void assertInputsArrive(Egress egress, SshKey key, int port) throws Exception {
+        byte[] content = new byte[1_500_000];
+        new Random(1).nextBytes(content);
+        egress.offer(inputs(content));
+        String script = TaskScriptTrial.download(OfferedFile.URL)
+                + "sha256sum </tmp/.omerta-up/work/in/input; rm -r /tmp/.omerta-up";
+        assertEquals(HexFormat.of().formatHex(ImageStore.sha256().digest(content)) + "  -\n", ssh(key, port, script));
+        assertTrue(ssh(key, port, script).contains("404"), "a file is served once");
+    }
+
+    private static long guestCpuMillis() {
+        return ProcessHandle.current()
+                .descendants()
+                .map(ProcessHandle::info)
+                .filter(each -> each.command().orElse("").contains("qemu"))
+                .mapToLong(each -> each.totalCpuDuration().orElseThrow().toMillis())
+                .sum();
+    }
+
+    /** A benchmark in paired rounds. The first also pays for the guest's first use of its memory. */
+    @Test
+    @EnabledIfSystemProperty(named = "omerta.machines", matches = "all")
+    @Timeout(900)
+    void costOfAnUpload() throws Exception {
+        SshKey key = SshKey.in(folder.resolve("ssh"));
+        Order order = new Order(
+                CONSUMER, new MachineSize(1, 256L << 20), Guests.image(Guests.store()), key.publicKey(), Order.ALONE);
+        Path own = Files.createDirectory(folder.resolve("machine"));
+        try (Tunnels consumer = new Tunnels((to, message) -> provider.get().received(CONSUMER, message, 0));
+                Tunnels ofProvider = new Tunnels((to, message) -> consumer.received(CONSUMER, message, 0))) {
+            provider.set(ofProvider);
+            QemuMachines machines =
+                    new QemuMachines(Guests.qemu(), ofProvider, Guests.store(), session -> Optional.of(order));
+            Egress egress = egress(consumer, EgressRules.of(List.of("none")));
+            CompletableFuture<Boolean> heard = new CompletableFuture<>();
+            consumer.run(() -> egress.serve(new StartData("01", "machine", key.publicKey(), "")));
+            consumer.run(() -> egress.hear(22, 400_000_000_000L, heard::complete));
+            try {
+                machines.create(SESSION, own);
+                assertTrue(heard.get());
+                int port = Forward.open(consumer.loop(), egress, 0, 22).port();
+                assertInputsArrive(egress, key, port);
+                OfferedFile file = inputs(new byte[24 << 20]);
+                String get = "wget -q -O /tmp/tar " + OfferedFile.URL;
+                for (int round = 0; round < 3; round++) {
+                    List<Long> millis = new ArrayList<>();
+                    for (String script : List.of(
+                            ":", get, get + "; tar -xf /tmp/tar -C /tmp", TaskScriptTrial.download(OfferedFile.URL))) {
+                        egress.offer(file);
+                        long before = guestCpuMillis();
+                        assertEquals("0\n", ssh(key, port, script + "\necho $?; rm -rf /tmp/* /tmp/.omerta-up"));
+                        millis.add(guestCpuMillis() - before);
+                    }
+                    System.out.println("guest CPU ms for 24 MiB [login, wget, wget and tar, upload]: " + millis);
+                }
+            } finally {
+                machines.remove(SESSION, own);
+            }
+        }
+    }
+
     private static Egress egress(Tunnels consumer, EgressRules rules) throws Exception {
         return consumer.loop()
                 .submit(() -> Egress.open(
@@ -229,6 +302,7 @@ class QemuMachinesTest {
             TaskScriptTrial.assertTasksRun(script -> ssh(key, forward.port(), script));
             StartData data = new StartData("01", "machine", key.publicKey(), "ä".repeat(32_768));
             consumer.run(() -> egress.serve(data));
+            assertInputsArrive(egress, key, forward.port());
             String found = ssh(
                     key,
                     forward.port(),

@@ -33,6 +33,12 @@ public final class TaskScriptTrial {
                 "signals reach what a task runs");
     }
 
+    /** The script that fetches a job's inputs into /tmp/.omerta-up/work/in. */
+    public static String download(String url) {
+        return new FolderScript(new JobOrder("up", 1, "true", "", 1, 1, 1, true, MissingNode.getInstance(), 0))
+                .download("in", url);
+    }
+
     static TaskScript of(String id, String command) {
         return new TaskScript(new JobOrder(id, 1, command, "", 1, 1, 1, true, MissingNode.getInstance(), 0));
     }
