@@ -138,13 +138,15 @@ final class JobSchema {
 
     private static JobRules rules(Fields fields) {
         Off without = fields.get(WITHOUT);
-        List<String> repeat = without.covers(Off.REPEATS) ? List.of() : fields.get(REPEAT);
+        double verify = fields.get(VERIFY);
+        List<String> asked = fields.get(REPEAT);
+        List<String> repeat = without.covers(Off.REPEATS) ? List.of() : asked;
         long tries = Objects.requireNonNullElse(
                 fields.find(TRIES), without.covers(Off.SPARE_TRIES) ? JobSettings.DEFAULT_TRIES : 0L);
         return new JobRules(
                 Objects.requireNonNullElse(fields.find(SUM), Long.MAX_VALUE),
                 (int) tries,
-                without.covers(Off.VERIFICATION) ? 0 : fields.get(VERIFY),
+                without.covers(Off.VERIFICATION) ? 0 : verify,
                 repeat.contains("slow"),
                 repeat.contains("failed"),
                 !without.covers(Off.REROUTING));
