@@ -79,7 +79,8 @@ class PoolIT {
 
     @Test
     void aCommandThatKeepsExitingEndsThePoolWithItsError() throws Exception {
-        start("echo no module >&2; exit 9", 9_000_000, 1);
+        start("[ $OMERTA_TASK = 3 ] || { echo no module >&2; exit 9; }; " + SERVE, 9_000_000, 1);
+        await(() -> Files.exists(folder.resolve("vms/m0/serving"))); // no command is still starting when the test ends
         await(() -> pool.poll().ended().endsWith("last with status 9:\nno module\n"));
         assertEquals(0, fleet.rented());
     }

@@ -3,6 +3,7 @@ package io.omerta.node.swarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.protocol.job.JobAction;
 import io.omerta.protocol.job.JobEvent;
@@ -19,6 +20,7 @@ final class Replay {
     static void assertSameActions(Path job) throws IOException {
         JsonMapper json = EventLog.JSON
                 .rebuild()
+                .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES) // derived values are recorded too
                 .registerSubtypes(JobEvent.class.getPermittedSubclasses())
                 .registerSubtypes(JobAction.class.getPermittedSubclasses())
                 .build();
