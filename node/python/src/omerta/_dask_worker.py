@@ -5,11 +5,41 @@ import json
 import os
 import socket
 import sys
+from pathlib import Path
+from typing import Any
 
-from distributed import Worker
+import dask
+from distributed import Nanny
 
 CONSUMER = "10.0.2.4"
-FIRST_PORT = 20_000
+FIRST_NANNY_PORT = 10_000
+FIRST_WORKER_PORT = 20_000
+IN_MEMORY = ("rootfs", "tmpfs", "ramfs", "overlay")
+
+
+def is_in_memory(folder: Path, mounts: str) -> bool:
+    """Whether files in a folder take the VM's memory, by the text of /proc/mounts."""
+    kinds = {Path(words[1]): words[2] for words in map(str.split, mounts.splitlines())}
+    return next((kinds[each] for each in (folder, *folder.parents) if each in kinds), "rootfs") in IN_MEMORY
+
+
+async def supervise(scheduler: str, **options: Any) -> None:
+    """Run a nanny. A waiting task can kill its first worker so soon that the nanny takes that for a failed start."""
+    ready = Path(os.environ["OMERTA_TASK_DIR"], "worker-ready")
+    given = options.pop("preload", None) or dask.config.get("distributed.worker.preload")
+    mark = f"def dask_setup(worker):\n    open({str(ready)!r}, 'w').close()\n"
+    preload = [*([given] if isinstance(given, str) else given), mark]
+    if (arguments := options.get("preload_argv")) and isinstance(arguments[0], list):
+        arguments.append([])
+    while True:
+        ready.unlink(missing_ok=True)
+        try:
+            async with Nanny(scheduler, preload=preload, **options) as nanny:
+                await nanny.finished()
+            return
+        except RuntimeError as error:
+            if not ready.exists() or "failed to start worker process" not in str(error.__cause__):
+                raise
 
 
 async def main() -> None:
@@ -18,16 +48,13 @@ async def main() -> None:
         probe.connect((CONSUMER, scheduler_port))
         address = probe.getsockname()[0]
     name = os.environ["OMERTA_TASK"]
-    port = FIRST_PORT + int(name)  # a replacement VM may get the IP address of a lost one
     options = {"death_timeout": 300, "local_directory": os.environ["OMERTA_TASK_DIR"], **json.loads(sys.argv[2])}
-    async with Worker(
-        f"tcp://{CONSUMER}:{scheduler_port}",
-        name=name,
-        host=address,
-        port=port,
-        **options,
-    ) as worker:
-        await worker.finished()
+    if is_in_memory(Path(options["local_directory"]).resolve(), Path("/proc/mounts").read_text()):
+        # Spilling would free nothing, and so a worker that paused would never resume.
+        dask.config.set({f"distributed.worker.memory.{step}": False for step in ("target", "spill", "pause")})
+    # A replacement VM may get the IP address of a lost one, so it has other ports.
+    ports = {"port": FIRST_NANNY_PORT + int(name), "worker_port": FIRST_WORKER_PORT + int(name)}
+    await supervise(f"tcp://{CONSUMER}:{scheduler_port}", name=name, host=address, **ports, **options)
 
 
 if __name__ == "__main__":

@@ -1,6 +1,8 @@
 package io.omerta.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
@@ -60,9 +62,13 @@ class JobCostsIT {
     }
 
     private String job(String options, String command) {
+        return job(0, options, command).out();
+    }
+
+    private Transcript job(int status, String options, String command) {
         Transcript said = Transcript.ofFiles();
         assertEquals(
-                0,
+                status,
                 Omerta.run(
                         said.terminal(),
                         Stream.concat(
@@ -72,7 +78,7 @@ class JobCostsIT {
                                         Stream.of(command))
                                 .toArray(String[]::new)),
                 said::err);
-        return said.out();
+        return said;
     }
 
     private static double cpuSeconds(String program) {
@@ -124,5 +130,31 @@ class JobCostsIT {
         String expected = ClientTools.run(folder, "sh", "-c", "head -c 1G /dev/urandom >input; md5sum input");
 
         assertEquals(expected, job("--count 1 --in ~/input --memory 5GiB", "md5sum input"));
+    }
+
+    @Test
+    void tasksAtTheLimitsOfOneVmKeepTheirOutputs() throws Exception {
+        String said = job(
+                        1,
+                        "--count 4 --memory 192MiB --output out --out ~/got",
+                        """
+                mkdir out; echo kept | tee out/small
+                case $OMERTA_TASK in
+                0) cat /dev/zero >junk ;;
+                1) tail /dev/zero ;;
+                2) dd if=/dev/zero of=out/large bs=4k count=$(($(stat -f -c %a .) * 6 / 10)); wc -c <out/large >out/size ;;
+                esac""")
+                .err();
+        assertTrue(
+                said.contains("task 0: the VM's disk is full") && said.contains("task 1: the VM ran out of memory"),
+                said);
+        assertFalse(said.contains("is lost") || said.contains("task 2:") || said.contains("task 3:"), said);
+        for (int task = 0; task < 4; task++) {
+            assertEquals("kept\n", Files.readString(folder.resolve("got/" + task + "/out/small")));
+            assertEquals("kept\n", Files.readString(folder.resolve("got/" + task + ".out")));
+        }
+        assertEquals(
+                Files.size(folder.resolve("got/2/out/large")) + "\n",
+                Files.readString(folder.resolve("got/2/out/size")));
     }
 }
