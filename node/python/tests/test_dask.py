@@ -1,5 +1,6 @@
 """Real Dask workers in this process, with a fake node. dask_on_guests.py has real VMs."""
 
+import multiprocessing
 import os
 import subprocess
 import sys
@@ -130,6 +131,7 @@ def test_a_task_that_kills_its_worker_fails_alone(fake, cluster):
                 client.submit(os._exit, 1).result(timeout=300)
             assert client.submit(os.getenv, "PYTHONHASHSEED").result(timeout=300) == "6640"
             assert client.submit(lambda: type(get_worker().data)).result(timeout=300) is dict
+            assert not client.submit(lambda: multiprocessing.current_process().daemon).result(timeout=300)
             (worker,) = cluster.scheduler.workers.values()
             client.restart(timeout=300)
             assert worker.nanny.endswith(f":{fake.requests['forward']['machine_port']}")

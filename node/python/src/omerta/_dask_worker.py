@@ -52,6 +52,8 @@ async def main() -> None:
     if is_in_memory(Path(options["local_directory"]).resolve(), Path("/proc/mounts").read_text()):
         # Spilling would free nothing, and so a worker that paused would never resume.
         dask.config.set({f"distributed.worker.memory.{step}": False for step in ("target", "spill", "pause")})
+    if "DASK_DISTRIBUTED__WORKER__DAEMON" not in os.environ:
+        dask.config.set({"distributed.worker.daemon": False})  # or tasks cannot use multiprocessing
     # A replacement VM may get the IP address of a lost one, so it has other ports.
     ports = {"port": FIRST_NANNY_PORT + int(name), "worker_port": FIRST_WORKER_PORT + int(name)}
     await supervise(f"tcp://{CONSUMER}:{scheduler_port}", name=name, host=address, **ports, **options)
