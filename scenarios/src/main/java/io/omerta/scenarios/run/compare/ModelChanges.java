@@ -65,7 +65,11 @@ public final class ModelChanges {
             new Change(
                     scenario -> scenario.subject() instanceof Subject.Economy economy
                             && economy.study().type().equals("nodes"),
-                    "providers in the node economy now decide as nodes do, so a stranger's request fails once the allowance is used up"));
+                    "providers in the node economy now decide as nodes do, so a stranger's request fails once the allowance is used up"),
+            Change.ofWorkload(
+                    workload -> workload instanceof SessionsSpec sessions
+                            && sessions.metered().job() != null,
+                    "simulated jobs now run on the live node's scheduler"));
 
     private ModelChanges() {}
 
