@@ -2,6 +2,7 @@ package io.omerta.protocol.peer;
 
 import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.ledger.SignatureSnapshot;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneyObserver;
 import io.omerta.protocol.wire.Hash;
@@ -13,7 +14,7 @@ import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
-/** The accounts of a running peer's ledger at one moment, against which its checkpoint is verified before it replaces anything. */
+/** A running peer's accounts and own signatures at one moment, against which its checkpoint is verified before it replaces anything. */
 public final class LedgerSnapshot {
     private record Account(long confirmedMicros, long firmMicros, long pendingMicros, Optional<Hash> lastLock) {
         static final Account EMPTY = new Account(0, 0, 0, Optional.empty());
@@ -35,13 +36,15 @@ public final class LedgerSnapshot {
     }
 
     private final Map<PeerId, Account> accounts = new TreeMap<>();
+    private final SignatureSnapshot signatures;
     private final long settledSeconds;
 
-    private LedgerSnapshot(Books books) {
+    private LedgerSnapshot(Books books, SignatureSnapshot signatures) {
         Map<PeerId, Long> pending = books.pendingMicros();
         Stream.concat(books.accounts(), books.terms().grantsMicros().keySet().stream())
                 .toList()
                 .forEach(owner -> accounts.put(owner, Account.of(books, pending, owner)));
+        this.signatures = signatures;
         this.settledSeconds = books.settledSeconds();
     }
 
@@ -52,10 +55,10 @@ public final class LedgerSnapshot {
      */
     public static LedgerSnapshot take(MoneyNode money, Consumer<List<byte[]>> writer) {
         writer.accept(LazyEntries.map(money.snapshot(), PeerJournal.Part.MONEY::entry));
-        return new LedgerSnapshot(money.books());
+        return new LedgerSnapshot(money.books(), money.signatureSnapshot());
     }
 
-    /** Replays the written entries into a second ledger, on any thread, and describes the first account that differs. */
+    /** Replays the written entries into a second ledger, on any thread, and describes the first difference. */
     public Optional<String> differenceFrom(Peer.Setup setup, List<byte[]> written) {
         MoneyNode replayed = new MoneyNode(setup.identity(), setup.money().orElseThrow(), MoneyObserver.none());
         replayed.replay(PeerJournal.split(written).money());
@@ -71,6 +74,6 @@ public final class LedgerSnapshot {
                         + expected);
             }
         }
-        return Optional.empty();
+        return replayed.firstLostOf(signatures).map(item -> item + " would be lost");
     }
 }

@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 class JournalThinningTest {
     private static final int CUTS = Integer.getInteger("omerta.thinning.cuts", 3);
     private static final int CONSUMER = 3;
-    private static final int PROVIDER = 4;
+    static final int PROVIDER = 4;
 
-    private static SessionKey rent(PeerMesh mesh, int number) {
+    static SessionKey rent(PeerMesh mesh, int number) {
         ByteString salt = ByteString.of(new byte[] {(byte) number});
         Hash session = SessionId.of(mesh.peer(CONSUMER), salt, mesh.hasher);
         mesh.trigger(

@@ -11,6 +11,7 @@ import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
@@ -160,6 +161,14 @@ public final class OwnClaims {
     void prune() {
         receipts.keySet().removeIf(lock -> ledger.held(lock) == null);
         closings.keySet().removeIf(lock -> ledger.held(lock) == null);
+    }
+
+    Map<Hash, ?> receipts() {
+        return Collections.unmodifiableMap(receipts);
+    }
+
+    Map<Hash, Struct> closings() {
+        return Collections.unmodifiableMap(closings);
     }
 
     void checkpoint(Checkpoint out) {

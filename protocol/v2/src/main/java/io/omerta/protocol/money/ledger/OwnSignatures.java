@@ -168,6 +168,10 @@ public final class OwnSignatures {
         return ledger.reader().parse(statement.toByteArray());
     }
 
+    public SignatureSnapshot snapshot() {
+        return new SignatureSnapshot(this, lock -> ledger.held(lock) != null);
+    }
+
     /** Adds all but the {@link #sessions}. */
     public void checkpoint(Checkpoint out) {
         restore.checkpoint(out);

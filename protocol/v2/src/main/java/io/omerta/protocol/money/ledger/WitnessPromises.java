@@ -12,6 +12,7 @@ import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
+import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -115,6 +116,10 @@ public final class WitnessPromises {
             }
         }
         return successors.size() < PROMISES_MAX;
+    }
+
+    Map<Hash, Hash> successors() {
+        return Collections.unmodifiableMap(successors);
     }
 
     void checkpoint(Checkpoint out) {

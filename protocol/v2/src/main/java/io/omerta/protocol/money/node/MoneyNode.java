@@ -21,6 +21,7 @@ import io.omerta.protocol.money.ledger.JuryAnswers;
 import io.omerta.protocol.money.ledger.Ledger;
 import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.money.ledger.OwnSignatures;
+import io.omerta.protocol.money.ledger.SignatureSnapshot;
 import io.omerta.protocol.money.ledger.SignedByPeer;
 import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.risk.Audit;
@@ -298,6 +299,16 @@ public final class MoneyNode {
     /** Like {@link #lazyCheckpoint}, without pruning: for a node that keeps running. */
     public List<byte[]> snapshot() {
         return router.checkpoint();
+    }
+
+    /** The signatures and receipts that a replay of {@link #snapshot} must restore. */
+    public SignatureSnapshot signatureSnapshot() {
+        return signatures.snapshot();
+    }
+
+    /** Names the first of them that this node lacks. */
+    public Optional<String> firstLostOf(SignatureSnapshot expected) {
+        return expected.firstLostIn(signatures);
     }
 
     /** The journal entry that tells a stopped node of a statement that it has signed. A false one is skipped on replay. */

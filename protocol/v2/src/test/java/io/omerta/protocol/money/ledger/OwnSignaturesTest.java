@@ -10,6 +10,8 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.journal.Journal;
+import io.omerta.protocol.money.journal.SignatureEntry;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
@@ -98,6 +100,41 @@ class OwnSignaturesTest {
         at.signatures.prune();
         assertFalse(claims.hasClosed(id));
         assertEquals(Optional.empty(), claims.highestReceipt(id));
+    }
+
+    @Test
+    void aSnapshotDoesNotExpectTheClaimsOfAForgottenLock() {
+        claims.keep(receipt(5));
+        claims.close(id);
+        at.receive(at.witnessed(next, 1, 2, 3, 4));
+        at.passSeconds(3 * DAY);
+        at.ledger.prune();
+        at.ledger.expire(true);
+        assertTrue(claims.hasClosed(id));
+        SignatureSnapshot snapshot = at.signatures.snapshot();
+        Restarts.forEach(at, 1, it -> assertEquals(Optional.empty(), snapshot.firstLostIn(it)));
+    }
+
+    @Test
+    void aSnapshotNamesWhatAReplayHasLost() {
+        begin(next);
+        assertLastEntryIsNeeded(owner, 0, "the pending lock ", at.id(next));
+        witnesses(next);
+        assertLastEntryIsNeeded(at, 1, "the witness signature after lock ", id);
+        claims.keep(receipt(5));
+        claims.keep(receipt(7));
+        assertLastEntryIsNeeded(at, 1, "the receipt for lock ", id);
+        claims.close(id);
+        assertLastEntryIsNeeded(at, 1, "the closing of lock ", id);
+    }
+
+    private static void assertLastEntryIsNeeded(LedgerFixture node, int self, String item, Hash lock) {
+        SignatureSnapshot snapshot = node.signatures.snapshot();
+        Restarts.forEach(node, self, it -> assertEquals(Optional.empty(), snapshot.firstLostIn(it)));
+        List<SignatureEntry> entries = node.disk.all(SignatureEntry.class);
+        OwnSignatures replayed = new OwnSignatures(node.ledger, node.writer(self), node, new Journal(), node);
+        entries.subList(0, entries.size() - 1).forEach(replayed::replay);
+        assertEquals(Optional.of(item + lock.toHex().substring(0, 16)), snapshot.firstLostIn(replayed));
     }
 
     @Test
