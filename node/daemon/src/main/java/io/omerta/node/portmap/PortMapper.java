@@ -74,10 +74,6 @@ public final class PortMapper implements AutoCloseable {
         }
     }
 
-    public PortMapping status() {
-        return status;
-    }
-
     /** The status once the first attempt has ended, or after the timeout. A silent router takes five seconds. */
     public PortMapping await(Duration timeout) {
         try {

@@ -102,10 +102,6 @@ public record NodeFolder(Path root) {
         return root.resolve("supply");
     }
 
-    Path machines() {
-        return root.resolve("machines");
-    }
-
     /** The newest recording. */
     public Path recording() {
         return root.resolve("recording");

@@ -31,11 +31,6 @@ public record ShortPeerId(String hex) {
         return FORM.matcher(text).matches();
     }
 
-    /** Whether it is the peer's name. */
-    public boolean isOf(PeerId peer) {
-        return equals(of(peer));
-    }
-
     @Override
     public String toString() {
         return hex;
