@@ -45,7 +45,22 @@ public record TaskState(
                 : new TaskState(task, attempts, 0, 0, List.of(), checkpointBy, List.of(), List.of(), null);
     }
 
-    /** The same for a retry with unchanged command and inputs: a result that has only failed verification is kept and checked again. */
+    /** Whether its successful attempts have different outputs. */
+    public boolean hasMismatch() {
+        return results.stream()
+                        .filter(result -> result.succeeded() || result.kind() == TaskResult.Kind.OUTVOTED)
+                        .map(TaskResult::digest)
+                        .distinct()
+                        .count()
+                > 1;
+    }
+
+    /** Leaves nothing for {@link #retriedUnchanged} to keep. */
+    public TaskState withoutResults() {
+        return new TaskState(task, attempts, begun, triesUsed, lostAt, checkpointBy, runs, List.of(), end);
+    }
+
+    /** Like {@link #retried}, with unchanged command and inputs: a result that has only failed verification is kept and checked again. */
     public TaskState retriedUnchanged() {
         TaskResult published = end;
         List<TaskResult> kept = results.stream()

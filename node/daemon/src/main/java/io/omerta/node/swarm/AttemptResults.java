@@ -60,11 +60,11 @@ final class AttemptResults {
         }
     }
 
-    /** Can be repeated after a crash at any point. The other attempts of a failed task stay, for its owner to compare. */
+    /** Can be repeated after a crash at any point, or a retry. The other attempts of a failed task stay, for its owner to compare. */
     void publish(TaskState state, TaskResult end) throws IOException {
         int task = state.task();
         Path own = folder.attempt(new Attempt(task, end.attempt()));
-        if (end.kind() == TaskResult.Kind.GIVEN_UP || !Files.exists(own)) {
+        if (end.kind() == TaskResult.Kind.GIVEN_UP || (!Files.exists(own) && state.attempts() == end.attempt())) {
             return;
         }
         if (Files.exists(own.resolve(task + ".err"))) {

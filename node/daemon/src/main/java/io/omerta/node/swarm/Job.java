@@ -380,6 +380,13 @@ public final class Job implements AutoCloseable {
                 && fleet.present().isEmpty();
     }
 
+    /** To be called before a retry stores its changes. A disputed result is reused only if it will be checked again. */
+    synchronized void outdateResults(JobOrder next, boolean hasNewInputs) throws IOException {
+        store.outdate(state -> hasNewInputs
+                || !order.computesTheSame(next, state.task())
+                || (next.policy().verify() == 0 && state.hasMismatch()));
+    }
+
     /** Closes a job that is over, so that its next start repeats the tasks that have not succeeded. */
     synchronized void closeForRetry() throws IOException {
         store.reopen();

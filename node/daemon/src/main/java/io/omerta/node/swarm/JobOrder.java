@@ -161,6 +161,26 @@ public record JobOrder(
         return plan.arguments().isEmpty() || line.contains("OMERTA_ARG") ? line : line + " \"$OMERTA_ARG\"";
     }
 
+    /** Whether a task should give the same outputs under both orders. Sizes, limits and providers do not matter. */
+    boolean computesTheSame(JobOrder other, int task) {
+        return computation(task).equals(other.computation(task));
+    }
+
+    private List<Object> computation(int task) {
+        return List.of(
+                line(task),
+                argument(task),
+                plan.ownFolder(),
+                plan.outputs(),
+                plan.environment(),
+                plan.setup(),
+                plan.checkpoint(),
+                machine.path("image").asText(),
+                machine.path("architecture").asText(),
+                machine.path("user_data").asText(),
+                machine.path("allow").valueStream().toList());
+    }
+
     void write(Path file) throws IOException {
         ObjectNode json = JSON.createObjectNode()
                 .put("id", id)

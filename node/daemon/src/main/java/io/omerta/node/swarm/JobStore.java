@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Predicate;
 
 /** What a job keeps on the disk, and its finished tasks. Guarded by its {@link Job}. */
 final class JobStore implements Closeable {
@@ -85,11 +86,20 @@ final class JobStore implements Closeable {
         DurableFile.write(folder.resolve(Job.ENDED_FILE), "");
     }
 
-    /** Lets the tasks that have not succeeded run again when the job is next opened. */
+    /** Keeps a retry from reusing the unverified results of some tasks. Their files stay until new ones arrive. */
+    void outdate(Predicate<TaskState> isOutdated) throws IOException {
+        book.states().stream()
+                .filter(state -> !state.retriedUnchanged().results().isEmpty() && isOutdated.test(state))
+                .map(TaskState::withoutResults)
+                .forEach(book::save);
+        book.sync();
+    }
+
+    /** Lets the tasks that have not succeeded run again when the job is next opened. Unverified results are only checked. */
     void reopen() throws IOException {
         book.states().stream()
-                .filter(state -> !state.retried().equals(state))
-                .map(TaskState::retried)
+                .filter(state -> !state.retriedUnchanged().equals(state))
+                .map(TaskState::retriedUnchanged)
                 .forEach(book::save);
         book.sync();
         Files.deleteIfExists(folder.resolve(Job.ENDED_FILE));

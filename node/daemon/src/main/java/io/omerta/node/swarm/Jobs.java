@@ -86,15 +86,10 @@ public final class Jobs implements AutoCloseable {
         return job;
     }
 
-    /** Begins a job. */
-    public Job begin(JobOrder order) throws IOException {
-        return begin(order, null);
-    }
-
     /**
-     * Begins a job with input files.
+     * Begins a job.
      *
-     * @param inputs an {@link InputArchive}, which the caller may delete afterwards but must not change
+     * @param inputs an {@link InputArchive}, which the caller may delete afterwards but must not change; null for none
      */
     public Job begin(JobOrder order, @Nullable Path inputs) throws IOException {
         Job job = start(order, store(order, inputs, false));
@@ -162,11 +157,14 @@ public final class Jobs implements AutoCloseable {
                                 + " has succeeded with another argument; change only those of failed tasks, or start a new job");
             }
         }
+        Path stored = new JobFolder(job.results()).inputs();
+        job.outdateResults(
+                order, inputs != null && !(Files.exists(stored) && InputArchive.haveSameFiles(inputs, stored)));
         if (inputs != null) {
             Path draft = folder.resolve(id).resolve("inputs" + DurableFile.DRAFT);
             Files.deleteIfExists(draft);
             JobFolder.link(inputs, draft);
-            DurableFile.commit(draft, new JobFolder(job.results()).inputs());
+            DurableFile.commit(draft, stored);
         }
         int resuming = keepCheckpoints(job, order);
         order.write(folder.resolve(id).resolve(ORDER));

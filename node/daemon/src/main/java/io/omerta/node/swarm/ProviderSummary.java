@@ -6,7 +6,7 @@ package io.omerta.node.swarm;
  * @param provider its short id
  * @param tasks attempts that ran to an end, repeats included
  * @param failures attempts that failed, in their setup too, or were lost with their VM
- * @param wrong results that were outvoted
+ * @param wrong results that were outvoted on a task that proved deterministic
  * @param medianMillis of the attempts that ran to an end
  */
 public record ProviderSummary(String provider, int tasks, long failures, long wrong, long medianMillis) {}

@@ -21,6 +21,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Live jobs on local shells, where $PROVIDER tells a task how to misbehave. The events of each job are also replayed. */
@@ -90,7 +91,7 @@ class UnreliableProvidersIT {
 
     private List<TaskEnd> ends() throws Exception {
         await(() -> job.state() == Job.State.DONE && job.isIdle());
-        Replay.assertSameActions(folder.resolve("job"));
+        Replay.assertSameActions(job.results().getParent());
         return job.view(0, 0).ends();
     }
 
@@ -152,6 +153,19 @@ class UnreliableProvidersIT {
         }
         assertAllSucceed();
         assertEquals("step\n".repeat(4), read("0/s/n"));
+    }
+
+    @Test
+    void aLostTaskWaitsForTheBusyProviderThoughTheCheapOneThatLostItIsFree() throws Exception {
+        start(2, 2, meet(2) + "until [ -f ~/go$PROVIDER ] || [ ! -d ~ ]; do sleep 0.2; done", "{}");
+        await(() -> Files.exists(folder.resolve("at1")) && Files.exists(folder.resolve("at2")));
+        fleet.kill(1);
+        await(() -> job.view(0, 0).machines() == 1);
+        fleet.add(1, 1, 1);
+        await(() -> job.view(0, 0).waitingFor().contains("waiting for another provider"));
+        Files.createFile(folder.resolve("go2"));
+        assertAllSucceed();
+        assertEquals(List.of(1L, 2), List.of(summary(1).failures(), summary(2).tasks()));
     }
 
     @Test
@@ -284,6 +298,47 @@ class UnreliableProvidersIT {
         }
         assertEquals("first\nsecond\nstep\n1\n", read("0.out") + read("1.out"));
         assertEquals("second\nfixed\n", read("2.out"), "a new argument starts without the checkpoint");
+    }
+
+    /** One provider cannot verify its own result. The retry has a second one. */
+    @ParameterizedTest
+    @CsvSource({
+        "cat work, old, 1, 2, old",
+        "cat work, old, 0, 1, old",
+        "cat work, new, 1, 3, new",
+        "printf new, old, 1, 3, new"
+    })
+    void aRetryOnlyChecksAnUnverifiedResultUnlessItsWorkHasChanged(
+            String command, String input, int verify, int runs, String output) throws Exception {
+        define(1, 1, "echo >>~/ran; cat work | tee n", "{'verify':1,'outputs':['n']}");
+        try (Jobs jobs = Jobs.open(folder.resolve("jobs"), any -> fleet, System.err::println)) {
+            job = jobs.begin(order, inputs("old"));
+            assertTrue(ends().get(0).problem().startsWith("not verified"));
+            fleet.add(2, 1);
+            define(2, 1, "echo >>~/ran; " + command + " | tee n", "{'verify':" + verify + ",'outputs':['n']}");
+            job = jobs.retry(job, order, inputs(input));
+            assertAllSucceed();
+        }
+        assertEquals(List.of(output, output), List.of(read("0.out"), read("0/n")));
+        assertEquals(runs, Files.readAllLines(folder.resolve("ran")).size());
+        assertEquals(List.of(), JobFolder.content(job.results().resolve("attempts")));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void aRetryReplacesADisputedResult(int verify) throws Exception {
+        String command = "mkdir ~/first && echo wrong || echo right";
+        define(2, 1, command, "{'verify':1}");
+        try (Jobs jobs = Jobs.open(folder.resolve("jobs"), any -> fleet, System.err::println)) {
+            job = jobs.begin(order, null);
+            assertTrue(ends().get(0).problem().startsWith("mismatch"));
+            assertEquals("wrong\n", read("0.out"));
+            fleet.add(3, 1);
+            define(3, 1, command, "{'verify':" + verify + "}");
+            job = jobs.retry(job, order, null);
+            assertAllSucceed();
+        }
+        assertEquals("right\n", read("0.out"));
     }
 
     private Path inputs(String work) throws IOException {
