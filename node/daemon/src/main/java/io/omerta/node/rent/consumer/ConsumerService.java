@@ -14,6 +14,7 @@ import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.offer.PartFetch;
 import io.omerta.node.rent.payment.Bills;
 import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.rent.payment.ProviderFaults;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.tunnel.Tunnels;
@@ -438,13 +439,16 @@ public final class ConsumerService implements AutoCloseable {
     private void rate(Tenancy tenancy, long nowMillis) {
         Rented rented = tenancy.rented;
         if (tenancy.hasBooted && (rented.network().isEmpty() || !remembered.test(rented.network()))) {
+            String problem = standing(rented).problem();
             boolean isInOrder = tenancy.unwanted
-                    || standing(rented).problem().isEmpty()
+                    || problem.isEmpty()
                     || nowMillis
                             >= rented.sinceMillis() + rental(rented).current().seconds() * 1_000;
-            records.add(
-                    ProviderRecords.id(rented.provider()),
-                    isInOrder ? ProviderRecord.COMPLETED : ProviderRecord.failure(nowMillis));
+            if (isInOrder || ProviderFaults.include(problem)) {
+                records.add(
+                        ProviderRecords.id(rented.provider()),
+                        isInOrder ? ProviderRecord.COMPLETED : ProviderRecord.failure(nowMillis));
+            }
         }
     }
 

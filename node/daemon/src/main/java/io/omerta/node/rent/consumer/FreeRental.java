@@ -10,6 +10,7 @@ import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.payment.Payment.Stage;
 import io.omerta.node.rent.payment.Payment.Standing;
+import io.omerta.node.rent.payment.ProviderFaults;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -164,7 +165,7 @@ final class FreeRental implements Rental {
     private void missed(long nowMillis) {
         conclude(ConsumerService.SILENT);
         if (nowMillis > state.current.untilMillis() + Offer.BOOT_MILLIS) {
-            end("the lease ran out while the provider could not be reached");
+            end(ProviderFaults.UNREACHABLE);
         }
     }
 

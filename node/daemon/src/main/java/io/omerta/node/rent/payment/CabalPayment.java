@@ -25,12 +25,12 @@ public final class CabalPayment implements Payment {
     private static final Set<String> WANTED = Set.of("COMPLETED_NORMAL", "CONSUMER_REQUEST");
 
     private static final Map<String, String> REASONS = Map.of(
-            "PROVIDER_VOLUNTARY", "the provider has ended the session",
+            "PROVIDER_VOLUNTARY", ProviderFaults.LEFT,
             "VM_DIED", "the VM has ended by itself, or its provider's node has stopped",
             "TIMEOUT", "the time was over",
             "CONSUMER_MISUSE", "the VM was misused",
             "ALLOCATION_FAILED", "the provider did not create the VM in time",
-            "CONNECTIVITY_FAILED", "the witnesses could not see that the VM is reached");
+            "CONNECTIVITY_FAILED", ProviderFaults.UNWITNESSED);
 
     private final LivePeer peer;
 

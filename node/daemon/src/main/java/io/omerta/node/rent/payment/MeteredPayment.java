@@ -57,10 +57,10 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
             "TIME_IS_OVER", "the time was over",
             "UNPAID", "the provider has got no receipts for longer than a VM may pause",
             "MONEY_IS_OVER", "the locked amount is spent",
-            "UNSERVED", "the VM could not be reached, or its provider counts more time than it was seen",
+            "UNSERVED", ProviderFaults.UNSERVED,
             "NO_MACHINE", "the provider did not create the VM in time",
             "MACHINE_DIED", "the VM has ended by itself, or its provider's node has stopped",
-            "PROVIDER_LEAVES", "the provider has ended the session");
+            "PROVIDER_LEAVES", ProviderFaults.LEFT);
 
     private static final String TOO_LATE =
             "the provider does not trust this node yet, and would begin in two hours; rent from one that"

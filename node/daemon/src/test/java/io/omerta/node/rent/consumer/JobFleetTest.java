@@ -7,7 +7,9 @@ import io.omerta.node.machine.MachineSize;
 import io.omerta.node.rent.LoneTenant;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.tunnel.Tunnels;
+import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -75,6 +77,30 @@ class JobFleetTest {
             tenant.look();
 
             assertEquals(lost, tenant.isLost(rented));
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "``|1|0",
+                "the VM has ended by itself, or its provider's node has stopped|0|0",
+                "the provider has got no receipts for longer than a VM may pause|0|0",
+                "the provider has ended the session|0|1"
+            })
+    void anEarlyEndCountsAgainstTheProviderOnlyIfItPointsThere(
+            String problem, long completed, long failures, @TempDir Path folder) throws IOException {
+        new Rented(SESSION, PEER, "small", SIZE, 1, 3_600, List.of(), "", 0, System.currentTimeMillis(), "")
+                .write(folder);
+        try (Tunnels tunnels = new Tunnels((to, message) -> {});
+                ConsumerService tenant =
+                        tenant(folder, tunnels, new Payment.Standing(Payment.Stage.SETTLING, problem, 0))) {
+            tenant.look();
+            tenant.look();
+            ProviderRecord record = tenant.providerRecords().of(ProviderRecords.id(PEER));
+            assertEquals(List.of(completed, failures), List.of(record.completed(), record.failures()));
         }
     }
 
