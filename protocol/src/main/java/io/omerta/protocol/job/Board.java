@@ -12,6 +12,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /** The tasks, VMs and providers of a job, and the actions of the current step. It keeps them consistent; the rules decide. */
 final class Board {
@@ -45,7 +46,8 @@ final class Board {
             task.restore(state);
             finished += state.end() == null ? 0 : 1;
             for (TaskResult result : state.results()) {
-                provider(result.provider()).isOutvoted |= result.kind() == TaskResult.Kind.OUTVOTED;
+                provider(result.provider()).isOutvoted |=
+                        result.kind() == TaskResult.Kind.OUTVOTED || result.kind() == TaskResult.Kind.WRONG;
             }
             if (state.end() != null && vms.containsKey(state.end().vm())) {
                 vms.get(state.end().vm()).tasksEnded++;
@@ -148,6 +150,14 @@ final class Board {
                         .toList();
     }
 
+    Votes votes(Task task) {
+        return new Votes(
+                results(task).stream().filter(TaskResult::succeeded).toList(),
+                task.results.stream()
+                        .filter(result -> result.kind() == TaskResult.Kind.OUTVOTED)
+                        .toList());
+    }
+
     boolean isOutvoted(String id) {
         Provider provider = providers.get(id);
         return provider != null && provider.isOutvoted;
@@ -157,14 +167,13 @@ final class Board {
         if (task.results.isEmpty() && task.lostAt.isEmpty()) {
             return new Constraint(List.of(), List.of());
         }
-        return new Constraint(
-                results(task).stream()
+        Stream<TaskResult> excluding = votes(task).testsDeterminism()
+                ? task.results.stream().filter(result -> !result.succeeded())
+                : results(task).stream()
                         .filter(result ->
-                                !result.succeeded() || result.resumedFrom().isEmpty())
-                        .map(TaskResult::provider)
-                        .distinct()
-                        .sorted()
-                        .toList(),
+                                !result.succeeded() || result.resumedFrom().isEmpty());
+        return new Constraint(
+                excluding.map(TaskResult::provider).distinct().sorted().toList(),
                 task.lostAt.stream().sorted().toList());
     }
 

@@ -6,7 +6,7 @@ import java.util.List;
 /**
  * Where a task may run next. Tasks wait in one queue per constraint, so that no event has to look at all tasks.
  *
- * @param excluded providers where it has failed, or has run from start to end
+ * @param excluded providers where it has failed, or whose vote it has while it needs another
  * @param lostAt a provider for each time that it has lost the task
  */
 record Constraint(List<String> excluded, List<String> lostAt) {

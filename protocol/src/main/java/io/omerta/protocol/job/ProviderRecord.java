@@ -25,7 +25,7 @@ public record ProviderRecord(long completed, long failures, long wrongResults, l
         return new ProviderRecord(0, 0, 0, 0, timePercent);
     }
 
-    /** A wrong result is not held against it for ever: a task with two possible outputs can outvote an honest provider. */
+    /** A wrong result is not held against it for ever: a task whose output rarely varies can outvote an honest provider. */
     public boolean isOnProbation() {
         return completed < PROBATION_RENTALS * wrongResults;
     }

@@ -115,11 +115,11 @@ final class Renting {
                 || provider.offer.record().isSuspect(board.nowMillis);
     }
 
-    /** Whether only the limit on VMs keeps the job from a promising provider. */
+    /** Whether only the limit on VMs keeps the job from a promising provider for the tasks that it would rent for next. */
     boolean hasReplacement() {
         return !board.hasRoom()
                 && board.waiting() > board.renting()
-                && candidates(new Constraint(List.of(), List.of()), board.freeMicros())
+                && candidates(board.constraints().get(0), board.freeMicros())
                         .anyMatch(provider -> !isSuspect(provider));
     }
 

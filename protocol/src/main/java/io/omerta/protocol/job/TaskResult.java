@@ -30,7 +30,9 @@ public record TaskResult(
         /** Its VMs were lost, so there are no files. Hosts do not report this. */
         GIVEN_UP,
         /** Two other providers agree on a different output. Never reported by a host, and never published. */
-        OUTVOTED
+        OUTVOTED,
+        /** Outvoted, and on its provider's record, since the task has proved deterministic. */
+        WRONG
     }
 
     public boolean succeeded() {

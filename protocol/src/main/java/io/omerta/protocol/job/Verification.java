@@ -2,7 +2,6 @@ package io.omerta.protocol.job;
 
 import java.util.ArrayList;
 import java.util.BitSet;
-import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -13,7 +12,7 @@ import java.util.stream.Collectors;
 
 /**
  * Repeats a sample of the tasks, and at least one from each provider, at another provider. Two equal outputs outvote a third.
- * Only successful attempts vote, and two votes agree only if no provider has a part in both. Providers that collude defeat this.
+ * Its provider leaves the job at once, but is blamed only if the task then proves deterministic. Providers that collude defeat this.
  */
 final class Verification {
     /** Limits the extra runs of a job whose tasks are not deterministic. */
@@ -23,6 +22,9 @@ final class Verification {
 
     /** Votes that have moved between providers with a checkpoint may not be independent, so three are not always enough. */
     private static final int VOTES_MAX = 6;
+
+    /** Four more than a vote needs. A task with two equally likely outputs passes them one time in 16. */
+    private static final int EQUAL_OUTPUTS_TO_BLAME = 6;
 
     private final Board board;
     private final BitSet selected;
@@ -59,20 +61,11 @@ final class Verification {
     }
 
     private List<TaskResult> votes(Task task) {
-        return board.results(task).stream().filter(TaskResult::succeeded).toList();
+        return board.votes(task).valid();
     }
 
-    /** The votes that agree with another one. */
     private List<TaskResult> majority(Task task) {
-        List<TaskResult> votes = votes(task);
-        return votes.stream()
-                .filter(vote -> votes.stream().anyMatch(other -> agree(vote, other)))
-                .toList();
-    }
-
-    private static boolean agree(TaskResult one, TaskResult other) {
-        return one.digest().equals(other.digest())
-                && Collections.disjoint(one.authors().toList(), other.authors().toList());
+        return board.votes(task).majority();
     }
 
     private static long outputs(List<TaskResult> votes) {
@@ -81,12 +74,20 @@ final class Verification {
 
     /** For a task that has succeeded at least once. */
     boolean wantsRun(Task task) {
-        if (!isOn() || !majority(task).isEmpty()) {
+        if (!isOn()) {
             return false;
         }
-        List<TaskResult> votes = votes(task);
+        Votes all = board.votes(task);
+        List<TaskResult> votes = all.valid();
+        if (all.varies() || votes.size() >= VOTES_MAX + (all.outvoted().isEmpty() ? 0 : EQUAL_OUTPUTS_TO_BLAME)) {
+            return false;
+        }
+        int equal = all.majority().size();
+        if (equal > 0) {
+            return all.testsDeterminism() && equal < EQUAL_OUTPUTS_TO_BLAME;
+        }
         if (votes.size() > 1) {
-            return outputs(votes) < OUTPUTS_MAX && votes.size() < VOTES_MAX;
+            return outputs(votes) < OUTPUTS_MAX;
         }
         if (task.lastAttempt > votes.get(0).attempt() && task.lastAttempt == task.restoredAttempt) {
             selected.set(task.number); // its check had begun before a crash or a retry
@@ -127,9 +128,12 @@ final class Verification {
                     && !majority.get(0).digest().equals(vote.digest())
                     && vote.resumedFrom().isEmpty()) {
                 task.results.set(task.results.indexOf(vote), vote.as(TaskResult.Kind.OUTVOTED, ""));
-                blame(board.provider(vote.provider()), task, majority);
+                exclude(board.provider(vote.provider()), task, majority);
                 return true;
             }
+        }
+        if (majority.size() >= EQUAL_OUTPUTS_TO_BLAME) {
+            blame(task);
         }
         return false;
     }
@@ -143,11 +147,26 @@ final class Verification {
                 .forEach(confirmed::add);
     }
 
-    private void blame(Provider provider, Task task, List<TaskResult> majority) {
+    /** All tasks run the same command, so one whose output varies casts doubt on the others. */
+    private void blame(Task task) {
+        boolean isDeterministic = board.tasks.stream().map(board::votes).noneMatch(Votes::varies);
+        for (TaskResult vote : board.votes(task).outvoted()) {
+            Provider provider = board.provider(vote.provider());
+            if (isDeterministic) {
+                task.results.set(task.results.indexOf(vote), vote.as(TaskResult.Kind.WRONG, ""));
+                board.rate(provider, ProviderRecord.WRONG_RESULT);
+                board.say(provider.name() + ": a wrong result is recorded, since " + EQUAL_OUTPUTS_TO_BLAME
+                        + " other runs of task " + task.number + " agree");
+            } else {
+                board.say(provider.name() + " is not blamed, since another task of the job is not deterministic");
+            }
+        }
+    }
+
+    private void exclude(Provider provider, Task task, List<TaskResult> majority) {
         provider.isOutvoted = true;
-        board.rate(provider, ProviderRecord.WRONG_RESULT);
         board.say(provider.name() + " is outvoted by " + names(majority) + " on task " + task.number
-                + "; all its tasks run again elsewhere");
+                + "; all its tasks run again elsewhere, and this one is repeated to see if its output varies");
         long published = board.tasks.stream()
                 .filter(each -> each.end != null && each.end.provider().equals(provider.id))
                 .count();
@@ -196,7 +215,9 @@ final class Verification {
     }
 
     private String doubt(Task task, List<TaskResult> votes) {
-        if (outputs(votes) > 1) {
+        if (board.votes(task).varies()) {
+            return "mismatch: its output varies from run to run, so nobody is blamed; make the task deterministic";
+        } else if (outputs(votes) > 1) {
             return "mismatch: the outputs of " + names(votes) + " differ; "
                     + (outputs(votes) < OUTPUTS_MAX
                             ? "no third provider has decided"

@@ -132,6 +132,21 @@ class DrawnJobsTest {
     }
 
     @Test
+    void jobsOfCoinTossesEndAndSeldomBlameAnybody() {
+        int[] blaming = {0};
+        assertEquals(List.of(), failures(JOBS / 20, (host, random) -> {
+            host.verify = random.nextDouble(0.01, 1);
+            host.output = task -> "" + random.nextBoolean();
+            add(host, "second", random);
+            add(host, "third", random);
+            host.run();
+            assertEquals(host.tasks, host.results().size());
+            blaming[0] += host.providers.values().stream().anyMatch(each -> each.record.wrongResults() > 0) ? 1 : 0;
+        }));
+        assertTrue(blaming[0] <= JOBS / 200, blaming[0] + " blamed a provider");
+    }
+
+    @Test
     void onLastingVmsNoCommandRunsTwiceUnasked() {
         assertEquals(List.of(), failures(JOBS / 10, (host, random) -> {
             host.options.removeAll(List.of(Option.REPEAT_FAILED, Option.REPEAT_SLOW));

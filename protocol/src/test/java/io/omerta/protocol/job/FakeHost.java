@@ -17,6 +17,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.IntFunction;
 import java.util.function.IntToLongFunction;
 
 /** Runs a scheduler against fake VMs in virtual time. It keeps its own books, and checks every action against them. */
@@ -40,6 +41,9 @@ final class FakeHost {
     double verify;
     long checkpointMillis;
     IntToLongFunction workMillis = task -> 60_000;
+
+    /** The output of an honest run. */
+    IntFunction<String> output = task -> "";
 
     /** Before each action. */
     double crashChance;
@@ -341,7 +345,7 @@ final class FakeHost {
             end(guest, start, TaskResult.Kind.FAILED, 1_000, "");
             return;
         }
-        Progress from = checkpoints.getOrDefault(start.task(), new Progress(0, ""));
+        Progress from = checkpoints.getOrDefault(start.task(), new Progress(0, output.apply(start.task())));
         String digest = provider.lies.test(start.task()) ? provider.id : from.digest;
         long leftMillis = workMillis.applyAsLong(start.task()) - from.millis;
         boolean saves = checkpointMillis > 0 && start.checkpoint() != JobAction.Checkpoint.READ_ONLY;

@@ -146,6 +146,18 @@ class SchedulerTest {
     }
 
     @Test
+    void aSlowVmIsNotReplacedByAProviderThatCannotTakeTheWaitingTasks() {
+        host.vmsMax = 1;
+        host.verify = 1;
+        FakeProvider slow = host.provider("b");
+        slow.slowdown = 5;
+        host.options.add(Option.REPEAT_SLOW);
+        host.run();
+        assertEquals(12, host.right());
+        assertEquals(1, slow.rentals);
+    }
+
+    @Test
     void aDetachedJobMovesTasksThatHaveNotBegun() {
         a.slowdown = 15;
         host.provider("b");
@@ -242,6 +254,50 @@ class SchedulerTest {
         host.run();
         assertEquals(List.of(11L, 1L), List.of(host.right(), problems("may not be deterministic")));
         assertEquals(List.of(), blamed());
+    }
+
+    /** Of all 128 ways in which seven runs can fall, 64 begin with a mismatch. */
+    @Test
+    void aCoinTossBlamesAProviderAfterOneMismatchInSixteen() {
+        int blaming = 0;
+        int reported = 0;
+        for (int tosses = 0; tosses < 128; tosses++) {
+            int bits = tosses;
+            FakeHost job = new FakeHost(1);
+            job.tasks = 1;
+            job.verify = 1;
+            job.output = task -> "" + (bits >> (job.runs() - 1) & 1);
+            Stream.of("a", "b", "c").forEach(job::provider);
+            job.run();
+            blaming += job.providers.values().stream().anyMatch(each -> each.record.wrongResults() > 0) ? 1 : 0;
+            reported += job.results().get(0).problem().contains("varies") ? 1 : 0;
+        }
+        assertEquals(List.of(4, 60), List.of(blaming, reported));
+    }
+
+    @Test
+    void oneTaskWhoseOutputVariesKeepsTheOthersFromBlaming() {
+        host.tasks = 2;
+        host.verify = 1;
+        host.workMillis = task -> task == 0 ? MINUTE : 20 * MINUTE;
+        List<String> outputs = List.of("0101010101", "0100000000");
+        host.output =
+                task -> "" + outputs.get(task).charAt(host.begunAt.get(task).size() - 1);
+        Stream.of("b", "c", "d", "e").forEach(host::provider);
+        host.run();
+        assertTrue(host.lines.toString().contains("is not blamed"), host.lines::toString);
+        assertEquals(List.of(), blamed());
+    }
+
+    @Test
+    void aProviderThatIsWrongOnceIsBlamedOnceAcrossACrash() {
+        host.tasks = 1;
+        host.verify = 1;
+        a.lies = task -> host.runs() == 1;
+        Stream.of("b", "c").forEach(host::provider);
+        host.after(6 * MINUTE, () -> host.crash(MINUTE));
+        host.run();
+        assertEquals(List.of(1L, 1L, 7, 1), List.of(host.right(), a.record.wrongResults(), host.runs(), host.crashes));
     }
 
     @Test
