@@ -173,4 +173,8 @@ final class Freshness {
     boolean isFounder() {
         return books.terms().grantsMicros().containsKey(self);
     }
+
+    long returnedSeconds() {
+        return returnedSeconds;
+    }
 }

@@ -54,12 +54,13 @@ final class StandIns {
                 .toList();
     }
 
+    /** The day begins anew after a long absence, since that is when the ledger is open to corrections. */
     private boolean hasWaited() {
         long now = clock.seconds();
-        return now - unansweredSinceSeconds >= MoneyTerms.DAY
+        long since = Math.max(unansweredSinceSeconds, freshness.returnedSeconds());
+        return now - since >= MoneyTerms.DAY
                 && books.awakeSpans().stream()
-                                .mapToLong(span ->
-                                        Math.max(0, Math.min(now, span[1]) - Math.max(span[0], unansweredSinceSeconds)))
+                                .mapToLong(span -> Math.max(0, Math.min(now, span[1]) - Math.max(span[0], since)))
                                 .sum()
                         >= ONLINE_SECONDS;
     }
