@@ -92,6 +92,19 @@ class AttackTest {
     void aNodeThatIsToldItsOwnAddressDoesNotMeetItself() {
         a.core.bootstrap(network.now(), a.address, peer -> true);
         network.runFor(5 * SECOND);
+        assertEquals(0, answersTo(a.address), "it called an address that it knows to be its own");
+
+        // An address that it does not know may lead back to it too, as that of its router does.
+        a.core.bootstrap(network.now(), ATTACKER, peer -> true);
+        for (int step = 0, reflected = 0; step < 50; step++) {
+            network.runFor(100 * MILLI);
+            List<Captured> sent = network.captured().stream()
+                    .filter(datagram -> datagram.to().equals(ATTACKER))
+                    .toList();
+            while (reflected < sent.size()) {
+                network.inject(ATTACKER, a.address, sent.get(reflected++).content());
+            }
+        }
         assertEquals(List.of(), a.joined);
         assertTrue(a.core.drops(Drop.NOT_PROVED) > 0);
     }
