@@ -464,4 +464,9 @@ public final class Job implements AutoCloseable {
         log.close();
         store.close();
     }
+
+    /** After {@link #close}: waits until its threads no longer write to its folder, or until a time of {@link System#nanoTime}. */
+    void awaitThreads(long untilNanos) throws InterruptedException {
+        threads.awaitTermination(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
+    }
 }

@@ -24,6 +24,8 @@ public final class Jobs implements AutoCloseable {
     /** For how long the results of what is over are kept. */
     private static final long KEPT_MILLIS = 30L * 86_400_000;
 
+    private static final long CLOSING_NANOS = 3_000_000_000L;
+
     private final Path folder;
     private final Function<JobOrder, Fleet> fleets;
     private final ProviderRecords records;
@@ -214,6 +216,14 @@ public final class Jobs implements AutoCloseable {
     public void close() throws IOException {
         for (Job job : jobs.values()) {
             job.close();
+        }
+        long untilNanos = System.nanoTime() + CLOSING_NANOS;
+        try {
+            for (Job job : jobs.values()) {
+                job.awaitThreads(untilNanos);
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
         }
     }
 }

@@ -38,8 +38,9 @@ class JobTest {
     }
 
     @AfterEach
-    void close() throws IOException {
+    void close() throws Exception {
         job.close();
+        job.awaitThreads(System.nanoTime() + 3_000_000_000L);
     }
 
     private void start(int count, String command, int machines, long microsMax, boolean away) throws IOException {

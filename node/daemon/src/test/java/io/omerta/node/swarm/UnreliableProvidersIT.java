@@ -111,8 +111,9 @@ class UnreliableProvidersIT {
     }
 
     @AfterEach
-    void close() throws IOException {
+    void close() throws Exception {
         job.close();
+        job.awaitThreads(System.nanoTime() + 3_000_000_000L);
         Files.move(folder.resolve("vms"), folder.resolve("gone")); // ends the tasks that hang
     }
 
