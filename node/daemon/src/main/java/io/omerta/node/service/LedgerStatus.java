@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import io.omerta.protocol.money.ledger.LateClaim;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.node.LedgerDoubts;
 import io.omerta.protocol.money.node.LedgerProgress;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
  * @param deductedMicros see {@link LedgerDoubts}
  * @param excessMicros see {@link LedgerDoubts}
  * @param blocked the names of {@link LedgerDoubts#blocked}
+ * @param lateClaim the warning of a {@link LateClaim}
  */
 record LedgerStatus(
         LedgerProgress progress,
@@ -31,7 +33,7 @@ record LedgerStatus(
         List<String> disagreements,
         long deductedMicros,
         long excessMicros,
-        List<String> blocked) {
+        List<String> blocked, Optional<String> lateClaim) {
     /** Jurors that have been away themselves answer within this time. */
     private static final long PATIENCE_SECONDS = 45 * 60;
 
@@ -59,8 +61,12 @@ record LedgerStatus(
                         .toList(),
                 doubts.deductedMicros(),
                 doubts.excessMicros(),
-                doubts.blocked().stream().limit(NAMED_MAX).map(names).toList());
-    }
+                doubts.blocked().stream().limit(NAMED_MAX).map(names).toList(), doubts.lateClaim().map(late -> describe(late, names))); }
+
+private static String describe(LateClaim late, Function<PeerId, String> names) {
+return "a receipt or closing contradicts a settled payment from " + names.apply(late.lock().account()) + " to " + names.apply(late.lock().provider())
++ ". Other members' ledgers may differ by " + Amount.text(late.micros()) + " credits for both; see \"Ledgers that differ\" in monitoring.md";
+}
 
     String summary() {
         List<String> gaps = new ArrayList<>();
@@ -85,7 +91,7 @@ record LedgerStatus(
 
     /** Only if waiting for some hours will not help. */
     Optional<String> warning() {
-        return Stream.of(silence(), disagreement(), blockage(), deduction(), excess())
+        return Stream.of(silence(), disagreement(), blockage(), deduction(), excess(), lateClaim)
                 .flatMap(Optional::stream)
                 .reduce((one, other) -> one + "; " + other);
     }

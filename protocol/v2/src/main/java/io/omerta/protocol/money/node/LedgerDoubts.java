@@ -1,5 +1,7 @@
 package io.omerta.protocol.money.node;
 
+import java.util.Optional;
+import io.omerta.protocol.money.ledger.LateClaim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.catchup.DifferingJurors.Disagreement;
@@ -21,7 +23,7 @@ public record LedgerDoubts(
         List<Disagreement> disagreements,
         long deductedMicros,
         long excessMicros,
-        List<PeerId> blocked) {
+        List<PeerId> blocked, Optional<LateClaim> lateClaim) {
     private static final long BLOCKED_SECONDS = 5L * MoneyTerms.HOUR;
 
     public static LedgerDoubts of(MoneyNode node) {
@@ -31,7 +33,7 @@ public record LedgerDoubts(
                 node.catchUp().disagreements(),
                 node.catchUp().deductedMicros(),
                 node.catchUp().excessMicros(),
-                blocked(node));
+                blocked(node), LateClaim.largest(node.ledger()));
     }
 
     private static List<PeerId> blocked(MoneyNode node) {

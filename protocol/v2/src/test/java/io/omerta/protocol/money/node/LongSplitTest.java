@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
@@ -44,7 +45,7 @@ class LongSplitTest {
 
         assertEquals(List.of(), payments.errors());
         mesh.nodes.forEach(
-                node -> assertEquals(new LedgerDoubts(0, List.of(), 0, 0, List.of()), LedgerDoubts.of(node.money)));
+                node -> assertEquals(new LedgerDoubts(0, List.of(), 0, 0, List.of(), Optional.empty()), LedgerDoubts.of(node.money)));
     }
 
     @Test
