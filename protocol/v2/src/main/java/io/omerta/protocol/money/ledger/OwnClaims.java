@@ -83,6 +83,18 @@ public final class OwnClaims {
         return Optional.ofNullable(highest).map(Receipt::statement);
     }
 
+    /** The highest receipt, unless it could contradict a closing that this node signed before a restore. */
+    public Optional<Struct> publishableReceipt(Hash lock) {
+        Held held = ledger.held(lock);
+        boolean isHeldBack = held != null && servedBeforeRestore(held)
+                && (hasClosed(lock) || receivedClosing(held).isPresent() || !restore.mayClaim(held.lock));
+        return isHeldBack ? Optional.empty() : highestReceipt(lock);
+    }
+
+    private boolean servedBeforeRestore(Held held) {
+        return restore.precedesRestore(held.lock) && held.lock.provider().equals(ledger.self());
+    }
+
     /** The total of the highest receipt, at most the lock's amount; 0 without one. */
     public long claimedMicros(MoneyLock lock) {
         return highestReceipt(lock.id())
@@ -112,9 +124,7 @@ public final class OwnClaims {
 
     /** A published receipt pays too, and unlike a second closing it convicts nobody. */
     private void claimByReceipt(MoneyLock lock) {
-        if (restore.mayClaim(lock)) {
-            highestReceipt(lock.id()).ifPresent(ledger::receive);
-        }
+        publishableReceipt(lock.id()).ifPresent(ledger::receive);
     }
 
     /** Claims the locks from before a restore for which no closing has turned up. */
@@ -122,11 +132,7 @@ public final class OwnClaims {
         for (Hash lock : receipts.keySet()) {
             Held held = ledger.held(lock);
             if (held != null
-                    && restore.precedesRestore(held.lock)
-                    && held.lock.provider().equals(ledger.self())
-                    && clock.seconds() < held.lock.serveUntilSeconds()
-                    && !hasClosed(lock)
-                    && receivedClosing(held).isEmpty()) {
+                    && servedBeforeRestore(held) && clock.seconds() < held.lock.serveUntilSeconds()) {
                 claimByReceipt(held.lock);
             }
         }

@@ -312,7 +312,7 @@ public final class MoneyNatives {
     }
 
     private boolean showClaim(Hash lock) {
-        return claims.highestReceipt(lock).map(this::isTaken).orElse(false);
+        return claims.publishableReceipt(lock).map(this::isTaken).orElse(false);
     }
 
     private Optional<Struct> knownLock(Hash lock) {
@@ -326,7 +326,7 @@ public final class MoneyNatives {
 
     private Optional<Struct> newestClaim(Hash lock) {
         return knownLock(lock).map(signed -> {
-            Value newest = optional(claims.highestReceipt(lock));
+            Value newest = optional(claims.publishableReceipt(lock));
             boolean isReceipt = newest instanceof Struct claim && claim.shape().equals(MoneyForms.RECEIPT.shape());
             return Struct.of(
                     MoneyForms.PROVEN_CLAIM.shape(),
