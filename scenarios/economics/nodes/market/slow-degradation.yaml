@@ -58,6 +58,15 @@ variants:
     set:
       economy.groups[0].buys.retries: 2
       economy.groups[0].buys.waits: 24 h
+  - name: wide
+    set:
+      economy.groups[0].buys: {per_day: 0.025, hours: 4, machines: 4, retries: 2, waits: 24 h}
+      economy.groups[0].sells.machines: 4
+  - name: spread
+    set:
+      economy.groups[0].buys: {per_day: 0.025, hours: 4, machines: 4, retries: 2, waits: 24 h}
+      economy.groups[0].sells.machines: 4
+      economy.groups[0].decides.order: spread
   - name: lasting
     set:
       economy.details: [lasting-links]

@@ -14,10 +14,14 @@ public sealed interface JobEvent {
      */
     record Tick(long spentMicros) implements JobEvent {}
 
-    /** Answers {@link JobAction.AskOffers}; empty if the question failed. Ties go to the earlier offer. */
-    record Offers(List<VmOffer> offers, ProviderOrder order) implements JobEvent {
+    /**
+     * Answers {@link JobAction.AskOffers}; empty if the question failed. Ties go to the earlier offer.
+     *
+     * @param failedMembers as for {@link ProviderOrder#rank}
+     */
+    record Offers(List<VmOffer> offers, ProviderOrder order, long failedMembers) implements JobEvent {
         public Offers(List<VmOffer> offers) {
-            this(offers, ProviderOrder.CHEAPEST);
+            this(offers, ProviderOrder.CHEAPEST, 0);
         }
     }
 

@@ -36,14 +36,6 @@ public enum ProviderOrder {
         }
     }
 
-    /** For a caller that knows only the records of these offers. */
-    public <T> Ranking<T> rank(List<T> offers, View<? super T> view, long nowMillis) {
-        long failed = offers.stream()
-                .filter(offer -> view.isAdmitted(offer) && view.record(offer).failedAtMillis() > 0)
-                .count();
-        return rank(offers, view, nowMillis, failed);
-    }
-
     /**
      * Ranks the offers of one moment.
      *

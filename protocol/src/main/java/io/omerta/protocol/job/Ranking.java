@@ -3,7 +3,9 @@ package io.omerta.protocol.job;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
 
 /** A {@link ProviderOrder} applied to the offers of one moment. Not thread-safe. */
@@ -34,11 +36,19 @@ public final class Ranking<T> {
         ORDINARY
     }
 
+    /**
+     * What one job has seen of a provider.
+     *
+     * @param vms those that it has there, or is renting
+     * @param setbacks lost VMs and refusals
+     */
+    public record Use(int vms, int setbacks, boolean isSuspect) {}
+
     /** So many admitted providers whose last session broke off make a consumer cautious. One is taken for an accident. */
-    private static final int CAUTION_FAILURES_MIN = 2;
+    public static final int CAUTION_FAILURES_MIN = 2;
 
     /** With fewer admitted offers, trying each costs few jobs, and caution would keep a member that failed once from earning. */
-    private static final int CAUTION_OFFERS_MIN = 16;
+    public static final int CAUTION_OFFERS_MIN = 16;
 
     private final boolean isAdmittedFirst;
     private final List<T> offers;
@@ -134,6 +144,13 @@ public final class Ranking<T> {
         }
         all.sort(this::compare);
         return all;
+    }
+
+    /** The order for the next VM of a job. Within a tier it spreads its VMs, so that one provider's failure takes few of them. */
+    public Comparator<T> spread(Function<T, Use> use) {
+        return Comparator.<T, Tier>comparing(offer -> use.apply(offer).isSuspect() ? Tier.JUST_FAILED : tier(offer))
+                .thenComparing(use, Comparator.comparingInt(Use::vms).thenComparingInt(Use::setbacks))
+                .thenComparing(this::compare);
     }
 
     /** Negative if the first of two ranked offers is asked earlier; 0 for a tie. */

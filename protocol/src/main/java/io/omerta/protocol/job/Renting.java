@@ -53,7 +53,8 @@ final class Renting {
     }
 
     void offered(JobEvent.Offers offers) {
-        Ranking<VmOffer> ranking = offers.order().rank(offers.offers(), VmOffer.VIEW, board.nowMillis);
+        Ranking<VmOffer> ranking =
+                offers.order().rank(offers.offers(), VmOffer.VIEW, board.nowMillis, offers.failedMembers());
         isAsking = false;
         answeredMillis = board.nowMillis;
         List<Provider> coming = new ArrayList<>();
@@ -105,12 +106,12 @@ final class Renting {
     }
 
     private Comparator<Provider> preference(Ranking<VmOffer> ranking) {
-        return Comparator.comparing(this::isSuspect)
-                .thenComparing(
-                        provider -> isSuspect(provider) ? Ranking.Tier.JUST_FAILED : ranking.tier(provider.offer))
-                .thenComparingInt(Provider::load)
-                .thenComparingInt(provider -> provider.losses + provider.refusalsInARow)
-                .thenComparing(provider -> provider.offer, ranking::compare);
+        return Comparator.comparing(
+                provider -> provider.offer, ranking.spread(offer -> use(board.provider(offer.provider()))));
+    }
+
+    private Ranking.Use use(Provider provider) {
+        return new Ranking.Use(provider.load(), provider.losses + provider.refusalsInARow, isSuspect(provider));
     }
 
     private boolean isSuspect(Provider provider) {

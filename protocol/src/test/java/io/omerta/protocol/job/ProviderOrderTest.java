@@ -10,6 +10,8 @@ import java.util.SplittableRandom;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class ProviderOrderTest {
     private static final long NOW = 86_400_000;
@@ -27,8 +29,15 @@ class ProviderOrderTest {
                 isAdmitted);
     }
 
+    private static Ranking<VmOffer> rank(ProviderOrder order, List<VmOffer> offers) {
+        long failed = offers.stream()
+                .filter(offer -> offer.isAdmitted() && offer.record().failedAtMillis() > 0)
+                .count();
+        return order.rank(offers, VmOffer.VIEW, NOW, failed);
+    }
+
     private String ranked(ProviderOrder order, VmOffer... offers) {
-        return order.rank(List.of(offers), VmOffer.VIEW, NOW).all(random::nextInt).stream()
+        return rank(order, List.of(offers)).all(random::nextInt).stream()
                 .map(VmOffer::name)
                 .collect(Collectors.joining());
     }
@@ -61,7 +70,7 @@ class ProviderOrderTest {
                         ? proven("" + i, i)
                         : offer("" + i, i, i > failed || failedAreAdmitted, i > failed ? 0 : i))
                 .toList();
-        Ranking<VmOffer> ranking = ProviderOrder.ADMITTED_FIRST.rank(offers, VmOffer.VIEW, NOW);
+        Ranking<VmOffer> ranking = rank(ProviderOrder.ADMITTED_FIRST, offers);
         return IntStream.range(0, 300)
                 .mapToObj(i -> 1 + ranking.first(random::nextInt))
                 .distinct()
@@ -119,7 +128,7 @@ class ProviderOrderTest {
                                     random.nextBoolean(),
                                     random.nextBoolean() ? 0 : NOW - random.nextInt(9_000_000)))
                     .toList();
-            Ranking<VmOffer> ranking = ProviderOrder.values()[run % 2].rank(offers, VmOffer.VIEW, NOW);
+            Ranking<VmOffer> ranking = rank(ProviderOrder.values()[run % 2], offers);
 
             assertEquals(
                     0,
@@ -131,7 +140,7 @@ class ProviderOrderTest {
     @Test
     void tiesAreSpreadEvenly() {
         Ranking<VmOffer> ranking =
-                ProviderOrder.ADMITTED_FIRST.rank(Collections.nCopies(3, offer("m", 1, true, 0)), VmOffer.VIEW, NOW);
+                ProviderOrder.ADMITTED_FIRST.rank(Collections.nCopies(3, offer("m", 1, true, 0)), VmOffer.VIEW, NOW, 0);
         int[] wins = new int[3];
         IntStream.range(0, 3_000).forEach(i -> wins[ranking.first(random::nextInt)]++);
 
@@ -147,12 +156,29 @@ class ProviderOrderTest {
         List<JobAction> actions = job.on(
                 NOW,
                 new JobEvent.Offers(
-                        List.of(offer("s", 1, false, 0), offer("m", 30, true, 0)), ProviderOrder.ADMITTED_FIRST));
+                        List.of(offer("s", 1, false, 0), offer("m", 30, true, 0)), ProviderOrder.ADMITTED_FIRST, 0));
         assertEquals(2, Collections.frequency(actions, new JobAction.Rent("m", 30)));
 
         job.on(NOW, new JobEvent.Rented("one", "m"));
         job.on(NOW, new JobEvent.Rented("two", "m"));
         assertTrue(job.on(NOW, new JobEvent.PriceRose("one", 55, 25)).contains(new JobAction.AcceptPrice("one", 55)));
         assertFalse(job.on(NOW, new JobEvent.PriceRose("two", 55, 25)).contains(new JobAction.AcceptPrice("two", 55)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, 1", "2, 7"})
+    void aJobCountsFailedMembersThatMakeNoOffer(long failedMembers, int chosen) {
+        Scheduler job = new Scheduler(new JobSettings(1, 1, 3, 100, 3_600, 0, 1, 500, List.of()), List.of());
+        job.on(NOW, new JobEvent.Opened(List.of()));
+        job.on(NOW, new JobEvent.Tick(0));
+        List<VmOffer> offers = IntStream.rangeClosed(1, 16)
+                .mapToObj(i -> i == 7 ? proven("7", 7) : offer("" + i, i, true, 0))
+                .toList();
+
+        List<JobAction> actions = job.on(NOW, new JobEvent.Offers(offers, ProviderOrder.ADMITTED_FIRST, failedMembers));
+
+        assertEquals(
+                List.of(new JobAction.Rent("" + chosen, chosen)),
+                actions.stream().filter(JobAction.Rent.class::isInstance).toList());
     }
 }

@@ -1,7 +1,7 @@
 package io.omerta.node.service;
 
-import io.omerta.protocol.money.ledger.LateClaim;
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.money.ledger.LateClaim;
 import io.omerta.protocol.money.node.LedgerDoubts;
 import io.omerta.protocol.money.node.LedgerProgress;
 import io.omerta.protocol.money.node.MoneyNode;
@@ -33,7 +33,8 @@ record LedgerStatus(
         List<String> disagreements,
         long deductedMicros,
         long excessMicros,
-        List<String> blocked, Optional<String> lateClaim) {
+        List<String> blocked,
+        Optional<String> lateClaim) {
     /** Jurors that have been away themselves answer within this time. */
     private static final long PATIENCE_SECONDS = 45 * 60;
 
@@ -61,12 +62,16 @@ record LedgerStatus(
                         .toList(),
                 doubts.deductedMicros(),
                 doubts.excessMicros(),
-                doubts.blocked().stream().limit(NAMED_MAX).map(names).toList(), doubts.lateClaim().map(late -> describe(late, names))); }
+                doubts.blocked().stream().limit(NAMED_MAX).map(names).toList(),
+                doubts.lateClaim().map(late -> describe(late, names)));
+    }
 
-private static String describe(LateClaim late, Function<PeerId, String> names) {
-return "a receipt or closing contradicts a settled payment from " + names.apply(late.lock().account()) + " to " + names.apply(late.lock().provider())
-+ ". Other members' ledgers may differ by " + Amount.text(late.micros()) + " credits for both; see \"Ledgers that differ\" in monitoring.md";
-}
+    private static String describe(LateClaim late, Function<PeerId, String> names) {
+        return "a receipt or closing contradicts a settled payment from "
+                + names.apply(late.lock().account()) + " to "
+                + names.apply(late.lock().provider()) + ". Other members' ledgers may differ by "
+                + Amount.text(late.micros()) + " credits for both; see \"Ledgers that differ\" in monitoring.md";
+    }
 
     String summary() {
         List<String> gaps = new ArrayList<>();

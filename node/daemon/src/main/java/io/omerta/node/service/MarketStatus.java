@@ -7,6 +7,7 @@ import io.omerta.node.ops.StatusPage;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.supply.ReserveWatch;
+import io.omerta.protocol.job.Ranking;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.steward.ReserveFinding;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
@@ -113,7 +114,9 @@ final class MarketStatus {
         String order =
                 switch (node.providing().market().preference().order()) {
                     case ADMITTED_FIRST -> "Admitted providers come before the others, and in each group the cheapest comes first."
-                            + " Once two admitted providers have broken off, and 16 or more make offers, cheap ones that have served this node come first.";
+                            + " Once " + Ranking.CAUTION_FAILURES_MIN + " admitted providers have broken off, and "
+                            + Ranking.CAUTION_OFFERS_MIN
+                            + " or more make offers, cheap ones that have served this node come first.";
                     case CHEAPEST -> "The cheapest comes first.";
                 };
         page.heading("Providers")

@@ -37,10 +37,12 @@ final class JobMarket {
         }
         places.forEach(place -> keys.put(ProviderRecords.id(place.provider()), place.provider()));
         ProviderOrder order = records.preference().order();
-        List<VmOffer> offers = order.rank(places.stream().map(records::offer).toList(), VmOffer.VIEW, fleet.nowMillis())
+        List<VmOffer> rated = places.stream().map(records::offer).toList();
+        long failedMembers = records.failedMembers();
+        List<VmOffer> offers = order.rank(rated, VmOffer.VIEW, fleet.nowMillis(), failedMembers)
                 .all(ThreadLocalRandom.current()::nextInt);
         offering = offers.stream().map(VmOffer::provider).toList();
-        job.report(new JobEvent.Offers(offers, order));
+        job.report(new JobEvent.Offers(offers, order, failedMembers));
     }
 
     void rent(JobAction.Rent order) {

@@ -23,7 +23,9 @@ class LedgerStatusIT {
     @Test
     void aLongWaitAndADisagreementAreWarningsEvenIfNoLockWaits() {
         LedgerProgress silent = new LedgerProgress(3, 3, 0, true, false);
-        assertTrue(new LedgerStatus(silent, 3_600, List.of("ann"), 1_700_000_000, List.of(), 0, 0, List.of(), Optional.empty()).warning()
+        assertTrue(new LedgerStatus(
+                        silent, 3_600, List.of("ann"), 1_700_000_000, List.of(), 0, 0, List.of(), Optional.empty())
+                .warning()
                 .orElseThrow()
                 .endsWith("itself until 2023-11-14T22:13:20Z"));
 
@@ -34,7 +36,9 @@ class LedgerStatusIT {
                 0,
                 List.of("7 here and 0 at ann"),
                 0,
-                0, List.of(), Optional.empty());
+                0,
+                List.of(),
+                Optional.empty());
         assertEquals("incomplete; balances that differ at trusted peers: 1", differing.summary());
         assertTrue(differing.warning().orElseThrow().contains("7 here and 0 at ann"));
     }
@@ -43,7 +47,15 @@ class LedgerStatusIT {
     void aLoweredBalanceExcessMoneyAndBlockedMembersAreWarnings() {
         LedgerProgress progress = new LedgerProgress(3, 0, 1, true, true);
         String warning = new LedgerStatus(
-                        progress, 9_000, List.of("ann"), 0, List.of(), 7_000_000, 3_000_000, List.of("bob"), Optional.empty())
+                        progress,
+                        9_000,
+                        List.of("ann"),
+                        0,
+                        List.of(),
+                        7_000_000,
+                        3_000_000,
+                        List.of("bob"),
+                        Optional.empty())
                 .warning()
                 .orElseThrow();
 
@@ -51,7 +63,17 @@ class LedgerStatusIT {
         assertTrue(warning.contains("3 credits more than the money supply"), warning);
         assertEquals(
                 Optional.empty(),
-                new LedgerStatus(progress, 60, List.of("ann"), 0, List.of(), 0, 3_000_000, List.of("bob"), Optional.empty()).warning());
+                new LedgerStatus(
+                                progress,
+                                60,
+                                List.of("ann"),
+                                0,
+                                List.of(),
+                                0,
+                                3_000_000,
+                                List.of("bob"),
+                                Optional.empty())
+                        .warning());
     }
 
     @ParameterizedTest

@@ -1,12 +1,12 @@
 package io.omerta.protocol.money.ledger;
 
-import java.util.stream.StreamSupport;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.wire.Hash;
 import java.util.Comparator;
 import java.util.Optional;
+import java.util.stream.StreamSupport;
 
 /**
  * A claim that contradicts how this ledger had settled its lock. Nodes that received it in time have settled another amount, and may

@@ -86,7 +86,8 @@ public final class OwnClaims {
     /** The highest receipt, unless it could contradict a closing that this node signed before a restore. */
     public Optional<Struct> publishableReceipt(Hash lock) {
         Held held = ledger.held(lock);
-        boolean isHeldBack = held != null && servedBeforeRestore(held)
+        boolean isHeldBack = held != null
+                && servedBeforeRestore(held)
                 && (hasClosed(lock) || receivedClosing(held).isPresent() || !restore.mayClaim(held.lock));
         return isHeldBack ? Optional.empty() : highestReceipt(lock);
     }
@@ -131,8 +132,7 @@ public final class OwnClaims {
     void claimUnclosed() {
         for (Hash lock : receipts.keySet()) {
             Held held = ledger.held(lock);
-            if (held != null
-                    && servedBeforeRestore(held) && clock.seconds() < held.lock.serveUntilSeconds()) {
+            if (held != null && servedBeforeRestore(held) && clock.seconds() < held.lock.serveUntilSeconds()) {
                 claimByReceipt(held.lock);
             }
         }

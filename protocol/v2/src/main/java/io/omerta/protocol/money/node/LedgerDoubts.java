@@ -1,14 +1,14 @@
 package io.omerta.protocol.money.node;
 
-import java.util.Optional;
-import io.omerta.protocol.money.ledger.LateClaim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.catchup.DifferingJurors.Disagreement;
+import io.omerta.protocol.money.ledger.LateClaim;
 import io.omerta.protocol.money.ledger.WaitingChains;
 import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
+import java.util.Optional;
 
 /**
  * Why a node's balances may be wrong, for its owner.
@@ -23,7 +23,8 @@ public record LedgerDoubts(
         List<Disagreement> disagreements,
         long deductedMicros,
         long excessMicros,
-        List<PeerId> blocked, Optional<LateClaim> lateClaim) {
+        List<PeerId> blocked,
+        Optional<LateClaim> lateClaim) {
     private static final long BLOCKED_SECONDS = 5L * MoneyTerms.HOUR;
 
     public static LedgerDoubts of(MoneyNode node) {
@@ -33,7 +34,8 @@ public record LedgerDoubts(
                 node.catchUp().disagreements(),
                 node.catchUp().deductedMicros(),
                 node.catchUp().excessMicros(),
-                blocked(node), LateClaim.largest(node.ledger()));
+                blocked(node),
+                LateClaim.largest(node.ledger()));
     }
 
     private static List<PeerId> blocked(MoneyNode node) {

@@ -2,10 +2,11 @@ package io.omerta.protocol.money.node;
 
 import static io.omerta.protocol.money.ledger.LedgerFixture.CR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import io.omerta.protocol.money.ledger.LateClaim;
-import io.omerta.protocol.wire.Struct;
-import io.omerta.protocol.money.ledger.LedgerFixture;
+
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.ledger.LateClaim;
+import io.omerta.protocol.money.ledger.LedgerFixture;
+import io.omerta.protocol.wire.Struct;
 import org.junit.jupiter.api.Test;
 
 /** What a node sees when the other side of a split has settled a lock differently, while its own jury agrees with it. */
@@ -24,7 +25,9 @@ class LateClaimTest {
     }
 
     private void assertReported(long credits) {
-        node.acrossRestarts(() -> assertEquals(credits * CR, LedgerDoubts.of(node.money).lateClaim().map(LateClaim::micros).orElse(0L)));
+        node.acrossRestarts(() -> assertEquals(
+                credits * CR,
+                LedgerDoubts.of(node.money).lateClaim().map(LateClaim::micros).orElse(0L)));
     }
 
     @Test

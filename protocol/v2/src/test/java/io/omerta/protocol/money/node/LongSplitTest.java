@@ -1,9 +1,9 @@
 package io.omerta.protocol.money.node;
 
-import java.util.Optional;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.List;
+import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
 /** After a split beyond the grace period, owners are told what no rule can repair. */
@@ -44,8 +44,8 @@ class LongSplitTest {
         mesh.runMinutes(30 * 60);
 
         assertEquals(List.of(), payments.errors());
-        mesh.nodes.forEach(
-                node -> assertEquals(new LedgerDoubts(0, List.of(), 0, 0, List.of(), Optional.empty()), LedgerDoubts.of(node.money)));
+        mesh.nodes.forEach(node -> assertEquals(
+                new LedgerDoubts(0, List.of(), 0, 0, List.of(), Optional.empty()), LedgerDoubts.of(node.money)));
     }
 
     @Test

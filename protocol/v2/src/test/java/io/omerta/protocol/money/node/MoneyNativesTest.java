@@ -290,16 +290,16 @@ class MoneyNativesTest {
                 assertEquals(2 * CR, Wallet.of(provider.money).trusted().get(1).lostMicros()));
     }
 
-@Test
-void aRestoredSessionPassesOnNoReceiptAboveItsClosing() {
-provider.receive(lock);
-provider.runMinutes(10);
-provider.journal.addAll(RestoredAccount.journal(provider.nowMillis(), provider.nowMillis(), true, at.peers(9)));
-provider.restart();
-provider.receive(at.closing(0, lock, 1, CR / 2));
+    @Test
+    void aRestoredSessionPassesOnNoReceiptAboveItsClosing() {
+        provider.receive(lock);
+        provider.runMinutes(10);
+        provider.journal.addAll(RestoredAccount.journal(provider.nowMillis(), provider.nowMillis(), true, at.peers(9)));
+        provider.restart();
+        provider.receive(at.closing(0, lock, 1, CR / 2));
 
-assertEquals(YES, provider.call("keep_claim", proven(lock, receipt, NONE)));
-assertEquals(NO, provider.call("show_claim", id));
-assertEquals(proven(lock, NONE, NONE), provider.call("newest_claim", id));
-}
+        assertEquals(YES, provider.call("keep_claim", proven(lock, receipt, NONE)));
+        assertEquals(NO, provider.call("show_claim", id));
+        assertEquals(proven(lock, NONE, NONE), provider.call("newest_claim", id));
+    }
 }

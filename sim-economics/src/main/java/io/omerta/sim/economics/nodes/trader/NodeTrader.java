@@ -15,7 +15,6 @@ import io.omerta.sim.economics.nodes.api.Trader;
 import io.omerta.sim.economics.nodes.api.TraderSpec;
 import io.omerta.sim.random.RandomStream;
 import java.util.Collections;
-import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -169,8 +168,7 @@ final class NodeTrader implements Trader {
         }
         Offer best = Collections.min(
                 ranking.all(self.random()::nextInt),
-                Comparator.<Offer, Ranking.Tier>comparing(ranking::tier)
-                        .thenComparingInt(offer -> load.getOrDefault(offer.provider(), 0)));
+                ranking.spread(offer -> new Ranking.Use(load.getOrDefault(offer.provider(), 0), 0, false)));
         load.merge(best.provider(), 1, Integer::sum);
         return best;
     }
