@@ -18,22 +18,27 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.LongConsumer;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The searches that a mutant meets. A check reads "KIND SUBJECT SEED NUMBER". */
 final class MutantSearch {
     private static final long FIXED_ATTEMPTS = 200;
     private static final long FUZZER_RUNS = 6;
+    private static final int HISTORIES = 6;
     private static final Path HUNTS = Path.of("../../scenarios/hunts");
 
     private MutantSearch() {}
 
-    /** Each turn has a challenge in its own world and a drawn one, two clubs, and a few runs of the fuzzer. */
+    /** Each turn has a challenge in its own world and a drawn one, a club, six ledger histories and a few fuzzed sessions. */
     static Stream<String> checks(long seed) {
         List<String> names = ChallengeLoader.shippedNames();
         return Stream.iterate(0, turn -> turn + 1).flatMap(turn -> {
             String challenge = names.get(turn % names.size());
-            return Stream.of("fixed " + challenge, "club first", "drawn " + challenge, "club second", "fuzzer sessions")
+            return Stream.concat(
+                            IntStream.range(0, HISTORIES).mapToObj(number -> "history " + number),
+                            Stream.of("fixed " + challenge, "club rough", "drawn " + challenge, "fuzzer sessions"))
                     .map(check -> check + " " + seed + " " + turn);
         });
     }
@@ -49,6 +54,7 @@ final class MutantSearch {
                             .challenge(),
                     seed,
                     WorldSeries.ATTEMPTS);
+            case "history" -> history(seed);
             case "club" -> club(seed);
             default -> fuzz(load("weakened-sessions.yaml", seed).variant("all-rules"));
         };
@@ -56,6 +62,22 @@ final class MutantSearch {
 
     private static Scenario load(String file, long seed) {
         return ScenarioLoader.load(HUNTS.resolve(file), List.of("seed=" + seed, "replications=1"));
+    }
+
+    /** The tests of protocol/v2 are on the class path of a worker only. */
+    private static String history(long seed) {
+        try {
+            Class.forName("io.omerta.protocol.money.node.LedgerFuzzer")
+                    .asSubclass(LongConsumer.class)
+                    .getConstructor()
+                    .newInstance()
+                    .accept(seed);
+            return "";
+        } catch (AssertionError e) {
+            return (e.getCause() instanceof AssertionError ? "violated: " : "error: ") + e.getMessage();
+        } catch (ReflectiveOperationException e) {
+            throw new LinkageError("the tests of protocol/v2 are not compiled", e);
+        }
     }
 
     private static String club(long seed) {

@@ -34,7 +34,7 @@ final class MutantWorker {
             if (name.equals(MutantBenchmark.UNCHANGED)) {
                 survey(unchanged, options);
             } else {
-                attack(new MutantLog(folder, stage), unchanged.reaching(Integer.parseInt(name)));
+                attack(new MutantLog(folder, stage), unchanged.reaching(Integer.parseInt(name)), options);
             }
         }
         System.exit(0);
@@ -44,21 +44,25 @@ final class MutantWorker {
     private static void survey(MutantLog log, MutantOptions options) throws IOException, InterruptedException {
         Iterator<String> checks =
                 log.stage().checks(options).skip(log.lines().size()).iterator();
-        while (checks.hasNext()
-                && (log.stage() != MutantStage.SEARCH || log.cpuMillis() < 1000 * options.searchSeconds())) {
+        while (checks.hasNext() && hasTime(log, options)) {
             passes(log, checks.next(), Long.MAX_VALUE);
         }
     }
 
-    private static void attack(MutantLog log, List<MutantLog.Line> reaching) throws IOException, InterruptedException {
+    private static void attack(MutantLog log, List<MutantLog.Line> reaching, MutantOptions options)
+            throws IOException, InterruptedException {
         List<MutantLog.Line> checks = new ArrayList<>(reaching);
         if (log.stage() != MutantStage.SEARCH) { // whose kinds of check take turns
             checks.sort(Comparator.comparingLong(MutantLog.Line::cpuMillis));
         }
         boolean survives = log.find().isEmpty();
-        for (int i = log.lines().size(); survives && i < checks.size(); i++) {
+        for (int i = log.lines().size(); survives && i < checks.size() && hasTime(log, options); i++) {
             survives = passes(log, checks.get(i).check(), 5 * checks.get(i).cpuMillis() + SLACK_MILLIS);
         }
+    }
+
+    private static boolean hasTime(MutantLog log, MutantOptions options) throws IOException {
+        return log.stage() != MutantStage.SEARCH || log.cpuMillis() < 1000 * options.searchSeconds();
     }
 
     private static boolean passes(MutantLog log, String check, long limitMillis)

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** The money of some peers on a simulated network: each has six neighbours, and believes those that it began with. */
@@ -45,6 +46,9 @@ final class MoneyMesh {
     MoneyTerms terms;
     CarriedBalances carried = CarriedBalances.NONE;
     StatementStorage storage;
+    MoneyChoices choices = MoneyChoices.DEFAULT;
+    BiConsumer<Node, Question> jury = Node::ask;
+    boolean checksEachInput = true;
     long verifications;
     long messages;
     long bytes;
@@ -79,6 +83,7 @@ final class MoneyMesh {
         boolean asks = true;
         boolean isLazy = true;
         int inviter;
+        long clockAheadMillis;
 
         /** Nodes on different sides cannot reach each other. */
         int side;
@@ -100,6 +105,10 @@ final class MoneyMesh {
             this.identity = identity;
         }
 
+        long clockMillis() {
+            return nowMillis + clockAheadMillis;
+        }
+
         void start() {
             TreeMap<PeerId, Long> introduced = new TreeMap<>();
             neighbours(place).stream()
@@ -113,7 +122,7 @@ final class MoneyMesh {
                                     MoneySetup.introductions(
                                             identity.peerId(), terms.grantsMicros(), List.of(peer(inviter))),
                                     2_000_000,
-                                    MoneyChoices.DEFAULT)
+                                    choices)
                             : new MoneySetup(
                                             terms,
                                             introduced,
@@ -136,13 +145,13 @@ final class MoneyMesh {
                         }
                     });
             money.writeTo(this);
-            money.start(List.copyOf(journal), nowMillis);
+            money.start(List.copyOf(journal), clockMillis());
             money.listMembers(listed);
             neighbours(place).forEach(other -> join(peer(other)));
         }
 
         void join(PeerId neighbour) {
-            money.join(neighbour, nowMillis);
+            money.join(neighbour, clockMillis());
             if (isLazy) {
                 money.announceLazilyTo(neighbour);
             }
@@ -155,9 +164,9 @@ final class MoneyMesh {
 
         void tick() {
             if (!isAsleep) {
-                money.tick(nowMillis);
+                money.tick(clockMillis());
                 if (asks) {
-                    money.question().ifPresent(this::ask);
+                    money.question().ifPresent(question -> jury.accept(this, question));
                 }
                 afterInput();
             }
@@ -170,7 +179,7 @@ final class MoneyMesh {
             for (PeerId witness : question.witnesses()) {
                 Node other = places.containsKey(witness) ? nodes.get(places.get(witness)) : null;
                 if (other != null && !other.isAsleep && other.side == side) {
-                    other.money.advance(nowMillis);
+                    other.money.advance(other.clockMillis());
                     MoneyNatives theirs = other.money.natives();
                     money.natives()
                             .hearWords(
@@ -184,7 +193,9 @@ final class MoneyMesh {
         }
 
         private void afterInput() {
-            money.books().requireInvariants(name);
+            if (checksEachInput) {
+                money.books().requireInvariants(name);
+            }
             announceSoon();
         }
 
@@ -193,7 +204,7 @@ final class MoneyMesh {
                 isAnnouncing = true;
                 after(MoneyNode.NEWS_MILLIS, () -> {
                     isAnnouncing = false;
-                    money.announce(nowMillis);
+                    money.announce(clockMillis());
                     afterInput();
                 });
             }
@@ -201,7 +212,7 @@ final class MoneyMesh {
 
         /** Hears a statement as from a session of its own. */
         Outcome hear(Struct statement) {
-            money.advance(nowMillis);
+            money.advance(clockMillis());
             Outcome result = money.hear(statement);
             afterInput();
             return result;
@@ -253,7 +264,7 @@ final class MoneyMesh {
 
         void receive(PeerId from, Parcel payload) {
             if (!isAsleep) {
-                money.receive(from, payload, nowMillis);
+                money.receive(from, payload, clockMillis());
                 afterInput();
             }
         }
