@@ -15,6 +15,8 @@
   <properties>
     <module.name>io.omerta.node</module.name>
     <tests.forks>3</tests.forks>
+    <!-- The long tests of VMs start first and short ones come last, so no fork works alone for minutes. -->
+    <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
     <!-- Set by mvnw, which asks git. -->
     <omerta.commit>unknown</omerta.commit>
   </properties>

@@ -13,7 +13,8 @@ import java.util.concurrent.TimeUnit;
 
 /** Runs a command with the launcher's JVM options. The tests' own JVM has no optimising compiler. */
 public final class LongSimulation {
-    private static final int TIMEOUT_MINUTES = 20;
+    /** Longer than all of CI, where these commands get only the CPU time that other tests leave. */
+    private static final int TIMEOUT_MINUTES = 60;
 
     private LongSimulation() {}
 
