@@ -7,7 +7,9 @@ import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.store.FileJournal;
+import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.RestoreText;
+import io.omerta.protocol.money.ledger.OwnClaims.HeldReceipt;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.peer.ChainRecovery;
@@ -16,7 +18,9 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.security.SecureRandom;
+import java.time.Instant;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.LockSupport;
@@ -57,12 +61,24 @@ final class NodeRestore {
         if (node.peer().listening().isEmpty()) {
             obstacle().or(this::conflict).ifPresent(warnings::add);
         }
+        look(RestoredAccount::heldReceipts).flatMap(NodeRestore::unclaimed).ifPresent(warnings::add);
         if (node.look(peer -> peer.gossip().isAccused(node.peerId()))) {
             warnings.add(
                     "peers hold two versions of this node's chain, as after a restore from an old backup. That does not affect"
                             + " payments; make sure that no second copy of this node runs");
         }
         return warnings;
+    }
+
+    private static Optional<String> unclaimed(List<HeldReceipt> receipts) {
+        long micros = receipts.stream().mapToLong(HeldReceipt::micros).sum();
+        return receipts.stream()
+                .min(Comparator.comparingLong(HeldReceipt::untilSeconds))
+                .map(first -> Amount.text(micros)
+                        + " credits earned before the restore are not claimed yet, since an absent peer may hold the rental's closing."
+                        + " While this warning lasts, have the node online with other members for two hours between "
+                        + Instant.ofEpochSecond(first.fromSeconds()) + " and "
+                        + Instant.ofEpochSecond(first.untilSeconds()) + ", or they can be lost");
     }
 
     /** @throws NodeRefusedException if a restore keeps the node from paying */

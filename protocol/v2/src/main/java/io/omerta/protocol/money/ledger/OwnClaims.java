@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.ledger;
 
+import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.journal.Checkpoint;
@@ -11,8 +12,10 @@ import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
@@ -20,6 +23,9 @@ import java.util.Optional;
 public final class OwnClaims {
     /** Of each kind. The lock of the oldest has ended long ago. */
     private static final int CLAIMS_MAX = 65_536;
+
+    /** Income that is lost unless the node is online between two times, or all its peers answer before. */
+    public record HeldReceipt(long micros, long fromSeconds, long untilSeconds) {}
 
     private record Receipt(Struct statement, long totalMicros) {}
 
@@ -86,10 +92,13 @@ public final class OwnClaims {
     /** The highest receipt, unless it could contradict a closing that this node signed before a restore. */
     public Optional<Struct> publishableReceipt(Hash lock) {
         Held held = ledger.held(lock);
-        boolean isHeldBack = held != null
-                && servedBeforeRestore(held)
-                && (hasClosed(lock) || receivedClosing(held).isPresent() || !restore.mayClaim(held.lock));
+        boolean isHeldBack =
+                held != null && servedBeforeRestore(held) && (knowsClosing(held) || !restore.mayClaim(held.lock));
         return isHeldBack ? Optional.empty() : highestReceipt(lock);
+    }
+
+    private boolean knowsClosing(Held held) {
+        return hasClosed(held.lock.id()) || held.isClosed();
     }
 
     private boolean servedBeforeRestore(Held held) {
@@ -130,12 +139,37 @@ public final class OwnClaims {
 
     /** Claims the locks from before a restore for which no closing has turned up. */
     void claimUnclosed() {
+        unclosedBeforeRestore().forEach(held -> claimByReceipt(held.lock));
+    }
+
+    private List<Held> unclosedBeforeRestore() {
+        List<Held> unclosed = new ArrayList<>();
         for (Hash lock : receipts.keySet()) {
             Held held = ledger.held(lock);
-            if (held != null && servedBeforeRestore(held) && clock.seconds() < held.lock.serveUntilSeconds()) {
-                claimByReceipt(held.lock);
+            if (held != null
+                    && servedBeforeRestore(held)
+                    && !knowsClosing(held)
+                    && clock.seconds() < held.lock.serveUntilSeconds()) {
+                unclosed.add(held);
             }
         }
+        return unclosed;
+    }
+
+    /** The receipts that wait after a restore, and are worth more than the published ones. */
+    public List<HeldReceipt> heldReceipts() {
+        return unclosedBeforeRestore().stream()
+                .map(held -> new HeldReceipt(
+                        unpublishedMicros(held), restore.claimDueSeconds(held.lock), held.lock.serveUntilSeconds()))
+                .filter(receipt -> receipt.micros() > 0)
+                .toList();
+    }
+
+    private long unpublishedMicros(Held held) {
+        long published =
+                held.claims().stream().mapToLong(Held.Shown::worthMicros).max().orElse(0);
+        return new Claim(held.lock.id(), claimedMicros(held.lock), false).worthMicros(held.lock.amountMicros())
+                - published;
     }
 
     private Struct signClosing(MoneyLock lock) {

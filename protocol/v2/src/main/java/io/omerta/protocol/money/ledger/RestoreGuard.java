@@ -172,11 +172,14 @@ public final class RestoreGuard {
      */
     boolean mayClaim(MoneyLock lock) {
         boolean mayLackClosing = isAsking || isConfirmedByOwner || closed.contains(lock.id());
-        long dueSeconds = (Math.max(lock.endSeconds(), restoredSeconds) + lock.serveUntilSeconds()) / 2;
         return !mayLackClosing
                 || lock.rateMicros() == MoneyLock.GIFT_RATE
                 || lock.graceSeconds() == 0
-                || clock.seconds() >= dueSeconds;
+                || clock.seconds() >= claimDueSeconds(lock);
+    }
+
+    long claimDueSeconds(MoneyLock lock) {
+        return (Math.max(lock.endSeconds(), restoredSeconds) + lock.serveUntilSeconds()) / 2;
     }
 
     boolean mayWitness() {

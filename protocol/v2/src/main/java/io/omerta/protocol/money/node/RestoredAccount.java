@@ -2,6 +2,7 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.journal.EntryCodec;
+import io.omerta.protocol.money.ledger.OwnClaims;
 import io.omerta.protocol.money.ledger.RestoreGuard;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collection;
@@ -73,6 +74,10 @@ public final class RestoredAccount {
 
     public boolean hasConflict() {
         return guard.hasConflict();
+    }
+
+    public List<OwnClaims.HeldReceipt> heldReceipts() {
+        return node.signatures().claims().heldReceipts();
     }
 
     public boolean hasTwin() {

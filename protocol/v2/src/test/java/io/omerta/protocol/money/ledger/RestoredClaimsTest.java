@@ -94,4 +94,16 @@ class RestoredClaimsTest {
                 0,
                 List.of())));
     }
+
+    @Test
+    void itsOwnerLearnsWhatWaitsAndWhenToBeOnline() {
+        at.receive(at.writer(0).receipt(at.id(lock), CR / 4));
+        long until = at.fields(lock).serveUntilSeconds();
+        assertEquals(
+                List.of(new OwnClaims.HeldReceipt(3 * CR / 4, until - 7 * 86_400, until)),
+                at.signatures.claims().heldReceipts());
+
+        assertEquals(2, claimsAfterHours(8 * 24));
+        assertEquals(List.of(), at.signatures.claims().heldReceipts());
+    }
 }
