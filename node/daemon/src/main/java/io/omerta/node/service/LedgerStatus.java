@@ -1,7 +1,7 @@
 package io.omerta.node.service;
 
 import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.money.ledger.LateClaim;
+import io.omerta.protocol.money.journal.CatchUpEntry.LateClaim;
 import io.omerta.protocol.money.node.LedgerDoubts;
 import io.omerta.protocol.money.node.LedgerProgress;
 import io.omerta.protocol.money.node.MoneyNode;
@@ -68,8 +68,8 @@ record LedgerStatus(
 
     private static String describe(LateClaim late, Function<PeerId, String> names) {
         return "a receipt or closing contradicts a settled payment from "
-                + names.apply(late.lock().account()) + " to "
-                + names.apply(late.lock().provider()) + ". Other members' ledgers may differ by "
+                + names.apply(late.payer()) + " to "
+                + names.apply(late.provider()) + ". Other members' ledgers may differ by "
                 + Amount.text(late.micros()) + " credits for both; see \"Ledgers that differ\" in monitoring.md";
     }
 

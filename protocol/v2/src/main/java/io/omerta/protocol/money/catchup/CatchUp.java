@@ -63,6 +63,7 @@ public final class CatchUp {
     private final Openings openings;
     private final LaggingJurors lagging;
     private final BalanceReview review;
+    private final LateClaims lateClaims;
     private final DifferingJurors differing = new DifferingJurors();
 
     public CatchUp(Ledger ledger, RestoreGuard restore, Risk risk, Answers answers, Journal journal, MoneyClock clock) {
@@ -79,6 +80,7 @@ public final class CatchUp {
         this.disputes = new Disputes(ledger, risk, journal, clock);
         this.openings = new Openings(ledger, restore, doubts, freshness, clock);
         this.lagging = new LaggingJurors(ledger, doubts, journal, clock);
+        this.lateClaims = new LateClaims(ledger, journal, clock);
         this.review = new BalanceReview(ledger, doubts, openings, freshness, disputes, lagging, clock);
         this.comparedAllSeconds = risk.trust().settings().foundedSeconds();
     }
@@ -337,6 +339,10 @@ public final class CatchUp {
         return openings.areRecent() ? 0 : Math.max(0, -ledger.books().unassignedMicros());
     }
 
+    public LateClaims lateClaims() {
+        return lateClaims;
+    }
+
     /** See {@link OwnDeductions}. */
     public long deductedMicros() {
         return review.deductions.micros(clock.seconds());
@@ -355,6 +361,8 @@ public final class CatchUp {
             freshness.replay(agreed);
         } else if (entry instanceof CatchUpEntry.Deducted deducted) {
             review.deductions.replay(deducted);
+        } else if (entry instanceof CatchUpEntry.LateClaim late) {
+            lateClaims.replay(late);
         } else if (entry instanceof CatchUpEntry.Lagging lag) {
             lagging.apply(lag);
         } else {
@@ -369,5 +377,6 @@ public final class CatchUp {
         freshness.checkpoint(out);
         lagging.checkpoint(out);
         review.deductions.checkpoint(out);
+        lateClaims.largest().ifPresent(out::add);
     }
 }

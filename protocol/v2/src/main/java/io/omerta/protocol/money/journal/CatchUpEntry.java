@@ -26,6 +26,9 @@ public sealed interface CatchUpEntry extends JournalEntry {
     /** In a checkpoint: what corrections have taken from the node's own account and not given back, the last of it at that time. */
     record Deducted(long seconds, long micros) implements CatchUpEntry {}
 
+    /** A claim contradicted a settled payment, by this amount. */
+    record LateClaim(long seconds, PeerId payer, PeerId provider, long micros) implements CatchUpEntry {}
+
     /** How far a juror is behind on an account. The order is stored. */
     enum Lag {
         NONE,

@@ -259,7 +259,15 @@ public final class EntryCodec {
                     "DEDUCTED",
                     CatchUpEntry.Deducted.class,
                     e -> at(e.seconds()).withNumber(e.micros()),
-                    f -> new CatchUpEntry.Deducted(f.seconds(), f.number())));
+                    f -> new CatchUpEntry.Deducted(f.seconds(), f.number())),
+            new Form<>(
+                    "LATE",
+                    CatchUpEntry.LateClaim.class,
+                    e -> at(e.seconds())
+                            .withPeer(e.payer())
+                            .withPeer(e.provider())
+                            .withNumber(e.micros()),
+                    f -> new CatchUpEntry.LateClaim(f.seconds(), f.peer(), f.secondPeer(), f.number())));
 
     private static final RecordCodec<JournalEntry> CODEC = new RecordCodec<>(
             new TypeDescriptor.StructOf(

@@ -102,6 +102,10 @@ record StoredFields(long seconds, ByteString bytes, long number, List<PeerId> pe
         return peers.get(0);
     }
 
+    PeerId secondPeer() {
+        return at(seconds).withPeers(otherPeers()).peer();
+    }
+
     List<PeerId> otherPeers() {
         return peers.stream().skip(1).toList();
     }

@@ -3,7 +3,7 @@ package io.omerta.protocol.money.node;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.catchup.DifferingJurors.Disagreement;
-import io.omerta.protocol.money.ledger.LateClaim;
+import io.omerta.protocol.money.journal.CatchUpEntry.LateClaim;
 import io.omerta.protocol.money.ledger.WaitingChains;
 import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.wire.PeerId;
@@ -35,7 +35,7 @@ public record LedgerDoubts(
                 node.catchUp().deductedMicros(),
                 node.catchUp().excessMicros(),
                 blocked(node),
-                LateClaim.largest(node.ledger()));
+                node.catchUp().lateClaims().largest());
     }
 
     private static List<PeerId> blocked(MoneyNode node) {

@@ -204,6 +204,9 @@ final class Router {
         gossip.spread(event.added());
         if (statement.isLock()) {
             catchUp.accepted(event.added().lock());
+        } else {
+            catchUp.lateClaims()
+                    .accepted(event.added().held().claim(event.added().claim()));
         }
         if (!event.proof().isEmpty()) {
             gossip.warn(event.proof());

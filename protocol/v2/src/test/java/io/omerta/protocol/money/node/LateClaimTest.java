@@ -2,9 +2,10 @@ package io.omerta.protocol.money.node;
 
 import static io.omerta.protocol.money.ledger.LedgerFixture.CR;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.ledger.LateClaim;
+import io.omerta.protocol.money.journal.CatchUpEntry.LateClaim;
 import io.omerta.protocol.money.ledger.LedgerFixture;
 import io.omerta.protocol.wire.Struct;
 import org.junit.jupiter.api.Test;
@@ -31,9 +32,11 @@ class LateClaimTest {
     }
 
     @Test
-    void aReceiptForReturnedMoneyIsReportedForTwoWeeks() {
+    void aReceiptForReturnedMoneyIsReportedForTwoWeeksEvenIfItsLockIsPruned() {
         receiveAndWait(12 * 60, lock);
         receiveAndWait(1, receipt(3));
+        receiveAndWait(26 * 60, at.lock(0, lock, 3, CR));
+        assertNull(node.money.ledger().held(at.id(lock)));
         assertReported(3);
         node.skipSeconds(14L * MoneyTerms.DAY);
         assertReported(0);
