@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.ShortPeerId;
+import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.job.VmOffer;
 import io.omerta.protocol.wire.PeerId;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
 /** This node's stored experience with each provider, by short id, which all its jobs and rentals share. For use by several threads. */
@@ -33,6 +35,8 @@ public final class ProviderRecords {
     private final Map<String, PeerId> members = new TreeMap<>();
 
     private volatile Supplier<Preference> preference = () -> Preference.CHEAPEST;
+    private volatile String ownId = "";
+    private volatile LongSupplier nowMillis = () -> 0;
 
     /** @param warn is told if the file cannot be read or written; renting goes on without it */
     public ProviderRecords(Path file, Consumer<String> warn) {
@@ -72,9 +76,13 @@ public final class ProviderRecords {
         return records.getOrDefault(provider, ProviderRecord.NONE);
     }
 
-    /** Counts this node as a proven provider from the start, so that caution never makes it pay others while its own VM is free. */
-    public synchronized void trustSelf(PeerId self) {
-        records.putIfAbsent(id(self), ProviderRecord.COMPLETED);
+    /**
+     * Counts this node as a proven provider unless it has just failed. Otherwise it would pay others while its own VM is free, and
+     * never ask itself again.
+     */
+    public void trustSelf(PeerId self, LongSupplier nowMillis) {
+        this.nowMillis = nowMillis;
+        this.ownId = id(self);
     }
 
     /** An offer with its provider's record. */
@@ -89,7 +97,13 @@ public final class ProviderRecords {
                 members.put(id, place.provider());
             }
         }
-        return new VmOffer(id, id, place.free(), place.micros(), place.isAccelerated(), of(id), isAdmitted);
+        ProviderRecord record = of(id);
+        if (id.equals(ownId)
+                && preference().order() == ProviderOrder.ADMITTED_FIRST
+                && !record.isSuspect(nowMillis.getAsLong())) {
+            record = record.plus(ProviderRecord.COMPLETED);
+        }
+        return new VmOffer(id, id, place.free(), place.micros(), place.isAccelerated(), record, isAdmitted);
     }
 
     /** How many providers that are still admitted broke off their last session, whether or not they make an offer now. */
@@ -97,7 +111,8 @@ public final class ProviderRecords {
         List<PeerId> failed;
         synchronized (this) {
             failed = members.values().stream()
-                    .filter(member -> of(id(member)).failedAtMillis() > 0)
+                    .filter(member ->
+                            !id(member).equals(ownId) && of(id(member)).failedAtMillis() > 0)
                     .toList();
         }
         return failed.stream().filter(preference().isAdmitted()).count();

@@ -262,8 +262,12 @@ class PricesTest {
 
         assertEquals(List.of(member, stranger, stranger, stranger), asked);
         assertEquals(
+                "admitted, skipped since this node cannot pay for it",
+                RankedOffer.of(tenant.offers(), ANY, tenant).get(1).reason());
+        walletMicros = Long.MAX_VALUE;
+        assertEquals(
                 List.of("admitted, cheapest; 2.5 x its configured price, by its balance", "not admitted; fixed price"),
-                RankedOffer.of(tenant.offers(), Offer::microsPerHour, tenant).stream()
+                RankedOffer.of(tenant.offers(), ANY, tenant).stream()
                         .map(offer -> offer.reason() + "; " + offer.pricing())
                         .toList());
     }
@@ -275,8 +279,7 @@ class PricesTest {
         tenant.providerRecords()
                 .follow(() -> new Preference(ProviderOrder.ADMITTED_FIRST, self::equals, BalancePrice.START));
 
-        RankedOffer own =
-                RankedOffer.of(tenant.offers(), Offer::microsPerHour, tenant).get(0);
+        RankedOffer own = RankedOffer.of(tenant.offers(), ANY, tenant).get(0);
 
         assertEquals("this node, cheapest; own use is free", own.reason() + "; " + own.pricing());
     }
@@ -293,7 +296,7 @@ class PricesTest {
                     id, i < 3 ? ProviderRecord.failure(1) : i == 6 ? ProviderRecord.COMPLETED : ProviderRecord.NONE);
         }
 
-        List<RankedOffer> ranked = RankedOffer.of(tenant.offers(), Offer::microsPerHour, tenant);
+        List<RankedOffer> ranked = RankedOffer.of(tenant.offers(), ANY, tenant);
 
         assertTrue(ranked.get(0).isOwn());
         assertEquals(6 * Credits.MICROS, ranked.get(1).offer().microsPerHour());
@@ -310,10 +313,7 @@ class PricesTest {
         }
         assertEquals(
                 6 * Credits.MICROS,
-                RankedOffer.of(tenant.offers(), Offer::microsPerHour, tenant)
-                        .get(1)
-                        .offer()
-                        .microsPerHour(),
+                RankedOffer.of(tenant.offers(), ANY, tenant).get(1).offer().microsPerHour(),
                 "failed providers cannot end the caution by withdrawing their offers");
     }
 
@@ -329,5 +329,44 @@ class PricesTest {
         refusal(ANY);
 
         assertEquals(List.of(member, stranger), asked);
+    }
+
+    @Test
+    void offersThatCannotBeTakenChangeNoRankAndAreListedLast() {
+        ProviderRecords records = tenant.providerRecords();
+        records.follow(() -> new Preference(ProviderOrder.ADMITTED_FIRST, any -> true, BalancePrice.START));
+        for (int i = 1; i <= 17; i++) {
+            String id = ProviderRecords.id(offers(i, (i == 17 ? 500 : i) * Credits.MICROS, i == 4 ? 0 : 1));
+            records.add(
+                    id, i < 3 ? ProviderRecord.failure(i) : i == 6 ? ProviderRecord.COMPLETED : ProviderRecord.NONE);
+        }
+
+        List<RankedOffer> listed = RankedOffer.of(tenant.offers(), ANY, tenant);
+        refusal(ANY);
+
+        assertEquals(peer(3), asked.get(0));
+        assertEquals(
+                asked,
+                listed.stream().limit(15).map(each -> each.offer().provider()).toList());
+        assertEquals(
+                List.of(
+                        "admitted, skipped since all its VMs are taken",
+                        "admitted, skipped since it costs 500 credits an hour"),
+                listed.stream().skip(15).map(RankedOffer::reason).toList());
+    }
+
+    @Test
+    void aFailureOfItsOwnVmCountsForFifteenMinutesOnly() {
+        PeerId self = offers(0, 0, 1);
+        offers.put(self, offers.get(self).with("lease", new Value.Bool(true)));
+        offers(1, Credits.MICROS, 1);
+        ProviderRecords records = tenant.providerRecords();
+        records.follow(() -> new Preference(ProviderOrder.ADMITTED_FIRST, any -> true, BalancePrice.START));
+        records.add(ProviderRecords.id(self), ProviderRecord.failure(clock.get()));
+
+        assertTrue(RankedOffer.of(tenant.offers(), ANY, tenant).get(1).isOwn());
+        assertEquals(0, records.failedMembers());
+        clock.addAndGet(15 * 60_000);
+        assertTrue(RankedOffer.of(tenant.offers(), ANY, tenant).get(0).isOwn());
     }
 }

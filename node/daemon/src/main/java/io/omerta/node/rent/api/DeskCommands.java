@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.egress.PrivateNetwork;
+import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.consumer.ConsumerService;
@@ -165,12 +166,13 @@ final class DeskCommands implements MachineDesk.Handler {
     /** @param wish for which it is also said what an hour would cost at most; may be missing */
     private ObjectNode offers(JsonNode wish) throws IOException {
         List<Offer> all = tenant.offers();
+        Wish wanted = wish.isObject() ? wishes.read(wish) : Wish.of(SmallImage.NAME);
         ObjectNode answer = object();
         if (wish.isObject()) {
-            answer.put("micros_per_hour_max", Offer.dearest(wishes.read(wish), all, tenant.ownPrice()));
+            answer.put("micros_per_hour_max", Offer.dearest(wanted, all, tenant.ownPrice()));
         }
         ArrayNode offers = answer.putArray("offers");
-        List<RankedOffer> ranked = RankedOffer.of(all, Offer::microsPerHour, tenant);
+        List<RankedOffer> ranked = RankedOffer.of(all, wanted, tenant);
         for (Offer offer : all) {
             int place = ranked.stream().map(RankedOffer::offer).toList().indexOf(offer);
             offers.addObject()

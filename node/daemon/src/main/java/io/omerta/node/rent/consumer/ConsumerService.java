@@ -124,7 +124,7 @@ public final class ConsumerService implements AutoCloseable {
         this.providers = new ProviderRequests(ports.asking(), ports.obstacle());
         this.imageChoice = new ImageChoice(images, providers, new PartFetch(images, ports.asking(), System::nanoTime));
         this.records = new ProviderRecords(folder.resolve("providers"), warn);
-        records.trustSelf(ports.self());
+        records.trustSelf(ports.self(), ports.nowMillis());
         this.holders = new Holders(folder);
         this.key = SshKey.in(folder.resolve("ssh"));
         for (Rented rented : Rented.readAll(folder)) {
@@ -416,6 +416,10 @@ public final class ConsumerService implements AutoCloseable {
         return providers
                 .ask(rented.provider(), Note.about("console").with("session", rented.session()))
                 .text("text");
+    }
+
+    Payment payment() {
+        return ports.payment();
     }
 
     ProviderRequests providers() {

@@ -1,19 +1,23 @@
 package io.omerta.node.rent.consumer;
 
+import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.swarm.Fleet;
+import io.omerta.node.swarm.Preference;
 import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.job.Ranking;
 import io.omerta.protocol.job.VmOffer;
 import java.math.BigDecimal;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.function.ToLongFunction;
+import java.util.stream.Stream;
 
 /**
  * An offer at its place in this node's order of providers.
@@ -22,14 +26,70 @@ import java.util.function.ToLongFunction;
  * @param reason for that place, for people
  */
 public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String reason) {
-    /** The best first. Where the order leaves ties to the nearest provider, they keep the order of the list. */
-    public static List<RankedOffer> of(List<Offer> offers, ToLongFunction<Offer> micros, ConsumerService tenant) {
+    /**
+     * The order in which a request asks. Offers that it cannot take come last, so that they change no rank. They are sorted by price,
+     * so that the cheapest explains a lack of money.
+     */
+    public static List<RankedOffer> of(List<Offer> offers, Wish wish, ConsumerService tenant) {
+        Wish bounded = Offer.bound(wish, offers, tenant.ownPrice());
+        long payableMicros = largestPayableLock(offers, bounded, tenant);
+        List<Offer> usable = new ArrayList<>();
+        List<RankedOffer> skipped = new ArrayList<>();
+        for (Offer offer : offers) {
+            obstacle(offer, bounded, payableMicros)
+                    .ifPresentOrElse(why -> skipped.add(skipped(offer, why, tenant)), () -> usable.add(offer));
+        }
+        skipped.sort(Comparator.comparingLong(each -> each.offer.microsFor(wish)));
+        return Stream.concat(rank(usable, wish, tenant).stream(), skipped.stream())
+                .toList();
+    }
+
+    /** By bisection, since each question to the wallet reads the whole ledger. */
+    private static long largestPayableLock(List<Offer> offers, Wish wish, ConsumerService tenant) {
+        long[] locks = offers.stream()
+                .filter(offer -> offer.suits(wish))
+                .mapToLong(offer -> RentingSteps.lockMicros(offer, wish))
+                .filter(micros -> micros > 0)
+                .sorted()
+                .toArray();
+        int low = 0;
+        int high = locks.length;
+        while (low < high) {
+            int middle = (low + high) / 2;
+            if (tenant.payment().shortfall(locks[middle]).isEmpty()) {
+                low = middle + 1;
+            } else {
+                high = middle;
+            }
+        }
+        return low == 0 ? 0 : locks[low - 1];
+    }
+
+    private static Optional<String> obstacle(Offer offer, Wish wish, long payableMicros) {
+        if (!offer.suits(wish)) {
+            return Optional.of(offer.wouldSuit(wish) ? "all its VMs are taken" : "it " + offer.lacks(wish));
+        }
+        return RentingSteps.lockMicros(offer, wish) > payableMicros
+                ? Optional.of("this node cannot pay for it")
+                : Optional.empty();
+    }
+
+    private static RankedOffer skipped(Offer offer, String why, ConsumerService tenant) {
+        Preference preference = tenant.providerRecords().preference();
+        boolean isAdmitted = preference.isAdmitted().test(offer.provider());
+        boolean isOwn = tenant.isOwn(offer);
+        return new RankedOffer(
+                offer, isAdmitted, isOwn, standing(preference.order(), isAdmitted, isOwn) + "skipped since " + why);
+    }
+
+    /** Where the order leaves ties to the nearest provider, they keep the order of the list. */
+    private static List<RankedOffer> rank(List<Offer> offers, Wish wish, ConsumerService tenant) {
         ProviderRecords records = tenant.providerRecords();
         Map<VmOffer, Offer> rated = new LinkedHashMap<>();
         for (Offer offer : offers) {
             rated.put(
                     records.offer(new Fleet.Place(
-                            offer.provider(), offer.free(), micros.applyAsLong(offer), offer.isAccelerated())),
+                            offer.provider(), offer.free(), offer.microsFor(wish), offer.isAccelerated())),
                     offer);
         }
         ProviderOrder order = records.preference().order();
@@ -49,7 +109,8 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
                     };
             Offer made = Objects.requireNonNull(rated.get(offer));
             boolean isOwn = tenant.isOwn(made);
-            ranked.add(new RankedOffer(made, offer.isAdmitted(), isOwn, reason(tier, place, order, isOwn)));
+            ranked.add(new RankedOffer(
+                    made, offer.isAdmitted(), isOwn, reason(tier, place, standing(order, offer.isAdmitted(), isOwn))));
             before = offer;
         }
         return ranked;
@@ -64,9 +125,15 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
         return order == ProviderOrder.CHEAPEST ? "same price, by record and distance" : "same price, at random";
     }
 
-    private static String reason(Ranking.Tier tier, String place, ProviderOrder order, boolean isOwn) {
-        // A node ranks itself among the admitted even while it is not on the member list.
-        String standing = isOwn ? "this node, " : order == ProviderOrder.CHEAPEST ? "" : "admitted, ";
+    /** A node ranks itself among the admitted even while it is not on the member list. */
+    private static String standing(ProviderOrder order, boolean isAdmitted, boolean isOwn) {
+        if (isOwn) {
+            return "this node, ";
+        }
+        return order == ProviderOrder.CHEAPEST ? "" : isAdmitted ? "admitted, " : "not admitted, ";
+    }
+
+    private static String reason(Ranking.Tier tier, String place, String standing) {
         return switch (tier) {
             case PREFERRED -> standing + place;
             case BROKE_OFF -> standing + "but its last session broke off";

@@ -21,7 +21,6 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.security.SecureRandom;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -69,8 +68,10 @@ public final class RentingSteps {
     Rented take() throws IOException {
         List<Offer> offers = tenant.offers();
         Wish bounded = Offer.bound(wish, offers, tenant.ownPrice());
-        List<Offer> suiting =
-                inOrder(offers.stream().filter(offer -> offer.suits(bounded)).toList());
+        List<Offer> suiting = RankedOffer.of(offers, wish, tenant).stream()
+                .map(RankedOffer::offer)
+                .filter(offer -> offer.suits(bounded))
+                .toList();
         if (suiting.isEmpty()) {
             throw Offer.noneSuits(offers, wish, tenant.ownPrice());
         }
@@ -84,22 +85,10 @@ public final class RentingSteps {
         }
     }
 
-    /** Offers that the wallet cannot pay come last, so that the cheapest of them explains the lack of money. */
-    private List<Offer> inOrder(List<Offer> offers) {
-        List<Offer> affordable = offers.stream()
-                .filter(offer -> offer.microsFor(wish) == 0 || shortfall(offer).isEmpty())
-                .toList();
-        return Stream.concat(
-                        RankedOffer.of(affordable, offer -> offer.microsFor(wish), tenant).stream()
-                                .map(RankedOffer::offer),
-                        offers.stream()
-                                .filter(offer -> !affordable.contains(offer))
-                                .sorted(Comparator.comparingLong(offer -> offer.microsFor(wish))))
-                .toList();
-    }
-
-    private Optional<String> shortfall(Offer offer) {
-        return ports.payment().shortfall(lockMicros(offer.microsFor(wish), offer.firstSeconds(wish)));
+    /** What the first session locks. */
+    static long lockMicros(Offer offer, Wish wish) {
+        long hourly = offer.microsFor(wish);
+        return hourly == 0 ? 0 : lockMicros(hourly, offer.firstSeconds(wish));
     }
 
     /** @throws RentException if no lock can be made now */
@@ -118,7 +107,7 @@ public final class RentingSteps {
 
     /** Checked before an image is sent, which can take long. */
     private void requireFunds(Offer offer, String earlierRefusal) {
-        shortfall(offer).ifPresent(why -> {
+        ports.payment().shortfall(lockMicros(offer, wish)).ifPresent(why -> {
             throw new RentException(
                     (earlierRefusal.isEmpty() ? "" : earlierRefusal + "\n") + why + cause(why, ports.payment()), true);
         });

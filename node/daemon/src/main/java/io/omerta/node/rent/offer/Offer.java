@@ -173,7 +173,7 @@ public record Offer(
     }
 
     /** What keeps a provider from serving a wish when it has a free machine, or an empty text. */
-    private String lacks(Wish wish) {
+    public String lacks(Wish wish) {
         if (!wish.from().isEmpty() && !wish.from().contains(provider)) {
             return "is another provider's";
         }
