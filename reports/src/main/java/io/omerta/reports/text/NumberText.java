@@ -24,7 +24,7 @@ public final class NumberText {
     private static final int DIGITS_MAX = 15;
 
     /** An interval that is no wider than this part of its value is that of a constant. */
-    private static final double ROUNDING = 1e-14;
+    private static final double ROUNDING = 1e-13;
 
     private static final double SYMMETRY_TOLERANCE = 0.02;
     private static final String SUPERSCRIPTS = "⁰¹²³⁴⁵⁶⁷⁸⁹";
