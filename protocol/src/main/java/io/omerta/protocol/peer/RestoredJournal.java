@@ -11,7 +11,9 @@ import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionsLeftBehind;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -88,7 +90,8 @@ public final class RestoredJournal {
 
     private static List<byte[]> withoutSessions(Peer restored, PeerJournal parts, List<Block> added) {
         return new PeerJournal(
-                        SessionsLeftBehind.journal(restored.sessionSetup(), parts.sessions(), added),
+                        SessionsLeftBehind.journal(
+                                restored.sessionSetup(), parts.sessions(), added, RestoredJournal::claimsIncome),
                         restored.gossip().checkpoint(),
                         SeenHead.withoutTheMiddle(parts.heads()),
                         KeptBeacons.latest(parts.beacons()),
@@ -96,5 +99,11 @@ public final class RestoredJournal {
                         parts.raisedVersions(),
                         parts.members())
                 .joined();
+    }
+
+    /** A provider must still take its consumer's last receipt. Its ledger keeps it from signing a second closing. */
+    private static boolean claimsIncome(SessionKey key) {
+        return key.transaction().equals(ShippedTransactions.CLOSING.id())
+                && key.role().equals("Provider");
     }
 }

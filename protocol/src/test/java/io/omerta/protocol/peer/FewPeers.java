@@ -25,13 +25,16 @@ import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionRefusal;
+import io.omerta.protocol.transaction.ComputeNatives;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Signature;
+import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -51,6 +54,7 @@ import org.jspecify.annotations.Nullable;
 
 /** A founder and the members that it has invited, in virtual time. Their computers can be switched off, and lose their disks. */
 final class FewPeers {
+    private static final int VM_KEY = 1_000;
     static final long CREDIT = 1_000_000;
     static final long GRANT = 1_000 * CREDIT;
 
@@ -75,6 +79,7 @@ final class FewPeers {
             new PriorityQueue<>(Comparator.comparingLong(Event::nanos).thenComparingLong(Event::order));
     private long nowNanos = 1_700_000_000_000_000_000L;
     private long orders;
+    boolean vmsRun;
 
     FewPeers(int size) {
         IntStream.range(0, size).forEach(index -> members.add(new Member(index)));
@@ -120,7 +125,7 @@ final class FewPeers {
                             TRANSACTIONS,
                             this,
                             new TreeMap<>(),
-                            new NoVms(),
+                            new Vms(),
                             NodeLimits.V2.withIntervals(60_000, 600_000, 60_000))
                     .with(MoneySetup.ofNode(
                             MoneyTerms.of(grants).withGrace(14L * MoneyTerms.DAY, 0),
@@ -215,6 +220,36 @@ final class FewPeers {
                     .toInput());
             pass(Duration.ofMinutes(3));
             return blocks("MONEY_LOCK") > before;
+        }
+
+        /** For up to four hours; providers ask a credit an hour. */
+        void rent(Member provider) {
+            ByteString salt = ByteString.of(
+                    ByteBuffer.allocate(Long.BYTES).putLong(nowNanos).array());
+            Hash session = SessionId.of(id, salt, hasher);
+            Value until = new Value.Timestamp(
+                    nowNanos / 1_000_000 + Duration.ofHours(4).toMillis());
+            trigger(
+                    new SessionKey("00@2", session, "Consumer"),
+                    "lock",
+                    salt,
+                    provider.id,
+                    new Value.Int(12 * CREDIT),
+                    new Value.Int(CREDIT),
+                    until,
+                    ValueList.of());
+            pass(Duration.ofSeconds(30));
+            vmsRun = true;
+            provider.trigger(
+                    new SessionKey("01@2", session, "Provider"),
+                    "ready",
+                    identities.signer(VM_KEY).peerId(),
+                    ByteString.of(new byte[Hash.BYTES]),
+                    new Text("vm"));
+        }
+
+        private void trigger(SessionKey key, String name, Value... arguments) {
+            take(new SessionCommand.Trigger(key, name, List.of(arguments)).toInput());
         }
 
         long blocks(String type) {
@@ -312,15 +347,17 @@ final class FewPeers {
         }
     }
 
-    private static final class NoVms implements ComputePort {
+    private final class Vms implements ComputePort {
         @Override
         public Optional<Signature> answer(Hash session, ByteString nonce) {
-            return Optional.empty();
+            return vmsRun
+                    ? Optional.of(identities.signer(VM_KEY).sign(ComputeNatives.statement(session, nonce, hasher)))
+                    : Optional.empty();
         }
 
         @Override
         public boolean isConnected(Hash session, PeerId provider) {
-            return false;
+            return vmsRun;
         }
 
         @Override

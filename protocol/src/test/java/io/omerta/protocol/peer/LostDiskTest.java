@@ -267,4 +267,25 @@ class LostDiskTest {
         assertEquals(550 * FewPeers.CREDIT, founder.peer.stewardship().reserveMicros());
         assertEquals(List.of(server.id), founder.peer.stewardship().admitted());
     }
+
+    @ParameterizedTest
+    @CsvSource({"true", "false"})
+    void aProviderIsPaidForTheRentalInWhichItsDiskDied(boolean hasBackup) {
+        trade();
+        founder.rent(server);
+        club.pass(Duration.ofMinutes(5));
+        List<byte[]> backup = server.backup();
+        club.pass(Duration.ofMinutes(35));
+        club.vmsRun = false;
+        server.stop();
+        club.pass(Duration.ofMinutes(2));
+
+        server.restore(hasBackup ? backup : List.of(), laptop);
+        hours(12);
+
+        // 40 minutes, to within a minute
+        assertEquals(50 + 40.0 / 60, (double) laptop.balances().get(1) / FewPeers.CREDIT, 1.0 / 60);
+        assertEquals(laptop.balances(), server.balances());
+        assertEquals(Set.of(), club.convicted);
+    }
 }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
 
 /**
  * The journal of a {@link SessionHost} that has lost its end, as that of a backup that was put back. The node may have said
@@ -30,9 +31,11 @@ public final class SessionsLeftBehind {
      *
      * @param setup with which the host was made
      * @param later blocks of the node's chain that follow those of the journal
+     * @param mayBeginAgain roles whose signatures are guarded outside their session
      * @throws IllegalArgumentException if the journal was written by another version of the program
      */
-    public static List<byte[]> journal(SessionHost.Setup setup, List<byte[]> journal, List<Block> later) {
+    public static List<byte[]> journal(
+            SessionHost.Setup setup, List<byte[]> journal, List<Block> later, Predicate<SessionKey> mayBeginAgain) {
         SessionHost host = new SessionHost(setup, SessionObserver.none());
         SessionsLeftBehind rest = new SessionsLeftBehind();
         Set<SessionKey> over = new LinkedHashSet<>();
@@ -53,7 +56,7 @@ public final class SessionsLeftBehind {
             over.addAll(turn.touched);
         }
         later.forEach(block -> rest.add(host, block.timeMillis(), block.body()));
-        List<SessionKey> left = List.copyOf(over);
+        List<SessionKey> left = over.stream().filter(mayBeginAgain.negate()).toList();
         while (left.size() > ENTRY_SESSIONS) {
             rest.end(host, left.subList(0, ENTRY_SESSIONS));
             left = left.subList(ENTRY_SESSIONS, left.size());

@@ -80,7 +80,7 @@ class SessionsLeftBehindTest {
                 .mapToObj(i -> new Remainder(i, List.of(), ended.subList(1_000 * i, 1_000 * (i + 1))).encode())
                 .toList();
 
-        List<SessionKey> over = SessionsLeftBehind.journal(setup(), journal, List.of()).stream()
+        List<SessionKey> over = SessionsLeftBehind.journal(setup(), journal, List.of(), key -> false).stream()
                 .flatMap(entry -> Objects.requireNonNull(Remainder.parse(entry)).ended().stream())
                 .toList();
 
