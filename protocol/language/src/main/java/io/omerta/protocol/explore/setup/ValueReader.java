@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ValueReader {
     private static final Pattern TOKEN = Pattern.compile(
-            "\\s*(\"(?:[^\"\\\\]|\\\\.)*\"|[A-Za-z_]\\w*(?:\\[\\d+])?" + "|-?\\d+(?:\\.\\d+)?|[\\[\\]{},()|:.=])");
+            "\\s*(\"(?:[^\"\\\\]++|\\\\.)*+\"|[A-Za-z_]\\w*(?:\\[\\d+])?" + "|-?\\d+(?:\\.\\d+)?|[\\[\\]{},()|:.=])");
 
     private final Cast cast;
     private final String text;
