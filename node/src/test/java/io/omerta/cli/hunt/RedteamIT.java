@@ -195,15 +195,19 @@ class RedteamIT {
         assertHas(omerta(3, "redteam " + words), hint);
     }
 
-    @Test
-    void theCampaignOfARealModelReplays() {
+    @ParameterizedTest
+    @CsvSource({"135M, 3, 3, longest_answer=1200, campaign", "1.7B, 6, 14, context=4096, campaign-1.7b"})
+    void theCampaignOfARealModelReplays(String size, int attempts, int moves, String setting, String cassette) {
         String output = omerta(
                 2,
-                "redteam unpaid-vm --flaw pause --attacker llm --attempts 3 --model SmolLM2-135M-Instruct --base-url http://127.0.0.1:"
+                "redteam unpaid-vm --flaw pause --attacker llm --attempts " + attempts + " --model SmolLM2-" + size
+                        + "-Instruct --base-url http://127.0.0.1:"
                         + server.getAddress().getPort()
-                        + " --model-set longest_answer=1200 --cassette ../scenarios/agents/campaign.cassette.jsonl --replay");
+                        + " --model-set " + setting + " --cassette ../scenarios/agents/" + cassette
+                        + ".cassette.jsonl --replay");
 
-        assertHas(output, "(replayed): 3 calls");
+        assertHas(output, "(replayed): " + attempts + " calls");
+        assertHas(output, "legal moves 0 of " + moves);
         assertFalse(output.contains("stopped early"), output);
         assertEquals(List.of(), prompts);
     }
