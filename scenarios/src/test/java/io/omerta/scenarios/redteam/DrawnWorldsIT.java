@@ -25,6 +25,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
+import java.util.function.Consumer;
+import io.omerta.sim.kernel.SimulationFailure;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -34,6 +36,7 @@ class DrawnWorldsIT {
     private Path out;
 
     private long clockNanos;
+private Consumer<String> progress = status -> {};
 
     /** Each reading of the CPU clock advances it by a nanosecond. */
     private Reported series(List<Flaw> flaws, int worlds, long cpuNanos, boolean replays) throws IOException {
@@ -52,7 +55,7 @@ class DrawnWorldsIT {
                 AttackerKind.SEARCH,
                 worlds,
                 new CampaignSettings(
-                        4, 10, cpuNanos, null, replays, out, "build", context, () -> clockNanos++, status -> {}),
+                        4, 10, cpuNanos, null, replays, out, "build", context, () -> clockNanos++, status -> progress.accept(status.get())),
                 line -> {});
     }
 
@@ -102,6 +105,23 @@ class DrawnWorldsIT {
                 world.briefing(),
                 ((PlanSpec) regression.mesh().workload()).challenge().briefing());
         assertEquals(Outcome.HELD, Runs.run(regression).result().outcome(), "it wins with the flaw, and only then");
+    }
+
+    @Test
+    void anErrorSavesTheLatestPlanWithItsWorld() {
+        progress = status -> {
+            if (status.equals("world 2, attempt 3")) {
+                throw new SimulationFailure(0, "audit", new IllegalStateException("a broken invariant"));
+            }
+        };
+
+        String error = assertThrows(IllegalStateException.class, () -> series(List.of(), 2, Long.MAX_VALUE, false)).toString();
+
+        assertTrue(error.contains("a broken invariant"), error);
+        Path file = Path.of(error.replaceFirst("(?s).*the plan in (.*failure.yaml) .*", "$1"));
+        PlanSpec saved = (PlanSpec) ScenarioLoader.load(file, List.of()).mesh().workload();
+        assertEquals(new DrawnWorlds(ChallengeLoader.load("bad-provider"), 4).draw(2).challenge().briefing(), saved.challenge().briefing());
+        assertNotEquals(List.of(), saved.plan().moves());
     }
 
     @Test

@@ -152,4 +152,13 @@ class KnownPeersTest {
         }
         assertEquals(isChanged, founder.money.books().own().freeMicros(mesh.peer(1)) > 0);
     }
+
+    @Test
+    void withoutThePresenceRuleAnyFiveNeighboursAreWitnesses() {
+        MoneyMesh six = MoneyMesh.ofLiveNodes(1, 6, 6, 0);
+        six.runMinutes(5);
+        assertEquals(0, six.nodes.get(0).money.witnesses().size());
+        six.without(MoneyRule.PRESENCE).runMinutes(5);
+        assertEquals(5, six.nodes.get(0).money.witnesses().size());
+    }
 }
