@@ -59,6 +59,12 @@ final class DoubtedAccounts {
         return doubt != null && doubt.differs();
     }
 
+    /** Whether the jury has found less than the ledger has after the same lock. */
+    boolean isReportedLower(PeerId account) {
+        Doubt doubt = doubts.get(account);
+        return doubt != null && doubt.lacked == null && doubt.difference.micros() < 0;
+    }
+
     boolean isUnsettled(PeerId account) {
         Doubt doubt = doubts.get(account);
         return doubt != null && doubt.isUnsettled;

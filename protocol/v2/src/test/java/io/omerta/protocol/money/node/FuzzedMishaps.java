@@ -16,8 +16,6 @@ import java.util.stream.Stream;
 
 /** Episodes without an attacker. Each stays within the guarantees, so it must cost nobody anything. */
 final class FuzzedMishaps {
-    /** Adds a second absentee, and rentals that are open while a member returns. */
-    private static final boolean OVERLAPS = Boolean.getBoolean("omerta.money.fuzzed.overlaps");
 
     private final FuzzedNetwork network;
     private final FuzzedTrade trade;
@@ -85,7 +83,7 @@ final class FuzzedMishaps {
     void longAbsence() {
         Node away = absentee();
         trade.rentAtRandom();
-        Node second = OVERLAPS && network.members.size() > 3 && network.oneIn(2) ? absentee() : away;
+        Node second = network.members.size() > 3 && network.oneIn(2) ? absentee() : away;
         for (Node node : List.of(away, second)) {
             node.isAsleep = true;
             network.audit.incomplete.add(node);
@@ -96,7 +94,7 @@ final class FuzzedMishaps {
     }
 
     private void whileOthersTrade(Runnable arrival) {
-        if (OVERLAPS && network.graceDays > 0 && network.oneIn(2)) {
+        if (network.graceDays > 0 && network.oneIn(2)) {
             trade.rentAround(arrival);
         } else {
             if (network.oneIn(2)) {
