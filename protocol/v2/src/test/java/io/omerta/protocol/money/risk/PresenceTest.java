@@ -66,6 +66,14 @@ class PresenceTest {
         assertEquals(FIVE, presence.candidates(SELF, FIVE, peer -> 1, now));
     }
 
+    @ParameterizedTest
+    @CsvSource({"-600, true", "600, false"})
+    void ofTwoEqualClocksTheLaterIsTheMedian(long aheadSeconds, boolean agrees) {
+        presence.heard(peer(1), now, now);
+        presence.heard(peer(2), now + aheadSeconds, now);
+        assertEquals(agrees, presence.hasAgreeingClocks(now, 2, peer -> 1));
+    }
+
     @Test
     void aPeersOwnSleepIsNotTheSilenceOfItsNeighbours() {
         hear(FIVE, 8);
