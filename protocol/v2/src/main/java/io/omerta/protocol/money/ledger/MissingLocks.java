@@ -43,9 +43,9 @@ final class MissingLocks {
         this.books = ledger.books();
     }
 
-    /** Notes a genuine lock of the own account, unless the ledger has it or a later one. */
+    /** Notes a genuine lock of the own account, unless the ledger has it or one of a later second. */
     void add(Statement signed) {
-        if (isLacking(signed.lock()) && locks.putIfAbsent(signed.lockId(), signed) == null) {
+        if ((isLacking(signed.lock()) || isLink(signed)) && locks.putIfAbsent(signed.lockId(), signed) == null) {
             journal.append(entry(signed));
             if (locks.size() > LOCKS_MAX) {
                 locks.remove(Collections.min(locks.values(), BY_START).lockId());
@@ -59,7 +59,7 @@ final class MissingLocks {
 
     /** Whether the ledger's last lock of the account is a later one. */
     boolean precedesLedger(MoneyLock own) {
-        return books.lastLock(own.account())
+        return ledger.hasPruned(own.id()) || books.lastLock(own.account())
                 .filter(last -> !Objects.equals(last.id(), own.before()))
                 .filter(last -> own.startSeconds() < last.startSeconds() || Objects.equals(own.id(), last.before()))
                 .isPresent();
@@ -90,14 +90,22 @@ final class MissingLocks {
         }
     }
 
+    /** Forgets all but the links. */
     void clear() {
-        locks.clear();
+        locks.values().removeIf(signed -> !isLink(signed));
+    }
+
+    /** Without the locks from the second of the ledger's last one, any of them that arrives again would seem to be later. */
+    private boolean isLink(Statement signed) {
+        return books.lastLock(signed.lock().account())
+                .filter(last -> last.startSeconds() == signed.lock().startSeconds())
+                .filter(last -> !last.id().equals(signed.lockId()))
+                .isPresent();
     }
 
     void checkpoint(Checkpoint out) {
-        if (newest().isPresent()) {
-            locks.values().forEach(lock -> out.add(entry(lock)));
-        }
+        boolean lacksAny = newest().isPresent();
+        locks.values().stream().filter(lock -> lacksAny || isLink(lock)).forEach(lock -> out.add(entry(lock)));
     }
 
     private SignatureEntry entry(Statement lock) {

@@ -1,0 +1,51 @@
+package io.omerta.protocol.money.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.money.node.MoneyMesh.Node;
+import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Struct;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** A node's last four locks are from one second, as those of a batch job can be. It is restored after they have expired. */
+class RestoredBatchTest {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void anEarlierLockOfThatSecondDoesNotBlockTheAccount(boolean hasBackup) {
+        MoneyMesh mesh = MoneyMesh.ofLiveNodes(1, 3, 3, 1).listed();
+        Node node = mesh.nodes.get(0);
+        mesh.runMinutes(5);
+        List<byte[]> locks = new ArrayList<>();
+        Hash last = null;
+        for (int i = 0; i < 4; i++) {
+            Struct lock = node.lock(last, 1, 1_000, 25);
+            node.hear(lock);
+            last = mesh.id(lock);
+            locks.add(StatementReader.encode(lock));
+        }
+        mesh.runMinutes(60 * 60);
+        node.journal = hasBackup ? node.money.checkpoint() : new ArrayList<>();
+        node.start();
+        node.journal.addAll(RestoredAccount.journal(mesh.nowMillis, mesh.nowMillis, false, List.of(mesh.peer(1))));
+        node.start();
+        RestoredAccount account = RestoredAccount.of(node.money);
+        locks.forEach(account::recall);
+        account.answered(mesh.peer(1));
+        account.conclude();
+        assertEquals(hasBackup, account.maySign());
+        mesh.runMinutes(4 * 60);
+        assertTrue(account.maySign());
+        node.restartFromCheckpoint();
+
+        node.money.signatures().inspect(node.money.ledger().parse(ByteString.of(locks.get(1))).orElseThrow());
+
+        assertEquals(last, RestoredAccount.of(node.money).lastLock().orElseThrow().id());
+        assertTrue(RestoredAccount.of(node.money).maySign());
+    }
+}
