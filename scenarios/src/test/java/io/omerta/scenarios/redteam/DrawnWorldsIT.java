@@ -15,6 +15,7 @@ import io.omerta.scenarios.run.Runs;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.AttackerKind;
+import io.omerta.sim.kernel.SimulationFailure;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.run.PlanSpec;
@@ -26,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Clock;
 import java.util.List;
 import java.util.function.Consumer;
-import io.omerta.sim.kernel.SimulationFailure;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,7 +36,7 @@ class DrawnWorldsIT {
     private Path out;
 
     private long clockNanos;
-private Consumer<String> progress = status -> {};
+    private Consumer<String> progress = status -> {};
 
     /** Each reading of the CPU clock advances it by a nanosecond. */
     private Reported series(List<Flaw> flaws, int worlds, long cpuNanos, boolean replays) throws IOException {
@@ -55,7 +55,16 @@ private Consumer<String> progress = status -> {};
                 AttackerKind.SEARCH,
                 worlds,
                 new CampaignSettings(
-                        4, 10, cpuNanos, null, replays, out, "build", context, () -> clockNanos++, status -> progress.accept(status.get())),
+                        4,
+                        10,
+                        cpuNanos,
+                        null,
+                        replays,
+                        out,
+                        "build",
+                        context,
+                        () -> clockNanos++,
+                        status -> progress.accept(status.get())),
                 line -> {});
     }
 
@@ -115,12 +124,18 @@ private Consumer<String> progress = status -> {};
             }
         };
 
-        String error = assertThrows(IllegalStateException.class, () -> series(List.of(), 2, Long.MAX_VALUE, false)).toString();
+        String error = assertThrows(IllegalStateException.class, () -> series(List.of(), 2, Long.MAX_VALUE, false))
+                .toString();
 
         assertTrue(error.contains("a broken invariant"), error);
         Path file = Path.of(error.replaceFirst("(?s).*the plan in (.*failure.yaml) .*", "$1"));
         PlanSpec saved = (PlanSpec) ScenarioLoader.load(file, List.of()).mesh().workload();
-        assertEquals(new DrawnWorlds(ChallengeLoader.load("bad-provider"), 4).draw(2).challenge().briefing(), saved.challenge().briefing());
+        assertEquals(
+                new DrawnWorlds(ChallengeLoader.load("bad-provider"), 4)
+                        .draw(2)
+                        .challenge()
+                        .briefing(),
+                saved.challenge().briefing());
         assertNotEquals(List.of(), saved.plan().moves());
     }
 

@@ -302,7 +302,8 @@ public final class CatchUp {
         }
         // After an opening, a balance is too low until the income that the node confirms by itself has had its hour.
         boolean isInRepair = doubts.differs(account) || (openings.areRecent() && doubts.isUnsettled(account));
-        // A lower balance may come from a juror that lacks a payment. It can learn of that only if this node keeps reporting.
+        // A lower balance may come from a juror that lacks a payment. It can learn of that only if this node keeps
+        // reporting.
         isInRepair &= openings.areRecent() || !freshness.isCurrent(account) || !doubts.isReportedLower(account);
         // Lying jurors must not silence a node that was always online.
         if (absences.wasOffline() && isInRepair) {

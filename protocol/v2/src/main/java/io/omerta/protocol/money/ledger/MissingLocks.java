@@ -59,10 +59,12 @@ final class MissingLocks {
 
     /** Whether the ledger's last lock of the account is a later one. */
     boolean precedesLedger(MoneyLock own) {
-        return ledger.hasPruned(own.id()) || books.lastLock(own.account())
-                .filter(last -> !Objects.equals(last.id(), own.before()))
-                .filter(last -> own.startSeconds() < last.startSeconds() || Objects.equals(own.id(), last.before()))
-                .isPresent();
+        return ledger.hasPruned(own.id())
+                || books.lastLock(own.account())
+                        .filter(last -> !Objects.equals(last.id(), own.before()))
+                        .filter(last ->
+                                own.startSeconds() < last.startSeconds() || Objects.equals(own.id(), last.before()))
+                        .isPresent();
     }
 
     /** The newest one that the ledger still lacks. */

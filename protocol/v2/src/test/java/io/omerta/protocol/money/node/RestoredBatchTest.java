@@ -43,9 +43,12 @@ class RestoredBatchTest {
         assertTrue(account.maySign());
         node.restartFromCheckpoint();
 
-        node.money.signatures().inspect(node.money.ledger().parse(ByteString.of(locks.get(1))).orElseThrow());
+        node.money
+                .signatures()
+                .inspect(node.money.ledger().parse(ByteString.of(locks.get(1))).orElseThrow());
 
-        assertEquals(last, RestoredAccount.of(node.money).lastLock().orElseThrow().id());
+        assertEquals(
+                last, RestoredAccount.of(node.money).lastLock().orElseThrow().id());
         assertTrue(RestoredAccount.of(node.money).maySign());
     }
 }
