@@ -113,6 +113,8 @@ public final class OwnSignatures {
                 && statement.isLock()
                 && statement.lock().account().equals(self)
                 && ledger.held(statement.lockId()) == null
+                // As in a recall: an expired lock from the second of the last one would seem to be later, for good.
+                && (restore.lacksOwnLock() || !pending.isPruned(statement.lock()))
                 && statement.isGenuine(statement.lock())) {
             noteForgotten(statement);
         }

@@ -10,6 +10,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -50,5 +51,43 @@ class RestoredBatchTest {
         assertEquals(
                 last, RestoredAccount.of(node.money).lastLock().orElseThrow().id());
         assertTrue(RestoredAccount.of(node.money).maySign());
+    }
+
+    @Test
+    void norDoesItIfThePeersHaveKeptOnlyTheLastLock() {
+        MoneyMesh mesh = MoneyMesh.ofLiveNodes(1, 3, 3, 1).listed();
+        Node node = mesh.nodes.get(0);
+        mesh.runMinutes(5);
+        List<Struct> locks = new ArrayList<>();
+        Hash last = null;
+        for (int i = 0; i < 4; i++) {
+            Struct lock = node.lock(last, 1, 1_000, 25);
+            node.hear(lock);
+            last = mesh.id(lock);
+            locks.add(lock);
+        }
+        mesh.runMinutes(60 * 60);
+        node.journal = new ArrayList<>();
+        node.start();
+        node.journal.addAll(RestoredAccount.journal(mesh.nowMillis, mesh.nowMillis, false, List.of(mesh.peer(1))));
+        node.start();
+        RestoredAccount account = RestoredAccount.of(node.money);
+        List<byte[]> kept = mesh.nodes.get(1).money.signedBy(mesh.peer(0));
+        assertEquals(1, kept.size());
+        kept.forEach(account::recall);
+        account.answered(mesh.peer(1));
+        account.conclude();
+        mesh.runMinutes(4 * 60);
+        assertTrue(account.maySign());
+
+        node.money
+                .signatures()
+                .inspect(node.money
+                        .ledger()
+                        .parse(ByteString.of(StatementReader.encode(locks.get(1))))
+                        .orElseThrow());
+
+        assertEquals(last, account.lastLock().orElseThrow().id());
+        assertTrue(account.maySign());
     }
 }
