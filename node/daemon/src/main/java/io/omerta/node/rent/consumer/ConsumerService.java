@@ -393,7 +393,7 @@ public final class ConsumerService implements AutoCloseable {
         synchronized (holders) {
             Tenancy tenancy = tenancies.get(rented.session());
             if (tenancy != null) {
-                tenancy.unwanted = true;
+                tenancy.giveUp();
                 holders.markUnkept(rented.session());
             }
         }
@@ -441,7 +441,7 @@ public final class ConsumerService implements AutoCloseable {
         for (Tenancy tenancy : List.copyOf(tenancies.values())) {
             Payment.Stage stage = standing(tenancy.rented).stage();
             if (holders.hasLeft(tenancy.rented.session())) {
-                tenancy.unwanted = true;
+                tenancy.giveUp();
             }
             if (stage == Payment.Stage.RUNNING) {
                 if (tenancy.machineKey == null) {
@@ -471,10 +471,10 @@ public final class ConsumerService implements AutoCloseable {
         Rented rented = tenancy.rented;
         if (tenancy.hasBooted && (rented.network().isEmpty() || !remembered.test(rented.network()))) {
             String problem = standing(rented).problem();
-            boolean isInOrder = tenancy.unwanted
-                    || problem.isEmpty()
-                    || nowMillis
-                            >= rented.sinceMillis() + rental(rented).current().seconds() * 1_000;
+            boolean isDue =
+                    nowMillis >= rented.sinceMillis() + rental(rented).current().seconds() * 1_000;
+            // Silence is no failure by itself, since the outage may be this node's.
+            boolean isInOrder = !tenancy.wasGivenUpSilent && (tenancy.unwanted || problem.isEmpty() || isDue);
             if (isInOrder
                     || ProviderFaults.include(problem)
                     || (records.preference().order() == ProviderOrder.ADMITTED_FIRST

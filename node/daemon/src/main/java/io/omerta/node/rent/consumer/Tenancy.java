@@ -58,10 +58,13 @@ public final class Tenancy {
     private final List<Forward> forwards = new ArrayList<>();
     private final CompletableFuture<Boolean> ssh = new CompletableFuture<>();
     private final long knownAt = System.nanoTime();
-    private volatile long aliveAt = Long.MIN_VALUE;
+    volatile long aliveAt = Long.MIN_VALUE;
 
     /** Nobody wants it any more: it is to end as soon as it can. */
     volatile boolean unwanted;
+
+    /** It had stopped answering when it became unwanted. */
+    volatile boolean wasGivenUpSilent;
 
     volatile boolean hasBooted;
 
@@ -142,6 +145,13 @@ public final class Tenancy {
     /** Since the machine has answered last, or since this node knows it. */
     long silentNanos() {
         return System.nanoTime() - (aliveAt == Long.MIN_VALUE ? knownAt : aliveAt);
+    }
+
+    void giveUp() {
+        if (!unwanted) {
+            wasGivenUpSilent = silentNanos() >= FRESH_NANOS;
+            unwanted = true;
+        }
     }
 
     boolean isConnected() {

@@ -108,6 +108,25 @@ class JobFleetTest {
         }
     }
 
+    @ParameterizedTest
+    @CsvSource({"1, 1", "60, 0"})
+    void releasingASilentVmDoesNotProveItsProvider(long silentSeconds, long completed, @TempDir Path folder)
+            throws IOException {
+        Rented rented =
+                new Rented(SESSION, PEER, "small", SIZE, 1, 3_600, List.of(), "", 0, System.currentTimeMillis(), "");
+        rented.write(folder);
+        try (Tunnels tunnels = new Tunnels((to, message) -> {});
+                ConsumerService tenant = tenant(folder, tunnels, new Payment.Standing(Payment.Stage.SETTLING, "", 0))) {
+            tenant.tenancy(rented.id()).aliveAt = System.nanoTime() - silentSeconds * 1_000_000_000;
+
+            tenant.release(rented);
+
+            assertEquals(
+                    new ProviderRecord(completed, 0, 0, 0, 0),
+                    tenant.providerRecords().of(ProviderRecords.id(PEER)));
+        }
+    }
+
     @Test
     void whatAMachineHasCostCountsForAsLongAsItsJobIsKept(@TempDir Path folder) throws IOException {
         long twoDaysAgo = System.currentTimeMillis() - 2 * 86_400_000;
