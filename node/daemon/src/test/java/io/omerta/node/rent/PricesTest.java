@@ -58,8 +58,14 @@ class PricesTest {
     private Path folder;
 
     private long walletMicros = Long.MAX_VALUE;
+    private String paymentObstacle = "";
 
     private final class NoPayment implements Payment {
+        @Override
+        public String obstacle() {
+            return paymentObstacle;
+        }
+
         @Override
         public Optional<String> shortfall(long micros) {
             return Optional.of("too little money").filter(text -> micros > walletMicros);
@@ -368,5 +374,23 @@ class PricesTest {
         assertEquals(0, records.failedMembers());
         clock.addAndGet(15 * 60_000);
         assertTrue(RankedOffer.of(tenant.offers(), ANY, tenant).get(0).isOwn());
+    }
+
+    @Test
+    void aNodeThatCannotPayYetAsksForAFreeLeaseThatRanksLower() {
+        PeerId member = offers(1, Credits.MICROS, 1);
+        tenant.providerRecords()
+                .follow(() -> new Preference(ProviderOrder.ADMITTED_FIRST, member::equals, BalancePrice.START));
+        paymentObstacle = "this node was restored";
+        assertEquals(paymentObstacle, refusal(ANY));
+
+        PeerId friend = offers(2, 0, 1);
+        offers.put(friend, offers.get(friend).with("lease", new Value.Bool(true)));
+        refusal(ANY);
+        assertEquals(List.of(friend), asked);
+
+        paymentObstacle = "";
+        refusal(ANY);
+        assertEquals(List.of(friend, member, friend), asked);
     }
 }

@@ -121,6 +121,10 @@ public final class RentingSteps {
         String last = "";
         for (Offer offer : suiting) {
             if (offer.microsFor(wish) > 0) {
+                if (precedesFreeLease(offer, suiting)
+                        && !ports.payment().obstacle().isEmpty()) {
+                    continue;
+                }
                 requireLockable(ports.payment());
                 requireFunds(offer, last);
             }
@@ -174,6 +178,11 @@ public final class RentingSteps {
             }
         }
         throw new RentException("no VM is available; " + last);
+    }
+
+    /** A node that cannot lock yet, as after a restore, can still take a free lease that ranks lower. */
+    private boolean precedesFreeLease(Offer offer, List<Offer> ranked) {
+        return ranked.stream().skip(ranked.indexOf(offer) + 1L).anyMatch(later -> later.microsFor(wish) == 0);
     }
 
     /** Reserves a machine; gives why that came to nothing, or an empty text. */
