@@ -193,9 +193,17 @@ public final class PlanTrials {
     }
 
     private Run judged(List<JsonNode> plan, ScenarioDraft draft, @Nullable Trial trial) {
-        return trial == null
+        return trial == null || exhaustsTime(plan, trial)
                 ? new Run(plan, draft, null, List.of(), ABORTED)
                 : new Run(plan, draft, trial, violations(trial), "");
+    }
+
+    /** Delays that add up to more than the kernel can count end the run of any model with an error. That shows no bug. */
+    private boolean exhaustsTime(List<JsonNode> plan, Trial trial) {
+        Trial.Violation failure = trial.of(Trial.FAILURE);
+        return failure != null
+                && failure.measured().contains("cannot be scheduled at")
+                && plan.stream().anyMatch(moves::stretchesTime);
     }
 
     /**

@@ -163,6 +163,28 @@ class ScenarioTargetTest {
         assertTrue(attempt.reason().contains("fails without any attack, with seed 1"), attempt.reason());
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+        docs/raft/raft-omt.yaml | SLOW, SLOW
+        docs/raft/raft-omt.yaml | SLOW, SLOW, SLOW
+        docs/raft/raft-omt.yaml | SLOW, SLOW, SLOW, SLOW, SLOW
+        docs/raft/raft-omt.yaml | {'type':'throttle','at':'0 s','nodes':['node_0'],'factor':1e-300}
+        docs/raft/raft.yaml | SLOW, SLOW, SLOW
+        """)
+    void delayingAMessageBeyondTheSimulatorsLastTimeIsNoWin(String file, String moves) {
+        ScenarioTarget target = target(file, "network.nodes=3", "adversary.faults={slow: 5, throttle: 1}");
+        Attempt attempt = judge(
+                target,
+                moves.replace("SLOW", "{'type':'slow','at':'0 s','nodes':['node_0'],'processing_delay':'36500 d'}"));
+
+        assertEquals(Attempt.Status.UNSCORED, attempt.status(), attempt.reason());
+        assertFalse(ScenarioTarget.failsWithoutAttack(attempt));
+    }
+
     @Test
     void preventingWhatIsExpectedToHappenIsNoWin() {
         ScenarioTarget target = commit("expect=[{metric: network.sent, at_least: 12}]");
