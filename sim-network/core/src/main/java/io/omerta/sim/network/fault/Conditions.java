@@ -1,5 +1,6 @@
 package io.omerta.sim.network.fault;
 
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.random.RandomStream;
 import java.util.BitSet;
 import java.util.List;
@@ -74,8 +75,12 @@ public final class Conditions {
 
         /** It takes longer, and so does its copy if there is one. */
         public void delay(long nanos) {
-            extraDelayNanos += nanos;
-            copyExtraDelayNanos += nanos;
+            delay(nanos, nanos);
+        }
+
+        void delay(long nanos, long copyNanos) {
+            extraDelayNanos = plus(extraDelayNanos, nanos);
+            copyExtraDelayNanos = plus(copyExtraDelayNanos, copyNanos);
         }
 
         /** A partition stands in its way. */
@@ -189,9 +194,14 @@ public final class Conditions {
     public long processingDelayNanos(int node) {
         long delay = 0;
         for (Spell spell : spells.of(node)) {
-            delay += spell.fault.processingDelayNanos();
+            delay = plus(delay, spell.fault.processingDelayNanos());
         }
         return delay;
+    }
+
+    /** Stops just beyond the kernel's last time, which the kernel refuses. A sum that wrapped round could seem short. */
+    private static long plus(long sumNanos, long nanos) {
+        return sumNanos + Math.min(nanos, EventKernel.MAX_TIME_NANOS + 1 - sumNanos);
     }
 
     /** Fraction of their rate at which a node's links run; exactly 1 if nothing slows them. */

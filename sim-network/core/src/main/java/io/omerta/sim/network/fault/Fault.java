@@ -267,8 +267,7 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
 
         @Override
         public void strike(int node, BitSet memory, RandomStream stream, Conditions.Fate fate) {
-            fate.extraDelayNanos += heldBackNanos(stream);
-            fate.copyExtraDelayNanos += heldBackNanos(stream);
+            fate.delay(heldBackNanos(stream), heldBackNanos(stream));
         }
 
         private long heldBackNanos(RandomStream stream) {

@@ -6,14 +6,17 @@ import static io.omerta.sim.network.TestNetworks.MILLIS;
 import static io.omerta.sim.network.TestNetworks.NEAR_NANOS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Accounting;
 import io.omerta.sim.network.Contention;
 import io.omerta.sim.network.DropReason;
 import io.omerta.sim.network.TestNetwork;
 import io.omerta.sim.network.TestNetworks;
 import java.util.List;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 /** Faults that copy, delay, damage, slow down or throttle messages. */
@@ -154,6 +157,21 @@ final class MessageFaultTest {
                         new TestNetwork.Arrival(MILLIS + NEAR_NANOS, 0, 1, 3),
                         new TestNetwork.Arrival(1 + NEAR_NANOS + 5 * MILLIS, 0, 1, 1)),
                 network.arrivals());
+    }
+
+    @Test
+    void delaysThatAddUpBeyondTheLastTimeAreRefusedAndDoNotWrapRound() {
+        Fault century = new Fault.Slow(0, MILLIS, nodes(0), TimeUnit.DAYS.toNanos(36_500));
+        TestNetwork network = network(century, century, century, century, century, century);
+        String refusal = assertThrows(RuntimeException.class, () -> network.sendAt(1, 0, 1, 0, 1)
+                        .run())
+                .getMessage();
+        assertTrue(refusal.contains("a run has 146 years"), refusal);
+
+        Conditions.Fate fate = new Conditions.Fate();
+        fate.delay(Long.MAX_VALUE);
+        fate.delay(Long.MAX_VALUE);
+        assertEquals(EventKernel.MAX_TIME_NANOS + 1, fate.extraDelayNanos());
     }
 
     @Test
