@@ -64,7 +64,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     private static final String TOO_LATE =
             "the provider does not trust this node yet, and would begin in two hours; rent from one that"
-                    + " does, or try again when it has less at risk with strangers";
+                    + " does, ask its owner to use \"omerta node trust\", or try again when it has less at risk with strangers";
 
     /** Where a lock is still being made; the next one of the account has to wait for it. */
     private static final Set<String> LOCKING = Set.of(
