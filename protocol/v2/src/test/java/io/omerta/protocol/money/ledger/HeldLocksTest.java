@@ -284,6 +284,8 @@ class HeldLocksTest {
         openWith(second);
         assertFalse(held(second).isAncestor());
         assertEquals(3, ledger.held().marks().size());
+        passUntil(expiry + 2 * DAY);
+        assertNotNull(held(second), "the account's last lock must not expire with its former copy");
     }
 
     @Test
