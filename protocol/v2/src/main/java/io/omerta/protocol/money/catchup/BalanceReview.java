@@ -165,11 +165,12 @@ final class BalanceReview {
                 : Math.max(0, books.own().freeMicros(account));
         long excess = Math.min(found.freeMicros(), BALANCE_MAX) - ours;
         long micros = excess < 0 ? deduction(account, doubt, excess) : addition(Math.max(0, excess - pendingMicros));
-        if (micros < 0 && restsOnLaggingJurors(account, doubt, vote)) {
+        boolean mayBeLag = micros < 0 && hasNoSignOfError(account);
+        if (mayBeLag && restsOnLaggingJurors(doubt, vote)) {
             micros = 0;
         }
         boolean mayCountTwice = micros > 0 && (isAwaited || micros > books.unassignedMicros());
-        long wait = Difference.waitSeconds(micros, isIncomplete(), doubt.isWatched(), mayCountTwice);
+        long wait = Difference.waitSeconds(micros, isIncomplete() && !mayBeLag, doubt.isWatched(), mayCountTwice);
         if (doubt.difference.observe(micros, wait, clock.seconds())) {
             correct(new CatchUpEntry.Corrected(clock.seconds(), account, micros));
         }
@@ -186,11 +187,12 @@ final class BalanceReview {
         return account.equals(self) ? Math.min(0, micros + disputes.micros()) : micros;
     }
 
-    /** Only a ledger that has no sign of an error itself can call its jurors lagging. */
-    private boolean restsOnLaggingJurors(PeerId account, Doubt doubt, BalanceVote vote) {
-        if (!freshness.isCurrent(account) || openings.areRecent() || books.unassignedMicros() < 0) {
-            return false;
-        }
+    /** If so, a lower balance is more likely the jurors' delay than this ledger's error, with or without a grace period. */
+    private boolean hasNoSignOfError(PeerId account) {
+        return freshness.isCurrent(account) && !openings.areRecent() && books.unassignedMicros() >= 0;
+    }
+
+    private boolean restsOnLaggingJurors(Doubt doubt, BalanceVote vote) {
         lagging.check(doubt.answers.keySet());
         return !vote.finding(lagging.without(doubt.answers)).equals(vote.finding(doubt.answers));
     }

@@ -46,6 +46,11 @@ final class HonestPayments {
         mesh.runMinutes(1);
     }
 
+    /** The provider never claims anything. */
+    void abandon(Payment payment) {
+        payments.set(payments.indexOf(payment), new Payment(payment.lock, payment.from, payment.to, 0));
+    }
+
     void pay(int from, int to, long micros, int graceDays) {
         close(lock(from, to, micros, graceDays));
     }
