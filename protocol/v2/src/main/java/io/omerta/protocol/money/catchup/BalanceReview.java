@@ -111,6 +111,7 @@ final class BalanceReview {
                 lacked.add(found.last());
             }
             if (found != null) {
+                openings.found(account, found.last());
                 freshness.setAhead(account, !doubt.isUnsettled && openings.isFarBehind(account, found.last()));
             }
             asksAgain |= conclude(account, doubt, isAgreed);

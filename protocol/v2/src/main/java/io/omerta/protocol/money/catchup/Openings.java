@@ -46,6 +46,11 @@ public final class Openings {
         return clock.seconds() < recentUntilSeconds;
     }
 
+    /** The jury has found an account's last lock. A restored node may wait for that. */
+    void found(PeerId account, Hash last) {
+        restore.foundLast(account, last);
+    }
+
     /** Whether the ledger needs a lock that the jury names as an account's last. */
     boolean needs(PeerId account, Hash last) {
         return !books.isKnown(last)

@@ -47,6 +47,6 @@ public sealed interface LedgerEntry extends JournalEntry {
     /** In a checkpoint: the carried amount that an account's opening includes. */
     record WasCarried(long seconds, PeerId account, long micros) implements LedgerEntry {}
 
-    /** In a checkpoint: the latest pruned locks that have a confirmed successor, oldest first. */
+    /** Pruned locks that have a confirmed successor, oldest first. A checkpoint holds the latest ones. */
     record Pruned(long seconds, List<Hash> locks) implements LedgerEntry {}
 }

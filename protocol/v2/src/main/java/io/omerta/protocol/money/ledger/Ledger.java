@@ -114,6 +114,14 @@ public final class Ledger implements LedgerView {
         return pruned.contains(lock);
     }
 
+    /** Remembers locks that the ledger never had, and that its jury has shown to be superseded. */
+    void notePruned(List<Hash> locks) {
+        if (!locks.isEmpty()) {
+            locks.forEach(pruned::add);
+            journal.append(new LedgerEntry.Pruned(clock.seconds(), locks));
+        }
+    }
+
     // ---- Statements
 
     /** Offers a statement from gossip. */

@@ -11,6 +11,7 @@ import io.omerta.protocol.wire.Hash;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -43,9 +44,9 @@ final class MissingLocks {
         this.books = ledger.books();
     }
 
-    /** Notes a genuine lock of the own account, unless the ledger has it or one of a later second. */
+    /** Notes a genuine lock of the own account, unless the ledger has it or one that is known to be later. */
     void add(Statement signed) {
-        if ((isLacking(signed.lock()) || isLink(signed)) && locks.putIfAbsent(signed.lockId(), signed) == null) {
+        if (isLacking(signed.lock()) && locks.putIfAbsent(signed.lockId(), signed) == null) {
             journal.append(entry(signed));
             if (locks.size() > LOCKS_MAX) {
                 locks.remove(Collections.min(locks.values(), BY_START).lockId());
@@ -92,22 +93,31 @@ final class MissingLocks {
         }
     }
 
-    /** Forgets all but the links. */
-    void clear() {
-        locks.values().removeIf(signed -> !isLink(signed));
+    /**
+     * The jury names the ledger's last lock as the account's. An expired lock of the same second, whose links everybody has forgotten,
+     * is then an earlier one. Any other lacking lock proves the jury wrong.
+     */
+    void confirmLast(MoneyLock last) {
+        List<MoneyLock> lacking = all().filter(this::isLacking).toList();
+        if (lacking.stream().allMatch(own -> isUnordered(own, last))) {
+            ledger.notePruned(lacking.stream().map(MoneyLock::id).toList());
+        }
     }
 
-    /** Without the locks from the second of the ledger's last one, any of them that arrives again would seem to be later. */
-    private boolean isLink(Statement signed) {
-        return books.lastLock(signed.lock().account())
-                .filter(last -> last.startSeconds() == signed.lock().startSeconds())
-                .filter(last -> !last.id().equals(signed.lockId()))
-                .isPresent();
+    private boolean isUnordered(MoneyLock own, MoneyLock last) {
+        return own.startSeconds() == last.startSeconds()
+                && !Objects.equals(own.before(), last.id())
+                && own.keptUntilSeconds() < clock.seconds();
+    }
+
+    void clear() {
+        locks.clear();
     }
 
     void checkpoint(Checkpoint out) {
-        boolean lacksAny = newest().isPresent();
-        locks.values().stream().filter(lock -> lacksAny || isLink(lock)).forEach(lock -> out.add(entry(lock)));
+        if (newest().isPresent()) {
+            locks.values().forEach(lock -> out.add(entry(lock)));
+        }
     }
 
     private SignatureEntry entry(Statement lock) {

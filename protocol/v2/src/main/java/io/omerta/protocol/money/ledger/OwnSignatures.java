@@ -113,7 +113,8 @@ public final class OwnSignatures {
                 && statement.isLock()
                 && statement.lock().account().equals(self)
                 && ledger.held(statement.lockId()) == null
-                // As in a recall: an expired lock from the second of the last one would seem to be later, for good.
+                // Only the answers after a restore make the node wait for its jury over a lock from the second of its
+                // last one.
                 && (restore.lacksOwnLock() || !pending.isPruned(statement.lock()))
                 && statement.isGenuine(statement.lock())) {
             noteForgotten(statement);
@@ -151,7 +152,8 @@ public final class OwnSignatures {
         }
         witness.recall(signed);
         boolean isOwn = signed.lock().account().equals(self);
-        if (isOwn && !pending.isPruned(signed.lock())) {
+        // A backup may be from the middle of several locks of one second.
+        if (isOwn && (restore.isAsking() || !pending.isPruned(signed.lock()))) {
             recallOwn(signed);
         }
         return isOwn;

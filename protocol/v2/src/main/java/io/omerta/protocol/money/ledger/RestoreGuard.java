@@ -237,6 +237,13 @@ public final class RestoreGuard {
         }
     }
 
+    /** The jury has named an account's last lock. */
+    public void foundLast(PeerId account, Hash id) {
+        if (account.equals(self)) {
+            books.lastLock(self).filter(last -> last.id().equals(id)).ifPresent(missing::confirmLast);
+        }
+    }
+
     /** Some of what the node signed before the restore cannot be recovered. */
     public void noteGap() {
         if (gapSeconds < restoredSeconds) {

@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.node.MoneyMesh.Node;
@@ -14,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A node's last four locks are from one second, as those of a batch job can be. It is restored after they have expired. */
+/** A node's last locks are from one second, as those of a batch job can be. It is restored after they have expired. */
 class RestoredBatchTest {
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
@@ -89,5 +90,88 @@ class RestoredBatchTest {
 
         assertEquals(last, account.lastLock().orElseThrow().id());
         assertTrue(account.maySign());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3, 4, 5})
+    void aBackupFromTheMiddleOfTheBatchWaitsForTheLastLock(int locksInBackup) {
+        Batch batch = new Batch(locksInBackup);
+
+        batch.restore(batch.mesh.nodes.get(1).money.signedBy(batch.mesh.peer(0)));
+
+        assertFalse(batch.account().maySign());
+        batch.assertContinuesAfterTheLastLock();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1, 3})
+    void aPeerThatNamesAnEarlierLockOfTheBatchBlocksOnlyUntilTheJuryAnswers(int locksInBackup) {
+        Batch batch = new Batch(locksInBackup);
+
+        batch.restore(List.of(batch.locks.get(1), batch.locks.get(3), batch.locks.get(5)));
+
+        assertFalse(batch.account().maySign());
+        batch.assertContinuesAfterTheLastLock();
+    }
+
+    @Test
+    void aLinkedLockOutweighsAJuryThatNamesTheBackupsLastLock() {
+        Batch batch = new Batch(2);
+        Hash backedUp =
+                batch.mesh.id(batch.mesh.reader.parse(batch.locks.get(1)).orElseThrow());
+        batch.restore(batch.locks.subList(2, 6));
+
+        batch.node.money.signatures().restore().foundLast(batch.mesh.peer(0), backedUp);
+
+        assertFalse(batch.account().maySign());
+        batch.assertContinuesAfterTheLastLock();
+    }
+
+    /** Six expired locks of one second, and a backup with the first ones. */
+    private static final class Batch {
+        final MoneyMesh mesh = MoneyMesh.ofLiveNodes(1, 3, 3, 1).listed();
+        final Node node = mesh.nodes.get(0);
+        final List<byte[]> locks = new ArrayList<>();
+        List<byte[]> backup = List.of();
+        Hash last;
+
+        Batch(int locksInBackup) {
+            mesh.runMinutes(5);
+            while (locks.size() < 6) {
+                Struct lock = node.lock(last, 1, 1_000, 25);
+                node.hear(lock);
+                last = mesh.id(lock);
+                locks.add(StatementReader.encode(lock));
+                backup = locks.size() == locksInBackup ? List.copyOf(node.journal) : backup;
+            }
+            mesh.runMinutes(60 * 60);
+        }
+
+        RestoredAccount account() {
+            return RestoredAccount.of(node.money);
+        }
+
+        void restore(List<byte[]> answer) {
+            node.journal = new ArrayList<>(backup);
+            node.start();
+            node.journal.addAll(RestoredAccount.journal(mesh.nowMillis, mesh.nowMillis, false, List.of(mesh.peer(1))));
+            node.start();
+            answer.forEach(account()::recall);
+            account().answered(mesh.peer(1));
+            account().conclude();
+        }
+
+        void assertContinuesAfterTheLastLock() {
+            for (int minute = 0; minute < 120 && !account().maySign(); minute++) {
+                mesh.runMinutes(1);
+            }
+            for (Runnable restart : List.<Runnable>of(() -> {}, node::start, node::restartFromCheckpoint)) {
+                restart.run();
+                assertTrue(account().maySign());
+                assertEquals(
+                        last,
+                        node.money.books().lastLock(mesh.peer(0)).orElseThrow().id());
+            }
+        }
     }
 }
