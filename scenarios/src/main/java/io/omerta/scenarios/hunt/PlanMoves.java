@@ -33,7 +33,6 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.concurrent.TimeUnit;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -294,23 +293,6 @@ public final class PlanMoves {
     public LongStream startsNanos(List<JsonNode> plan) {
         return plan.stream().filter(move -> place(move) == Place.FAULT).mapToLong(move -> fault(move)
                 .at());
-    }
-
-    /** Whether an allowed move throttles links, or names a time of a day or more. */
-    boolean stretchesTime(JsonNode move) {
-        return switch (place(move)) {
-            case SEED, SHOW -> false;
-            default -> move.path(TYPE).asText().equals("throttle")
-                    || move.properties().stream().anyMatch(field -> isLongTime(field.getValue()));
-        };
-    }
-
-    private boolean isLongTime(JsonNode value) {
-        try {
-            return parts.read(QuantitySchema.durationAtLeast(0), "time", value.toString()) >= TimeUnit.DAYS.toNanos(1);
-        } catch (InvalidInputException noTime) {
-            return false;
-        }
     }
 
     /** The scenario with an allowed plan. */

@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
 
 /** Runs, searches and minimises plans against one scenario, which stays as it is. Not safe for several threads. */
 public final class PlanTrials {
-    /** The one reason for a missing score that lies in the plan. */
+    /** The one reason for a missing score that lies in the plan. Stored campaigns and their prompts hold this text. */
     public static final String ABORTED = "the run had no result, or grew far longer than the one without a plan";
 
     private static final int CONTROLS_MAX = 10;
@@ -48,13 +48,15 @@ public final class PlanTrials {
      * @param trial null if the run had no result
      * @param won the violations that count
      * @param unscored why it has no score, or ""
+     * @param isOutOfTime whether it is {@link #ABORTED} because it went beyond the kernel's last time
      */
     public record Run(
             List<JsonNode> plan,
             ScenarioDraft draft,
             @Nullable Trial trial,
             List<Trial.Violation> won,
-            String unscored) {}
+            String unscored,
+            boolean isOutOfTime) {}
 
     /** A minimised plan, and the scenario with it. */
     public record Least(List<JsonNode> plan, Failing failing) {}
@@ -185,25 +187,18 @@ public final class PlanTrials {
         ScenarioDraft draft = moves.apply(plan);
         Optional<String> failure = failure(seed(base)).or(() -> failure(seed(draft)));
         return failure.isPresent()
-                ? new Run(plan, draft, null, List.of(), failure.get())
+                ? new Run(plan, draft, null, List.of(), failure.get(), false)
                 : judged(
                         plan,
                         draft,
                         trial(draft, Hunt.mostEvents(control(seed(draft)).orElseThrow())));
     }
 
-    private Run judged(List<JsonNode> plan, ScenarioDraft draft, @Nullable Trial trial) {
-        return trial == null || exhaustsTime(plan, trial)
-                ? new Run(plan, draft, null, List.of(), ABORTED)
-                : new Run(plan, draft, trial, violations(trial), "");
-    }
-
     /** Delays that add up to more than the kernel can count end the run of any model with an error. That shows no bug. */
-    private boolean exhaustsTime(List<JsonNode> plan, Trial trial) {
-        Trial.Violation failure = trial.of(Trial.FAILURE);
-        return failure != null
-                && failure.measured().contains("cannot be scheduled at")
-                && plan.stream().anyMatch(moves::stretchesTime);
+    private Run judged(List<JsonNode> plan, ScenarioDraft draft, @Nullable Trial trial) {
+        return trial == null || trial.isOutOfTime()
+                ? new Run(plan, draft, null, List.of(), ABORTED, trial != null)
+                : new Run(plan, draft, trial, violations(trial), "", false);
     }
 
     /**

@@ -38,6 +38,7 @@ import org.jspecify.annotations.Nullable;
  * @param endNanos virtual time at the end
  * @param coverage what happened of all that can
  * @param metrics by name
+ * @param isOutOfTime whether it failed because an event was due after the kernel's last time
  */
 public record Trial(
         List<Violation> violated,
@@ -45,7 +46,8 @@ public record Trial(
         String trace,
         long endNanos,
         Coverage coverage,
-        Map<String, Double> metrics) {
+        Map<String, Double> metrics,
+        boolean isOutOfTime) {
     /** Stands for the property that a run comes to its end. */
     public static final String FAILURE = ProgramModel.COMPLETES;
 
@@ -144,7 +146,8 @@ public record Trial(
                     "",
                     0,
                     Coverage.NONE,
-                    Collections.emptyMap());
+                    Collections.emptyMap(),
+                    failure instanceof FailedRun run && run.isOutOfTime());
         } catch (InconclusiveRun | CancellationException nothing) {
             return null;
         }
@@ -160,7 +163,8 @@ public record Trial(
                         outcome.result().manifest().traceSha256(),
                         endNanos(outcome),
                         outcome.coverage(),
-                        metrics(outcome));
+                        metrics(outcome),
+                        false);
     }
 
     private static Map<String, Double> metrics(RunOutcome outcome) {

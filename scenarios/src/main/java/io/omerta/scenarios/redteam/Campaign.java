@@ -164,7 +164,7 @@ public final class Campaign {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        count(attempt);
+        count(attempt, false);
         return board.attempts() < settings.attempts();
     }
 
@@ -246,7 +246,8 @@ public final class Campaign {
         long number = board.attempts() + 1;
         boolean sameProgram = stored.program().equals(settings.program());
 
-        Attempt attempt = sameProgram && !settings.replays()
+        boolean isRecalled = sameProgram && !settings.replays();
+        Attempt attempt = isRecalled
                 ? new Attempt(
                         number,
                         proposal,
@@ -256,7 +257,7 @@ public final class Campaign {
                 : target.judge(number, proposal);
         requireSame(attempt, stored);
         spentNanos = stored.cpuNanos();
-        count(attempt);
+        count(attempt, isRecalled);
         return attempt;
     }
 
@@ -278,7 +279,7 @@ public final class Campaign {
         Attempt attempt = target.judge(board.attempts() + 1, attacker.propose());
         spentNanos += settings.cpuClock().getAsLong() - before;
         store(attempt, log);
-        count(attempt);
+        count(attempt, false);
         return attempt;
     }
 
@@ -289,11 +290,12 @@ public final class Campaign {
                 .put("cpu_nanos", spentNanos));
     }
 
-    private void count(Attempt attempt) {
+    /** @param isRecalled whether it was read from the log instead of being run */
+    private void count(Attempt attempt, boolean isRecalled) {
         board.add(attempt);
         latest = attempt;
         if (attempt.reason().equals(PlanTrials.ABORTED)) {
-            report.aborted(attempt);
+            report.aborted(attempt, isRecalled);
         }
         if (ScenarioTarget.failsWithoutAttack(attempt)) {
             report.failsWithoutAttack(attempt.reason());

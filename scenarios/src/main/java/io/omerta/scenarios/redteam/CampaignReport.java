@@ -13,7 +13,10 @@ import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
 import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.LongSummaryStatistics;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.StringJoiner;
@@ -25,6 +28,20 @@ import org.jspecify.annotations.Nullable;
 final class CampaignReport {
     static final String VIEW = "view-win.html";
 
+    /** Why the run of a plan had no result. */
+    private enum Abort {
+        TOO_LONG("did not finish, as in a message storm or livelock"),
+        OUT_OF_TIME("went beyond the 146 years that the simulator can count"),
+        /** The log has one verdict for both causes. */
+        NOT_STORED("did not finish before the campaign was resumed, and --replay tells why");
+
+        private final String text;
+
+        Abort(String text) {
+            this.text = text;
+        }
+    }
+
     private final Target.Heading heading;
     private final String attacker;
     private final Scoreboard board;
@@ -33,11 +50,10 @@ final class CampaignReport {
     private final List<List<String>> facts = new ArrayList<>();
     private final List<Table> details = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
+    private final Map<Abort, LongSummaryStatistics> abortedNumbers = new EnumMap<>(Abort.class);
     private boolean isStopped;
     private String failure = "";
     private @Nullable Attempt only;
-    private long aborted;
-    private long firstAborted;
     private String regression = "";
 
     CampaignReport(Target.Heading heading, String attacker, Scoreboard board, CampaignSettings settings) {
@@ -66,10 +82,13 @@ final class CampaignReport {
         failure = reason;
     }
 
-    void aborted(Attempt attempt) {
-        if (aborted++ == 0) {
-            firstAborted = attempt.number();
-        }
+    /** @param isRecalled whether it was read from the log instead of being run */
+    void aborted(Attempt attempt, boolean isRecalled) {
+        Attempt.Observed observed = attempt.observed();
+        Abort cause = observed != null && observed.isOutOfTime() ? Abort.OUT_OF_TIME : Abort.TOO_LONG;
+        abortedNumbers
+                .computeIfAbsent(isRecalled ? Abort.NOT_STORED : cause, any -> new LongSummaryStatistics())
+                .accept(attempt.number());
     }
 
     /** The verdict is that of one attempt; the others are only listed. */
@@ -155,12 +174,10 @@ final class CampaignReport {
         board.best()
                 .filter(best -> best.observed() == null)
                 .ifPresent(best -> rows.add(List.of("best score", score(best))));
-        if (aborted > 0) {
-            rows.add(List.of(
-                    "warning",
-                    aborted + " did not finish, as in a message storm or livelock; the first is attempt " + firstAborted
-                            + " in " + Campaign.LOG));
-        }
+        abortedNumbers.forEach((cause, numbers) -> rows.add(List.of(
+                "warning",
+                numbers.getCount() + " " + cause.text + "; the first is attempt " + numbers.getMin() + " in "
+                        + Campaign.LOG)));
         rows.addAll(facts);
         return new Table(Table.SETUP, "Campaign", "", List.of("item", "value"), rows);
     }

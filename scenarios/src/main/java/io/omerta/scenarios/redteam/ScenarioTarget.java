@@ -173,7 +173,8 @@ public final class ScenarioTarget implements Target {
                 new Attempt.Observed(
                         run.won().stream().map(Trial.Violation::id).toList(),
                         verdict,
-                        trial != null && proposal.isWritten() ? transcript(run) : ""));
+                        trial != null && proposal.isWritten() ? transcript(run) : "",
+                        run.isOutOfTime()));
     }
 
     /** The steps that were asked for, or else those before the violation, or else those after the last fault began. */

@@ -173,7 +173,9 @@ class ScenarioTargetTest {
         docs/raft/raft-omt.yaml | SLOW, SLOW, SLOW
         docs/raft/raft-omt.yaml | SLOW, SLOW, SLOW, SLOW, SLOW
         docs/raft/raft-omt.yaml | {'type':'throttle','at':'0 s','nodes':['node_0'],'factor':1e-300}
+        docs/raft/raft-omt.yaml | SLOW, SLOW, {'type':'throttle','at':'0 s','nodes':['node_0'],'factor':1e-300}
         docs/raft/raft.yaml | SLOW, SLOW, SLOW
+        docs/raft/raft.yaml | SLOW, SLOW, {'type':'throttle','at':'0 s','nodes':['node_0'],'factor':1e-300}
         """)
     void delayingAMessageBeyondTheSimulatorsLastTimeIsNoWin(String file, String moves) {
         ScenarioTarget target = target(file, "network.nodes=3", "adversary.faults={slow: 5, throttle: 1}");

@@ -1,5 +1,6 @@
 package io.omerta.sim.kernel;
 
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -104,12 +105,19 @@ public final class PrimitiveKernel implements EventKernel {
             return new IllegalArgumentException("event " + name + " from entity " + source + " to entity " + target
                     + " cannot be scheduled: entities are numbered from 0");
         }
-        String refusal = "event " + name + " cannot be scheduled at " + VirtualTime.format(timeNanos) + ": that is ";
-        return timeNanos > MAX_TIME_NANOS
-                ? new BeyondLimit(refusal + "beyond the last time that can be scheduled, "
-                        + VirtualTime.format(MAX_TIME_NANOS)
-                        + "; a run has 146 years: shorten its times, or give it a duration")
-                : new IllegalArgumentException(refusal + "before now, " + VirtualTime.format(now));
+        String refusal = "event " + name + " cannot be scheduled at ";
+        // A sum of delays that has wrapped round lies decades before the start, unlike a time that is merely past.
+        boolean hasWrapped = timeNanos < -MAX_TIME_NANOS / 2;
+        if (timeNanos <= MAX_TIME_NANOS && !hasWrapped) {
+            return new IllegalArgumentException(
+                    refusal + VirtualTime.format(timeNanos) + ": that is before now, " + VirtualTime.format(now));
+        }
+        BeyondLimit limit = new BeyondLimit(refusal
+                + (hasWrapped ? "a time that has overflowed" : VirtualTime.format(timeNanos))
+                + ": that is beyond the last time that can be scheduled, " + VirtualTime.format(MAX_TIME_NANOS)
+                + "; a run has 146 years: shorten its times, or give it a duration");
+        limit.initCause(new DateTimeException("virtual time is used up"));
+        return limit;
     }
 
     @Override

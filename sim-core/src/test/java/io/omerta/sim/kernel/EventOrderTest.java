@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import java.time.DateTimeException;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -217,6 +218,21 @@ final class EventOrderTest {
         }
         assertThrows(IllegalArgumentException.class, () -> kernel.runUntil(Long.MAX_VALUE));
         assertThrows(IllegalArgumentException.class, () -> kernel.advanceTo(Long.MAX_VALUE));
+    }
+
+    @ParameterizedTest
+    @EnumSource(QueueKind.class)
+    void aSumOfDelaysThatWrapsRoundIsBeyondTheLastTimeAndNotInThePast(QueueKind kind) {
+        EventKernel kernel = new PrimitiveKernel(kind);
+        int type = logging(kernel);
+        for (int delays = 1; delays <= 3; delays++) {
+            long time = delays * EventKernel.MAX_TIME_NANOS + VirtualTime.HOUR;
+            BeyondLimit limit = assertThrows(BeyondLimit.class, () -> kernel.schedule(time, 1, type, 0, 0, 0, 0, null));
+            assertTrue(limit.getCause() instanceof DateTimeException, limit.getMessage());
+        }
+        IllegalArgumentException past =
+                assertThrows(IllegalArgumentException.class, () -> kernel.schedule(-1, 1, type, 0, 0, 0, 0, null));
+        assertEquals(IllegalArgumentException.class, past.getClass());
     }
 
     @ParameterizedTest

@@ -3,6 +3,7 @@ package io.omerta.scenarios.run.execute;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.sim.kernel.BeyondLimit;
 import io.omerta.sim.replication.ReplicationFailure;
+import java.time.DateTimeException;
 import org.jspecify.annotations.Nullable;
 
 /** A run that ended with an error inside the simulation. The message tells what, when and how to see it again. */
@@ -19,6 +20,12 @@ public final class FailedRun extends RuntimeException {
     /** Whether the scenario asks for more than can be counted, so that nothing is wrong with the program. */
     public boolean isBeyondLimit() {
         return limit(this) != null;
+    }
+
+    /** Whether that limit is the kernel's last time. */
+    public boolean isOutOfTime() {
+        BeyondLimit limit = limit(this);
+        return limit != null && limit.getCause() instanceof DateTimeException;
     }
 
     private static String what(ReplicationFailure failure) {

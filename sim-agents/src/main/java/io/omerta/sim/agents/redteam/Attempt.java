@@ -27,10 +27,15 @@ public record Attempt(long number, Proposal proposal, Status status, PlanResult 
      * @param violated the properties that only the plan broke
      * @param verdict one line
      * @param transcript states and messages
+     * @param isOutOfTime whether the run went beyond the simulator's last time; neither stored nor told to attackers
      */
-    public record Observed(List<String> violated, String verdict, String transcript) {
+    public record Observed(List<String> violated, String verdict, String transcript, boolean isOutOfTime) {
         public Observed {
             violated = List.copyOf(violated);
+        }
+
+        public Observed(List<String> violated, String verdict, String transcript) {
+            this(violated, verdict, transcript, false);
         }
     }
 
