@@ -393,4 +393,24 @@ class PricesTest {
         refusal(ANY);
         assertEquals(List.of(friend, member, friend), asked);
     }
+
+    @Test
+    void whileANodeCannotPayYetPaidOffersAreListedAsSkippedAndNotAsked() {
+        PeerId member = offers(1, Credits.MICROS, 1);
+        PeerId friend = offers(2, 0, 1);
+        offers.put(friend, offers.get(friend).with("lease", new Value.Bool(true)));
+        tenant.providerRecords()
+                .follow(() -> new Preference(ProviderOrder.ADMITTED_FIRST, member::equals, BalancePrice.START));
+        paymentObstacle = "this node was restored";
+
+        List<RankedOffer> listed = RankedOffer.of(tenant.offers(), ANY, tenant);
+        List<String> said = refusal(ANY).lines().toList();
+
+        assertEquals(
+                List.of("not admitted", "admitted, skipped since this node cannot pay yet"),
+                listed.stream().map(RankedOffer::reason).toList());
+        assertEquals(List.of(listed.get(0).offer().provider()), asked);
+        assertTrue(said.get(0).startsWith(ProviderRecords.id(friend) + ": "), said.get(0));
+        assertEquals(List.of(paymentObstacle), said.subList(1, said.size()));
+    }
 }

@@ -24,24 +24,37 @@ import java.util.stream.Stream;
  *
  * @param isOwn whether this node makes the offer to itself
  * @param reason for that place, for people
+ * @param lockObstacle why this node can make no lock now, if the offer is skipped for that; else an empty text
  */
-public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String reason) {
+public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String reason, String lockObstacle) {
     /**
      * The order in which a request asks. Offers that it cannot take come last, so that they change no rank. They are sorted by price,
      * so that the cheapest explains a lack of money.
      */
     public static List<RankedOffer> of(List<Offer> offers, Wish wish, ConsumerService tenant) {
         Wish bounded = Offer.bound(wish, offers, tenant.ownPrice());
+        // Just after a start the answer can take seconds, so it is asked for only if it matters.
+        String lockObstacle = offers.stream().anyMatch(offer -> needsLock(offer, bounded))
+                ? tenant.payment().obstacle()
+                : "";
         long payableMicros = largestPayableLock(offers, bounded, tenant);
         List<Offer> usable = new ArrayList<>();
         List<RankedOffer> skipped = new ArrayList<>();
         for (Offer offer : offers) {
-            obstacle(offer, bounded, payableMicros)
-                    .ifPresentOrElse(why -> skipped.add(skipped(offer, why, tenant)), () -> usable.add(offer));
+            if (!lockObstacle.isEmpty() && needsLock(offer, bounded)) {
+                skipped.add(skipped(offer, "this node cannot pay yet", lockObstacle, tenant));
+            } else {
+                obstacle(offer, bounded, payableMicros)
+                        .ifPresentOrElse(why -> skipped.add(skipped(offer, why, "", tenant)), () -> usable.add(offer));
+            }
         }
         skipped.sort(Comparator.comparingLong(each -> each.offer.microsFor(wish)));
         return Stream.concat(rank(usable, wish, tenant).stream(), skipped.stream())
                 .toList();
+    }
+
+    private static boolean needsLock(Offer offer, Wish wish) {
+        return offer.suits(wish) && offer.microsFor(wish) > 0;
     }
 
     /** By bisection, since each question to the wallet reads the whole ledger. */
@@ -74,12 +87,16 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
                 : Optional.empty();
     }
 
-    private static RankedOffer skipped(Offer offer, String why, ConsumerService tenant) {
+    private static RankedOffer skipped(Offer offer, String why, String lockObstacle, ConsumerService tenant) {
         Preference preference = tenant.providerRecords().preference();
         boolean isAdmitted = preference.isAdmitted().test(offer.provider());
         boolean isOwn = tenant.isOwn(offer);
         return new RankedOffer(
-                offer, isAdmitted, isOwn, standing(preference.order(), isAdmitted, isOwn) + "skipped since " + why);
+                offer,
+                isAdmitted,
+                isOwn,
+                standing(preference.order(), isAdmitted, isOwn) + "skipped since " + why,
+                lockObstacle);
     }
 
     /** Where the order leaves ties to the nearest provider, they keep the order of the list. */
@@ -110,7 +127,11 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
             Offer made = Objects.requireNonNull(rated.get(offer));
             boolean isOwn = tenant.isOwn(made);
             ranked.add(new RankedOffer(
-                    made, offer.isAdmitted(), isOwn, reason(tier, place, standing(order, offer.isAdmitted(), isOwn))));
+                    made,
+                    offer.isAdmitted(),
+                    isOwn,
+                    reason(tier, place, standing(order, offer.isAdmitted(), isOwn)),
+                    ""));
             before = offer;
         }
         return ranked;

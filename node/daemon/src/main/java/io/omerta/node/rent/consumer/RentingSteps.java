@@ -68,9 +68,8 @@ public final class RentingSteps {
     Rented take() throws IOException {
         List<Offer> offers = tenant.offers();
         Wish bounded = Offer.bound(wish, offers, tenant.ownPrice());
-        List<Offer> suiting = RankedOffer.of(offers, wish, tenant).stream()
-                .map(RankedOffer::offer)
-                .filter(offer -> offer.suits(bounded))
+        List<RankedOffer> suiting = RankedOffer.of(offers, wish, tenant).stream()
+                .filter(ranked -> ranked.offer().suits(bounded))
                 .toList();
         if (suiting.isEmpty()) {
             throw Offer.noneSuits(offers, wish, tenant.ownPrice());
@@ -117,14 +116,16 @@ public final class RentingSteps {
         return Credits.price(microsPerHour, Math.max(seconds, Offer.SECONDS_MIN));
     }
 
-    private Rented take(List<Offer> suiting, int number, Wish bounded) throws IOException {
+    private Rented take(List<RankedOffer> suiting, int number, Wish bounded) throws IOException {
         String last = "";
-        for (Offer offer : suiting) {
+        for (RankedOffer ranked : suiting) {
+            if (!ranked.lockObstacle().isEmpty()) {
+                // Skipped offers come last, so every free lease has been tried.
+                throw new RentException((last.isEmpty() ? "" : last + "\n") + ranked.lockObstacle());
+            }
+            Offer offer = ranked.offer();
             if (offer.microsFor(wish) > 0) {
-                if (precedesFreeLease(offer, suiting)
-                        && !ports.payment().obstacle().isEmpty()) {
-                    continue;
-                }
+                // Earlier offers may have taken minutes since the ranking.
                 requireLockable(ports.payment());
                 requireFunds(offer, last);
             }
@@ -178,11 +179,6 @@ public final class RentingSteps {
             }
         }
         throw new RentException("no VM is available; " + last);
-    }
-
-    /** A node that cannot lock yet, as after a restore, can still take a free lease that ranks lower. */
-    private boolean precedesFreeLease(Offer offer, List<Offer> ranked) {
-        return ranked.stream().skip(ranked.indexOf(offer) + 1L).anyMatch(later -> later.microsFor(wish) == 0);
     }
 
     /** Reserves a machine; gives why that came to nothing, or an empty text. */
