@@ -16,6 +16,8 @@ import picocli.CommandLine.Option;
 /** Lists jobs. */
 @Command(name = "list", description = "Show the jobs of the last 30 days.", sortOptions = false)
 final class SwarmListCommand implements Callable<Integer> {
+    private static final int COMMAND_COLUMNS = 60;
+
     private final Terminal terminal;
 
     @Mixin
@@ -48,11 +50,19 @@ final class SwarmListCommand implements Callable<Integer> {
                         job.path("machines").asText(),
                         job.path("credits").asText(job.path("credits_at_most").asText()),
                         job.path("since").asText().substring(0, 19),
-                        DeskClient.printable(job.path("command").asText()).replace('\n', ' ')));
+                        shortLine(job.path("command").asText())));
             }
             new TextTable(rows, List.of(false, false, true, true, true, true, true, false, false))
                     .print(terminal.out(), TextTable.widthColumns(terminal));
         }
         return CliExit.HELD.code();
+    }
+
+    /** A command can be a whole program, as a Dask worker's is. */
+    private static String shortLine(String command) {
+        String line = DeskClient.printable(command).strip().replaceAll("\\s+", " ");
+        return line.codePointCount(0, line.length()) <= COMMAND_COLUMNS
+                ? line
+                : line.substring(0, line.offsetByCodePoints(0, COMMAND_COLUMNS - 1)) + '…';
     }
 }

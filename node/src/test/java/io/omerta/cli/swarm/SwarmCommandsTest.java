@@ -5,6 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.node.ops.AdminSocket;
@@ -35,6 +37,7 @@ class SwarmCommandsTest {
     private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
     private Transcript said;
     private AdminSocket node;
+    private JsonNode answer;
 
     private int run(String line) {
         said = Transcript.ofFiles();
@@ -56,7 +59,7 @@ class SwarmCommandsTest {
         for (String name : List.of("0.out", "0.err", "0/a", "logs/0.1.out", "logs/1.2.out", "logs/1.10.out")) {
             write("results/" + name, name + "\n");
         }
-        JsonNode answer = new JsonMapper()
+        answer = new JsonMapper()
                 .readTree(
                         """
     {"done": {"id": "abc", "state": "ended", "tasks": 2, "results": "%s/results", "has_outputs": true, "settled": true,
@@ -161,6 +164,44 @@ class SwarmCommandsTest {
         write("job.yaml", "args_from: args\nout: got\nrun: \"" + script + "\"");
         assertEquals(2, run("swarm run -f ~/job.yaml"), said.err());
         assertEquals(warns, said.err().contains("appended to the last line"), said.err());
+    }
+
+    private void hasJobs(String... commands) {
+        ArrayNode jobs = ((ObjectNode) answer.path("done")).putArray("jobs");
+        for (String command : commands) {
+            jobs.addObject()
+                    .put("id", "job" + jobs.size())
+                    .put("since", "2027-01-03T11:00:00Z")
+                    .put("command", command);
+        }
+    }
+
+    @Test
+    void theListShowsEachCommandAsOneShortLine() {
+        hasJobs(
+                "python3 -c '\n\timport os\n\n" + "print(1)\n".repeat(99) + "'",
+                "x".repeat(60),
+                "\uD83D\uDE00".repeat(61));
+        assertEquals(0, run("swarm list"), said.err());
+        assertEquals(
+                List.of(
+                        "python3 -c ' import os print(1) print(1) print(1) print(1) …",
+                        "x".repeat(60),
+                        "\uD83D\uDE00".repeat(59) + "…"),
+                said.out()
+                        .lines()
+                        .skip(1)
+                        .map(line -> line.replaceFirst(".*:00  ", ""))
+                        .toList());
+    }
+
+    @Test
+    void theListAsJsonHasWholeCommands() throws IOException {
+        String script = "print(1)\n".repeat(99);
+        hasJobs(script);
+        assertEquals(0, run("swarm list --json"), said.err());
+        assertEquals(
+                script, new JsonMapper().readTree(said.out()).at("/0/command").asText());
     }
 
     @Test
