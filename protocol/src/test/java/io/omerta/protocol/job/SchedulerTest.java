@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.job.JobSettings.Option;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Set;
@@ -54,6 +55,20 @@ class SchedulerTest {
         host.run();
         assertEquals(12, count(TaskResult.Kind.SETUP_FAILED));
         assertEquals(ProviderRecord.NONE, a.record);
+    }
+
+    @Test
+    void aProviderWhoseVmsNeverStartIsAskedEveryEightMinutesForAsLongAsThePoolLasts() {
+        host.options.remove(Option.REROUTE);
+        host.tickMillis = JobSettings.TICK_MILLIS;
+        a.failsBoot = true;
+        a.bootMillis = 1_000;
+        List<Integer> rentalsByHour = new ArrayList<>();
+        IntStream.rangeClosed(1, 3).forEach(hour -> host.after(hour * 60 * MINUTE, () -> rentalsByHour.add(a.rentals)));
+        host.after(181 * MINUTE, () -> a.failsBoot = false);
+        host.run();
+        assertEquals(List.of(12, 19, 27), rentalsByHour);
+        assertEquals(12, host.right());
     }
 
     @Test
