@@ -14,7 +14,8 @@ final class Pending {
         for (HeardLock heard : records.locks.values()) {
             Standing standing = heard.afterHour;
             boolean isSettled = standing.counts && standing.paidMicros == standing.capMicros;
-            if (isSettled || heard.sinceSeconds > now || heard.isDoubted || !books.isUncontested(heard.id)) {
+            boolean awaitsJury = heard.isDoubted && !standing.quiet;
+            if (isSettled || heard.sinceSeconds > now || awaitsJury || !books.isUncontested(heard.id)) {
                 continue;
             }
             MoneyLock lock = heard.known();
@@ -25,6 +26,11 @@ final class Pending {
                     paid = Math.max(paid, claim.worthMicros());
                     cap = claim.isLast() ? Math.min(cap, claim.worthMicros()) : cap;
                 }
+            }
+            // The hour after the deadline begins anew with each return, so others may have released the remainder long
+            // ago.
+            if (!standing.over && records.settledSeconds >= lock.deadlineSeconds()) {
+                cap = Math.min(cap, Math.max(paid, Verdict.mostClaimed(records.terms, heard, now)));
             }
             add(pending, lock.account(), (standing.quiet ? standing.capMicros : lock.amountMicros()) - cap);
             add(pending, lock.provider(), paid - (standing.counts ? standing.paidMicros : 0));

@@ -35,6 +35,28 @@ class PendingTest {
     }
 
     @Test
+    void theRemainderOfAnUnclosedLockIsPendingInTheHourAfterItsDeadline() {
+        books.hear(new Claim(id(1), CREDIT, false), 0);
+        books.advance(lock.deadlineSeconds() - 1);
+        assertEquals(Map.of(), books.pendingMicros());
+        books.advance(lock.deadlineSeconds());
+        assertEquals(Map.of(OWNER, 63 * CREDIT), books.pendingMicros());
+        long before = books.own().freeMicros(OWNER);
+        books.advance(lock.deadlineSeconds() + HOUR);
+        assertEquals(before + 63 * CREDIT, books.own().freeMicros(OWNER));
+        assertEquals(Map.of(), books.pendingMicros());
+    }
+
+    @Test
+    void theClaimsOnADoubtedLockArePendingOnceTheJuryHasConfirmedIt() {
+        books.doubt(id(1));
+        books.hear(new Claim(id(1), CREDIT, false), 0);
+        assertEquals(Map.of(), books.pendingMicros());
+        books.adopt(id(1), new Word(0, 64 * CREDIT));
+        assertEquals(Map.of(PROVIDER, CREDIT), books.pendingMicros());
+    }
+
+    @Test
     void aLateClaimBecomesUnassignedWhenItsLockExpires() {
         books.hear(new Claim(id(1), CREDIT, false), 4 * HOUR);
         books.advance(5 * HOUR);
