@@ -124,12 +124,15 @@ final class NodeRestore {
         new NodeMoney(node).requireActing();
         awaitNeighbours();
         boolean isAsking = look(RestoredAccount::isAsking).orElse(false);
-        answer.put("confirmed", isAsking);
-        if (!isAsking) {
+        boolean waits = isAsking || look(RestoredAccount::isLastLockInDoubt).orElse(false);
+        answer.put("confirmed", waits);
+        if (!waits) {
             answer.put("note", "this node waits for no peer's answer, so there is nothing to confirm");
             return;
         }
-        answer.put("not_heard_from", RestoreText.list(silent(), node.names()::text));
+        if (isAsking) {
+            answer.put("not_heard_from", RestoreText.list(silent(), node.names()::text));
+        }
         if (!node.peer().command(Recovery.confirmation())) {
             throw new NodeRefusedException("the node is too busy to take a command; try again in a moment");
         }

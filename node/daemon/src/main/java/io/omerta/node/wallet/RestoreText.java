@@ -24,6 +24,14 @@ public final class RestoreText {
                     + ". The last payment that it knows of: " + lastPayment(account, names)
                     + ". If there was a later one, paying now is a double spend, which can block the account for good. Wait until"
                     + " they have been online, or accept the risk with \"omerta node restore --confirm\"");
+        } else if (account.isLastLockInDoubt()) {
+            return Optional.of(
+                    "this node was restored, and cannot tell which of several payments in one second was its last."
+                            + " A peer reports " + lastPayment(account, names) + ", but its trusted peers name another."
+                            + " If they have missed that one, paying now is a double spend, which can block the account for good."
+                            + " Run \"omerta node trust PEER=" + Amount.text(MoneySetup.INTRODUCED_MICROS)
+                            + "\" for members that were online at that time, and stay online with them for a day."
+                            + " If this message stays, accept the risk with \"omerta node restore --confirm\"");
         } else if (account.lacksOwnLock()) {
             return Optional.of("this node was restored, and its ledger still lacks its last payment: "
                     + lastPayment(account, names)

@@ -114,12 +114,10 @@ public final class Ledger implements LedgerView {
         return pruned.contains(lock);
     }
 
-    /** Remembers locks that the ledger never had, and that its jury has shown to be superseded. */
+    /** Remembers locks that the ledger never had, as if it had pruned them. */
     void notePruned(List<Hash> locks) {
-        if (!locks.isEmpty()) {
-            locks.forEach(pruned::add);
-            journal.append(new LedgerEntry.Pruned(clock.seconds(), locks));
-        }
+        locks.forEach(pruned::add);
+        journal.append(new LedgerEntry.Pruned(clock.seconds(), locks));
     }
 
     // ---- Statements

@@ -11,7 +11,6 @@ import io.omerta.protocol.wire.Hash;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,9 +43,10 @@ final class MissingLocks {
         this.books = ledger.books();
     }
 
-    /** Notes a genuine lock of the own account, unless the ledger has it or one that is known to be later. */
+    /** Notes a genuine lock of the own account, if the ledger lacks it or it may link such a lock to the ledger's last one. */
     void add(Statement signed) {
-        if (isLacking(signed.lock()) && locks.putIfAbsent(signed.lockId(), signed) == null) {
+        MoneyLock own = signed.lock();
+        if ((isLacking(own) || sharesLastSecond(own)) && locks.putIfAbsent(own.id(), signed) == null) {
             journal.append(entry(signed));
             if (locks.size() > LOCKS_MAX) {
                 locks.remove(Collections.min(locks.values(), BY_START).lockId());
@@ -94,20 +94,32 @@ final class MissingLocks {
     }
 
     /**
-     * The jury names the ledger's last lock as the account's. An expired lock of the same second, whose links everybody has forgotten,
-     * is then an earlier one. Any other lacking lock proves the jury wrong.
+     * Whether all that the ledger lacks are expired locks from the second of its last one, without a link to that. Nothing then shows
+     * which is later. A jury cannot settle it against them, since it may have seen only the first locks of that second.
      */
-    void confirmLast(MoneyLock last) {
-        List<MoneyLock> lacking = all().filter(this::isLacking).toList();
-        if (lacking.stream().allMatch(own -> isUnordered(own, last))) {
-            ledger.notePruned(lacking.stream().map(MoneyLock::id).toList());
-        }
+    boolean areUnordered() {
+        return newest().isPresent() && lacking().allMatch(this::isUnordered);
     }
 
-    private boolean isUnordered(MoneyLock own, MoneyLock last) {
-        return own.startSeconds() == last.startSeconds()
-                && !Objects.equals(own.before(), last.id())
-                && own.keptUntilSeconds() < clock.seconds();
+    private boolean isUnordered(MoneyLock own) {
+        return sharesLastSecond(own)
+                && own.keptUntilSeconds() < clock.seconds()
+                && (own.before() == null || !books.isKnown(own.before()));
+    }
+
+    private boolean sharesLastSecond(MoneyLock own) {
+        return books.lastLock(own.account())
+                .filter(last -> last.startSeconds() == own.startSeconds())
+                .isPresent();
+    }
+
+    /** The owner takes the ledger's last lock for the account's. */
+    void dismiss() {
+        ledger.notePruned(lacking().map(MoneyLock::id).toList());
+    }
+
+    private Stream<MoneyLock> lacking() {
+        return all().filter(this::isLacking);
     }
 
     void clear() {

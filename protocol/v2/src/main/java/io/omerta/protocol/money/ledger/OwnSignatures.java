@@ -113,8 +113,7 @@ public final class OwnSignatures {
                 && statement.isLock()
                 && statement.lock().account().equals(self)
                 && ledger.held(statement.lockId()) == null
-                // Only the answers after a restore make the node wait for its jury over a lock from the second of its
-                // last one.
+                // Only a peer's answer can put the last lock in doubt with an expired one of its second.
                 && (restore.lacksOwnLock() || !pending.isPruned(statement.lock()))
                 && statement.isGenuine(statement.lock())) {
             noteForgotten(statement);
@@ -153,7 +152,7 @@ public final class OwnSignatures {
         witness.recall(signed);
         boolean isOwn = signed.lock().account().equals(self);
         // A backup may be from the middle of several locks of one second.
-        if (isOwn && (restore.isAsking() || !pending.isPruned(signed.lock()))) {
+        if (isOwn && (restore.isAsking() || restore.isConfirmedByOwner() || !pending.isPruned(signed.lock()))) {
             recallOwn(signed);
         }
         return isOwn;

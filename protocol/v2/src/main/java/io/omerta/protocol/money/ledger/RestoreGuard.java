@@ -19,6 +19,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node may sign after it was restored from a backup or from its keys. It has forgotten some of its statements, and a second
@@ -52,6 +53,9 @@ public final class RestoreGuard {
     private boolean isAsking;
     private boolean isConfirmedByOwner;
     private boolean hasTwin;
+
+    /** The account's last lock by the latest finding. A restart asks again. */
+    private @Nullable Hash juryLast;
 
     private final Ledger ledger;
     private final Journal journal;
@@ -113,9 +117,18 @@ public final class RestoreGuard {
         return answered.size();
     }
 
-    /** Whether it knows a later lock of its own than its ledger has. The owner cannot override that. */
+    /** Whether it knows a lock of its own that may be later than its ledger's. The owner can override only {@link #isLastLockInDoubt}. */
     public boolean lacksOwnLock() {
         return missing.newest().isPresent();
+    }
+
+    /** Whether it waits only because of locks that may as well be earlier than its ledger's last one, as its jury says they are. */
+    public boolean isLastLockInDoubt() {
+        return !isAsking
+                && missing.areUnordered()
+                && books.lastLock(self)
+                        .filter(last -> last.id().equals(juryLast))
+                        .isPresent();
     }
 
     /** Whether the owner has let it sign without all answers. */
@@ -229,18 +242,20 @@ public final class RestoreGuard {
         }
     }
 
-    /** The owner accepts that a silent peer may hold a later lock. */
+    /** The owner accepts that a silent peer may hold a later lock, or else that a reported one may be later. Each risk takes a call. */
     public void confirm() {
         if (isAsking) {
             noteGap();
             record(new SignatureEntry.Released(clock.seconds(), true));
+        } else if (isLastLockInDoubt()) {
+            missing.dismiss();
         }
     }
 
-    /** The jury has named an account's last lock. */
+    /** The jury has found an account's last lock. */
     public void foundLast(PeerId account, Hash id) {
         if (account.equals(self)) {
-            books.lastLock(self).filter(last -> last.id().equals(id)).ifPresent(missing::confirmLast);
+            juryLast = id;
         }
     }
 
@@ -254,10 +269,10 @@ public final class RestoreGuard {
     /** Notes a genuine lock of this account that the node does not hold; false if the ledger has merely pruned it. */
     boolean noteLock(Statement signed) {
         MoneyLock lock = signed.lock();
+        missing.add(signed);
         if (missing.precedesLedger(lock) && lock.keptUntilSeconds() < clock.seconds()) {
             return false;
         }
-        missing.add(signed);
         expect(Stream.concat(Stream.of(lock.provider()), lock.witnesses().stream()));
         return true;
     }

@@ -68,6 +68,10 @@ public final class RestoredAccount {
         return guard.lacksOwnLock();
     }
 
+    public boolean isLastLockInDoubt() {
+        return guard.isLastLockInDoubt();
+    }
+
     public boolean isConfirmedByOwner() {
         return guard.isConfirmedByOwner();
     }

@@ -5,10 +5,13 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.node.MoneyMesh.Node;
+import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -105,26 +108,70 @@ class RestoredBatchTest {
 
     @ParameterizedTest
     @ValueSource(ints = {0, 1, 3})
-    void aPeerThatNamesAnEarlierLockOfTheBatchBlocksOnlyUntilTheJuryAnswers(int locksInBackup) {
+    void aPeerThatNamesAnEarlierLockOfTheBatchBlocksUntilTheOwnerConfirms(int locksInBackup) {
         Batch batch = new Batch(locksInBackup);
+        batch.restore(List.of(batch.locks.get(3), batch.locks.get(5)));
+        batch.mesh.runMinutes(48 * 60);
+        batch.node.restartFromCheckpoint();
+        batch.mesh.runMinutes(90);
+        assertTrue(batch.account().isLastLockInDoubt());
+        assertFalse(batch.account().maySign());
 
-        batch.restore(List.of(batch.locks.get(1), batch.locks.get(3), batch.locks.get(5)));
+        batch.account().confirm();
+
+        assertTrue(batch.account().maySign());
+        batch.assertContinuesAfterTheLastLock();
+    }
+
+    @Test
+    void aJuryThatHasSeenOnlyTheStartOfTheBatchDoesNotLetTheNodeSign() {
+        Batch batch = new Batch(2);
+        for (Node juror : batch.mesh.nodes.subList(1, 3)) {
+            juror.falseBalances = ValueList.of(Struct.of(
+                    MoneyForms.BALANCE.shape(), batch.mesh.peer(0), batch.ids.get(1), new Value.Int(90_000_000)));
+        }
+
+        batch.restore(List.of(batch.locks.get(5)));
+        batch.mesh.runMinutes(48 * 60);
+
+        assertTrue(batch.account().isLastLockInDoubt());
+        assertFalse(batch.account().maySign());
+    }
+
+    @Test
+    void confirmationsBeforeTheJuryHasAnsweredDismissNoLock() {
+        Batch batch = new Batch(2);
+        batch.start();
+        batch.account().confirm();
+        batch.account().recall(batch.locks.get(5));
+        batch.account().confirm();
 
         assertFalse(batch.account().maySign());
         batch.assertContinuesAfterTheLastLock();
     }
 
     @Test
-    void aLinkedLockOutweighsAJuryThatNamesTheBackupsLastLock() {
+    void theOwnerCannotOverrideALockThatIsLinkedToTheBackupsLast() {
         Batch batch = new Batch(2);
-        Hash backedUp =
-                batch.mesh.id(batch.mesh.reader.parse(batch.locks.get(1)).orElseThrow());
         batch.restore(batch.locks.subList(2, 6));
+        batch.node.money.signatures().restore().foundLast(batch.mesh.peer(0), batch.ids.get(1));
 
-        batch.node.money.signatures().restore().foundLast(batch.mesh.peer(0), backedUp);
+        batch.account().confirm();
 
         assertFalse(batch.account().maySign());
         batch.assertContinuesAfterTheLastLock();
+    }
+
+    @Test
+    void linksThatLeadToTheLedgersLastLockRaiseNoDoubt() {
+        Batch batch = new Batch(0);
+        batch.restore(List.of(batch.locks.get(5)));
+        batch.assertContinuesAfterTheLastLock();
+        batch.backup = batch.node.money.checkpoint();
+
+        batch.restore(batch.locks);
+
+        assertTrue(batch.account().maySign());
     }
 
     /** Six expired locks of one second, and a backup with the first ones. */
@@ -132,6 +179,7 @@ class RestoredBatchTest {
         final MoneyMesh mesh = MoneyMesh.ofLiveNodes(1, 3, 3, 1).listed();
         final Node node = mesh.nodes.get(0);
         final List<byte[]> locks = new ArrayList<>();
+        final List<Hash> ids = new ArrayList<>();
         List<byte[]> backup = List.of();
         Hash last;
 
@@ -141,6 +189,7 @@ class RestoredBatchTest {
                 Struct lock = node.lock(last, 1, 1_000, 25);
                 node.hear(lock);
                 last = mesh.id(lock);
+                ids.add(last);
                 locks.add(StatementReader.encode(lock));
                 backup = locks.size() == locksInBackup ? List.copyOf(node.journal) : backup;
             }
@@ -151,11 +200,15 @@ class RestoredBatchTest {
             return RestoredAccount.of(node.money);
         }
 
-        void restore(List<byte[]> answer) {
+        void start() {
             node.journal = new ArrayList<>(backup);
             node.start();
             node.journal.addAll(RestoredAccount.journal(mesh.nowMillis, mesh.nowMillis, false, List.of(mesh.peer(1))));
             node.start();
+        }
+
+        void restore(List<byte[]> answer) {
+            start();
             answer.forEach(account()::recall);
             account().answered(mesh.peer(1));
             account().conclude();
