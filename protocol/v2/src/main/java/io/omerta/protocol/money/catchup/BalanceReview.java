@@ -165,7 +165,8 @@ final class BalanceReview {
                 ? books.own().freeAfterMicros(found.last())
                 : Math.max(0, books.own().freeMicros(account));
         long excess = Math.min(found.freeMicros(), BALANCE_MAX) - ours;
-        long micros = excess < 0 ? deduction(account, doubt, excess) : addition(Math.max(0, excess - pendingMicros));
+        long micros =
+                excess < 0 ? deduction(account, doubt, excess) : addition(account, Math.max(0, excess - pendingMicros));
         boolean mayBeLag = micros < 0 && hasNoSignOfError(account);
         if (mayBeLag && restsOnLaggingJurors(doubt, vote)) {
             micros = 0;
@@ -199,8 +200,12 @@ final class BalanceReview {
     }
 
     /** A complete ledger never exceeds the money supply: after a double spend in a partition, each side has paid somebody else. */
-    private long addition(long micros) {
-        if (micros == 0 || isIncomplete() || (ledger.absences().hasGap() && doubts.lackLocks())) {
+    private long addition(PeerId account, long micros) {
+        // An opening's window can pass while the node is offline. The payees of this account's uncovered locks may then
+        // have been
+        // corrected first, and have their money twice until those locks are confirmed.
+        boolean isUnrepaired = freshness.needsRepair() && !freshness.isCurrent(account);
+        if (micros == 0 || isIncomplete() || isUnrepaired || (ledger.absences().hasGap() && doubts.lackLocks())) {
             return micros;
         }
         return micros > books.unassignedMicros() ? 0 : micros;

@@ -22,6 +22,12 @@ class LedgerFuzzerIT {
         new LedgerFuzzer().accept(seed);
     }
 
+    /** A node restarts just after an opening, and lowers a payee's balance before it has raised the payer's. */
+    @Test
+    void theMoneySupplyDoesNotBlockARepair() {
+        new LedgerFuzzer().accept(750865);
+    }
+
     @Test
     void aRemovedRuleIsNoticed() {
         FuzzedNetwork network = new FuzzedNetwork(1);
