@@ -92,6 +92,11 @@ public final class RestoreGuard {
         return restoredSeconds != NEVER;
     }
 
+    /** When the node was last restored; long ago if it never was. */
+    public long restoredSeconds() {
+        return restoredSeconds;
+    }
+
     /** An unknown block of this identity up to this time is from before the restore; a later one is from a second node. */
     public long formerMillis() {
         return formerMillis;

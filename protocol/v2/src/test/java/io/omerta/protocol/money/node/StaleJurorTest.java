@@ -1,9 +1,11 @@
 package io.omerta.protocol.money.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.EntryCodec;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -53,6 +55,37 @@ class StaleJurorTest {
                             .filter(error -> error.startsWith("node 1"))
                             .toList());
         }
+        assertEquals(List.of(), payments.errors());
+    }
+
+    /** The other founder was alone meanwhile, so it counts as offline and would follow its only juror. */
+    @ParameterizedTest
+    @CsvSource({"0, 0", "0, 1", "1, 0", "1, 1"})
+    void aJurorThatHasLostItsDiskSetsNoLedgerBack(int graceDays, int lost) {
+        MoneyMesh mesh = MoneyMesh.ofLiveNodes(6, 2, 2, graceDays).listed();
+        HonestPayments payments = new HonestPayments(mesh);
+        MoneyMesh.Node juror = mesh.nodes.get(lost);
+        mesh.runMinutes(5);
+        payments.pay(0, 1, 20_000_000, graceDays);
+        mesh.runMinutes(200);
+        payments.abandon(payments.lock(1, 0, 1_000, graceDays));
+        mesh.runMinutes(30);
+        juror.isAsleep = true;
+        mesh.runMinutes(80 * 60);
+
+        juror.isAsleep = false;
+        juror.journal = new ArrayList<>();
+        juror.start();
+        juror.journal.addAll(
+                RestoredAccount.journal(mesh.nowMillis, mesh.nowMillis, false, List.of(mesh.peer(1 - lost))));
+        juror.start();
+        RestoredAccount account = RestoredAccount.of(juror.money);
+        mesh.nodes.get(1 - lost).money.signedBy(mesh.peer(lost)).forEach(account::recall);
+        account.answered(mesh.peer(1 - lost));
+        account.conclude();
+        mesh.runMinutes(12 * 60);
+
+        assertTrue(account.maySign());
         assertEquals(List.of(), payments.errors());
     }
 }
