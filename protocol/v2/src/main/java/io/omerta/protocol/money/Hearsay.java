@@ -2,6 +2,7 @@ package io.omerta.protocol.money;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.function.ToLongFunction;
 
@@ -14,6 +15,19 @@ import java.util.function.ToLongFunction;
  */
 public record Hearsay(
         Map<PeerId, ? extends Map<Hash, Word>> words, ToLongFunction<PeerId> beliefMicros, long stakeMicros) {
+    /** The same words, limited so that none returns what a ledger has paid or pays what it has returned. */
+    public Hearsay within(Settled own) {
+        Map<PeerId, Map<Hash, Word>> limited = new LinkedHashMap<>();
+        words.forEach((peer, said) -> {
+            Map<Hash, Word> copy = new LinkedHashMap<>(said);
+            copy.replaceAll((lock, word) -> new Word(
+                    Math.min(word.paidMicros(), own.capMicros(lock)),
+                    Math.max(word.capMicros(), own.paidMicros(lock))));
+            limited.put(peer, copy);
+        });
+        return new Hearsay(limited, beliefMicros, stakeMicros);
+    }
+
     /** The weight of some voices with one more. */
     long withMicros(long weightMicros, PeerId name) {
         return weightMicros + Math.min(beliefMicros.applyAsLong(name), Long.MAX_VALUE - weightMicros);

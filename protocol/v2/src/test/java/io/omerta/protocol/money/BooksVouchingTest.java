@@ -141,6 +141,19 @@ class BooksVouchingTest {
     }
 
     @Test
+    void limitedWordsNeitherReturnWhatIsPaidHereNorPayWhatIsReturned() {
+        fixture.hear(lock(1, OWNER, null, 0));
+        books.hear(new Claim(id(1), 5 * CREDIT, true), 0);
+        books.advance(HOUR);
+        Hearsay lie = new Hearsay(Map.of(OTHER, Map.of(id(1), new Word(10 * CREDIT, 0))), name -> 100 * CREDIT, 1);
+
+        Settled told = books.with(lie.within(books.own()));
+
+        assertEquals(95 * CREDIT - STAMP, told.freeMicros(OWNER));
+        assertEquals(5 * CREDIT, told.freeMicros(PROVIDER));
+    }
+
+    @Test
     void whatIsQuietHereNobodyTalksAway() {
         fixture.hear(lock(1, RICH, null, 0));
         books.advance(HOUR);

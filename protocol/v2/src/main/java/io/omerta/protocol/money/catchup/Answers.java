@@ -48,7 +48,9 @@ public final class Answers implements JuryAnswers {
 
     @Override
     public Settled balances(long stakeMicros) {
-        return words.isEmpty() ? books.own() : books.with(new Hearsay(words, trust::limitMicros, stakeMicros));
+        return words.isEmpty()
+                ? books.own()
+                : books.with(new Hearsay(words, trust::limitMicros, stakeMicros).within(books.own()));
     }
 
     /** Takes the amounts that a peer reports, if it is trusted. */

@@ -28,6 +28,12 @@ class LedgerFuzzerIT {
         new LedgerFuzzer().accept(750865);
     }
 
+    /** A trusted juror says that a lock has paid nothing, which would leave its payer enough for the next. */
+    @Test
+    void aProviderPrefersItsLedgerToAnEarlierLie() {
+        new LedgerFuzzer().accept(760106);
+    }
+
     @Test
     void aRemovedRuleIsNoticed() {
         FuzzedNetwork network = new FuzzedNetwork(1);
