@@ -35,6 +35,15 @@ final class BalanceReview {
      */
     record Result(boolean asksAgain, List<Hash> lacked) {}
 
+    /**
+     * What the ledger has yet to add to an account.
+     *
+     * @param pendingMicros what it is about to add by itself, and the jury may have added already
+     * @param uncoveredMicros the part of it that the jury has added, and that waits here for the payer's correction
+     * @param isAwaited whether a lock to the account waits outside the ledger, which may bring any amount
+     */
+    private record Income(long pendingMicros, long uncoveredMicros, boolean isAwaited) {}
+
     final OwnDeductions deductions = new OwnDeductions();
 
     private final Ledger ledger;
@@ -88,6 +97,7 @@ final class BalanceReview {
                 books.terms().grantsMicros().containsKey(self),
                 ledger.absences().hasGap());
         Map<PeerId, Long> pending = books.pendingMicros();
+        Map<PeerId, Long> uncovered = doubts.uncoveredPayMicros();
         Set<PeerId> awaited = ledger.waiting().providers();
         boolean asksAgain = false;
         List<Hash> lacked = new ArrayList<>();
@@ -103,8 +113,9 @@ final class BalanceReview {
             // Once the node has taken a side in a double spend, no other last lock changes the account.
             boolean isAgreed = disputes.hasTakenSide(account);
             if (found != null && isComparable(account, found.last())) {
-                isAgreed = compare(
-                        account, doubt, vote, found, pending.getOrDefault(account, 0L), awaited.contains(account));
+                Income income = new Income(
+                        pending.getOrDefault(account, 0L), uncovered.getOrDefault(account, 0L), awaited.contains(account));
+                isAgreed = compare(account, doubt, vote, found, income);
                 doubt.isUnsettled = !isAgreed;
             } else if (found != null && !isAgreed && openings.needs(account, found.last())) {
                 doubt.lacked = found.last();
@@ -155,23 +166,24 @@ final class BalanceReview {
     /**
      * Corrects a balance if that is due.
      *
-     * @param pendingMicros what the ledger is about to add by itself, and the jury may have added already
-     * @param isAwaited whether a lock to the account waits outside the ledger, which may bring any amount
      * @return whether the balance now agrees with the jury's
      */
-    private boolean compare(
-            PeerId account, Doubt doubt, BalanceVote vote, Balance found, long pendingMicros, boolean isAwaited) {
-        long ours = lacksOnlyMoney(account, found.last())
+    private boolean compare(PeerId account, Doubt doubt, BalanceVote vote, Balance found, Income income) {
+        doubt.uncovered = lacksOnlyMoney(account, found.last()) ? found.last() : null;
+        long ours = doubt.uncovered != null
                 ? books.own().freeAfterMicros(found.last())
                 : Math.max(0, books.own().freeMicros(account));
         long excess = Math.min(found.freeMicros(), BALANCE_MAX) - ours;
-        long micros =
-                excess < 0 ? deduction(account, doubt, excess) : addition(account, Math.max(0, excess - pendingMicros));
+        // Money that a payee would get twice must leave it first, or the supply would bar its payer's correction for good.
+        long surplus = Math.min(Math.max(0, ours), income.uncoveredMicros() - excess);
+        long micros = surplus > 0
+                ? deduction(account, doubt, -surplus)
+                : addition(Math.max(0, excess - income.pendingMicros()));
         boolean mayBeLag = micros < 0 && hasNoSignOfError(account);
         if (mayBeLag && restsOnLaggingJurors(doubt, vote)) {
             micros = 0;
         }
-        boolean mayCountTwice = micros > 0 && (isAwaited || micros > books.unassignedMicros());
+        boolean mayCountTwice = micros > 0 && (income.isAwaited() || micros > books.unassignedMicros());
         long wait = Difference.waitSeconds(micros, isIncomplete() && !mayBeLag, doubt.isWatched(), mayCountTwice);
         if (doubt.difference.observe(micros, wait, clock.seconds())) {
             correct(new CatchUpEntry.Corrected(clock.seconds(), account, micros));
@@ -200,12 +212,8 @@ final class BalanceReview {
     }
 
     /** A complete ledger never exceeds the money supply: after a double spend in a partition, each side has paid somebody else. */
-    private long addition(PeerId account, long micros) {
-        // An opening's window can pass while the node is offline. The payees of this account's uncovered locks may then
-        // have been
-        // corrected first, and have their money twice until those locks are confirmed.
-        boolean isUnrepaired = freshness.needsRepair() && !freshness.isCurrent(account);
-        if (micros == 0 || isIncomplete() || isUnrepaired || (ledger.absences().hasGap() && doubts.lackLocks())) {
+    private long addition(long micros) {
+        if (micros == 0 || isIncomplete() || (ledger.absences().hasGap() && doubts.lackLocks())) {
             return micros;
         }
         return micros > books.unassignedMicros() ? 0 : micros;

@@ -29,6 +29,10 @@ final class Doubt {
     @Nullable
     Hash outdated;
 
+    /** A lock that the jury names as the last, and that lacks only money in the ledger. */
+    @Nullable
+    Hash uncovered;
+
     /** Whether the account was opened or found to differ, and the jury has not agreed since. */
     boolean isUnsettled;
 

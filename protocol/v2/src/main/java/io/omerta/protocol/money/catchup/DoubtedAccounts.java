@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.catchup;
 
+import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
@@ -73,6 +74,20 @@ final class DoubtedAccounts {
     /** Whether the jury has named any last lock that the ledger lacks. */
     boolean lackLocks() {
         return doubts.values().stream().anyMatch(doubt -> doubt.lacked != null);
+    }
+
+    /** By provider, what the locks pay that the jury has confirmed and the ledger finds uncovered. */
+    Map<PeerId, Long> uncoveredPayMicros() {
+        Books books = ledger.books();
+        Map<PeerId, Long> pay = new LinkedHashMap<>();
+        doubts.values().stream()
+                .flatMap(doubt -> Optional.ofNullable(doubt.uncovered).flatMap(books::lock).stream())
+                .flatMap(last -> books.line(last).takeWhile(lock -> !books.own().counts(lock.id())))
+                .forEach(lock -> pay.merge(
+                        lock.provider(),
+                        books.own().paidMicros(lock.id()),
+                        (one, other) -> Math.min(MoneyTerms.AMOUNT_MAX, one + other)));
+        return pay;
     }
 
     boolean isUnknown(PeerId account) {
