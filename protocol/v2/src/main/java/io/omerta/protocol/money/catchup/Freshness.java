@@ -78,9 +78,9 @@ final class Freshness {
         long grace = Grace.leastSeconds(books.terms(), seconds);
         if (absentSeconds > grace + MoneyTerms.DAY && !isFounding && !journal.isReplaying()) {
             returnedSeconds = seconds;
-            long patience = PATIENCE_SECONDS * (wasRestored() ? 4 : 1);
-            // Without a grace period every weekend would silence all jurors, so only a restore counts.
-            record(grace > 0 ? seconds + patience : Math.max(0, restore.restoredSeconds() + patience));
+            // Without a grace period every weekend would silence all jurors, so only the first return after a restore does.
+            boolean waits = grace > 0 || seconds - absentSeconds <= restore.restoredSeconds();
+            record(waits ? seconds + PATIENCE_SECONDS * (wasRestored() ? 4 : 1) : staleUntilSeconds);
         }
         isFirstSpan = false;
     }

@@ -7,6 +7,7 @@ import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.EntryCodec;
 import java.util.ArrayList;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -86,6 +87,33 @@ class StaleJurorTest {
         mesh.runMinutes(12 * 60);
 
         assertTrue(account.maySign());
+        assertEquals(List.of(), payments.errors());
+    }
+
+    @Test
+    void withoutGraceALaterWeekendDoesNotSilenceARestoredNode() {
+        MoneyMesh mesh = MoneyMesh.ofLiveNodes(6, 3, 1, 0).listed();
+        HonestPayments payments = new HonestPayments(mesh);
+        MoneyMesh.Node founder = mesh.nodes.get(0);
+        mesh.runMinutes(5);
+        payments.pay(0, 2, 20_000_000, 0);
+        mesh.runMinutes(200);
+        founder.journal.addAll(RestoredAccount.journal(mesh.nowMillis, mesh.nowMillis, false, List.of(mesh.peer(1))));
+        founder.start();
+        RestoredAccount.of(founder.money).confirm();
+        mesh.runMinutes(24 * 60);
+        mesh.nodes.get(2).isAsleep = true;
+        payments.pay(0, 2, 3_000_000, 0);
+        mesh.runMinutes(200);
+        mesh.nodes.forEach(node -> node.isAsleep = true);
+        mesh.runMinutes(60 * 60);
+
+        founder.isAsleep = false;
+        mesh.nodes.get(2).isAsleep = false;
+        mesh.runMinutes(8 * 60);
+        mesh.nodes.get(1).isAsleep = false;
+        mesh.runMinutes(48 * 60);
+
         assertEquals(List.of(), payments.errors());
     }
 }
