@@ -64,7 +64,7 @@ final class NodeRestoreCommand implements Callable<Integer> {
     @Option(
             names = "--confirm",
             description =
-                    "Let the running, restored node pay although some peers have not answered. If one of them holds a later payment, the next one is a double spend.")
+                    "Let the running, restored node pay although some peers have not answered, or its last payment is in doubt. If there was a later payment, the next one is a double spend.")
     private boolean confirms;
 
     NodeRestoreCommand(Terminal terminal) {

@@ -28,7 +28,7 @@ public final class RestoreText {
             return Optional.of(
                     "this node was restored, and cannot tell which of several payments in one second was its last."
                             + " A peer reports " + lastPayment(account, names) + ", but its trusted peers name another."
-                            + " If they have missed that one, paying now is a double spend, which can block the account for good."
+                            + " If they have missed the reported payment, paying now is a double spend, which can block the account for good."
                             + " Run \"omerta node trust PEER=" + Amount.text(MoneySetup.INTRODUCED_MICROS)
                             + "\" for members that were online at that time, and stay online with them for a day."
                             + " If this message stays, accept the risk with \"omerta node restore --confirm\"");

@@ -122,7 +122,7 @@ final class BalanceReview {
                 lacked.add(found.last());
             }
             if (found != null) {
-                openings.found(account, found.last());
+                openings.found(account, found.last(), doubt);
                 freshness.setAhead(account, !doubt.isUnsettled && openings.isFarBehind(account, found.last()));
             }
             asksAgain |= conclude(account, doubt, isAgreed);

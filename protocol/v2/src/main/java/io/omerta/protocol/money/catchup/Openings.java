@@ -47,8 +47,8 @@ public final class Openings {
     }
 
     /** The jury has found an account's last lock. A restored node may wait for that. */
-    void found(PeerId account, Hash last) {
-        restore.foundLast(account, last);
+    void found(PeerId account, Hash last, Doubt doubt) {
+        restore.foundLast(account, last, doubt.answers.values().stream().map(Balance::last));
     }
 
     /** Whether the ledger needs a lock that the jury names as an account's last. */

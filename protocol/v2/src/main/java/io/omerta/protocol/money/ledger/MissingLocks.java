@@ -118,6 +118,11 @@ final class MissingLocks {
         ledger.notePruned(lacking().map(MoneyLock::id).toList());
     }
 
+    boolean lacks(Hash id) {
+        Statement signed = locks.get(id);
+        return signed != null && isLacking(signed.lock());
+    }
+
     private Stream<MoneyLock> lacking() {
         return all().filter(this::isLacking);
     }

@@ -257,10 +257,14 @@ public final class RestoreGuard {
         }
     }
 
-    /** The jury has found an account's last lock. */
-    public void foundLast(PeerId account, Hash id) {
+    /**
+     * The jury has found an account's last lock. One juror that names a lock which the ledger lacks keeps the owner from dismissing that.
+     *
+     * @param named the last locks of all who answered
+     */
+    public void foundLast(PeerId account, Hash id, Stream<Hash> named) {
         if (account.equals(self)) {
-            juryLast = id;
+            juryLast = named.anyMatch(missing::lacks) ? null : id;
         }
     }
 

@@ -14,6 +14,7 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -139,6 +140,18 @@ class RestoredBatchTest {
     }
 
     @Test
+    void theOwnerCannotDismissALockThatOneJurorNames() {
+        Batch batch = new Batch(2);
+        batch.restore(List.of(batch.locks.get(5)));
+        Stream<Hash> named = Stream.of(batch.ids.get(1), batch.ids.get(5));
+        batch.node.money.signatures().restore().foundLast(batch.mesh.peer(0), batch.ids.get(1), named);
+
+        batch.account().confirm();
+
+        assertFalse(batch.account().maySign());
+    }
+
+    @Test
     void confirmationsBeforeTheJuryHasAnsweredDismissNoLock() {
         Batch batch = new Batch(2);
         batch.start();
@@ -154,7 +167,7 @@ class RestoredBatchTest {
     void theOwnerCannotOverrideALockThatIsLinkedToTheBackupsLast() {
         Batch batch = new Batch(2);
         batch.restore(batch.locks.subList(2, 6));
-        batch.node.money.signatures().restore().foundLast(batch.mesh.peer(0), batch.ids.get(1));
+        batch.node.money.signatures().restore().foundLast(batch.mesh.peer(0), batch.ids.get(1), Stream.empty());
 
         batch.account().confirm();
 
