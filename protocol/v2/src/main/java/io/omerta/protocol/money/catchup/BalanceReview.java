@@ -174,6 +174,9 @@ final class BalanceReview {
                 ? books.own().freeAfterMicros(found.last())
                 : Math.max(0, books.own().freeMicros(account));
         long excess = Math.min(found.freeMicros(), BALANCE_MAX) - ours;
+        if (excess > 0 && income.pendingMicros() > 0 && ExpiredRemainders.release(ledger, account, excess)) {
+            return false;
+        }
         // Money that a payee would get twice must leave it first, or the supply would bar its payer's correction for good.
         long surplus = Math.min(Math.max(0, ours), income.uncoveredMicros() - excess);
         long micros = surplus > 0

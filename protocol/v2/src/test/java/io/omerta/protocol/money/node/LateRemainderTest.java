@@ -59,6 +59,7 @@ class LateRemainderTest {
             mesh.runMinutes(1);
             long excess = node.money.books().own().freeMicros(mesh.peer(0)) - payments.trueMicros(0);
             assertTrue(excess <= 0, "an excess of " + excess + " in minute " + minute);
+            assertTrue(excess == 0 || minute < 20, "a laptop that is online for 20 minutes never gets it");
         }
         assertEquals(List.of(), payments.errors());
     }
