@@ -305,6 +305,8 @@ public final class CatchUp {
         // A lower balance may come from a juror that lacks a payment. It can learn of that only if this node keeps
         // reporting.
         isInRepair &= openings.areRecent() || !freshness.isCurrent(account) || !doubts.isReportedLower(account);
+        // Others confirm such a claim within an hour. This node learns of that only at its next comparison.
+        isInRepair |= ledger.hasClaimOnAncestor(account, clock.seconds() - Openings.RECENT_SECONDS);
         // Lying jurors must not silence a node that was always online.
         if (absences.wasOffline() && isInRepair) {
             return Optional.empty();

@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.BiConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,10 @@ final class Ancestors {
     private final HeldStatements held;
     private final Map<PeerId, Chain> chains = new TreeMap<>();
     private final Set<Hash> requests = new TreeSet<>();
+
+    /** By payer and provider, when the latest claim on one of their ancestors arrived. */
+    private final Map<PeerId, Long> claimedSeconds = new TreeMap<>();
+
     private int count;
 
     Ancestors(HeldStatements held) {
@@ -74,10 +79,29 @@ final class Ancestors {
         count++;
         found(lock.lock.account(), lock.lock.id());
         seek(lock.lock.account(), lock.lock.before());
+        noteClaims(lock);
+    }
+
+    /** A lock has become an ancestor, or has a new claim. */
+    void noteClaims(Held lock) {
+        withLatestClaim(lock, (party, seconds) -> claimedSeconds.merge(party, seconds, Math::max));
+    }
+
+    boolean isClaimedSince(PeerId party, long seconds) {
+        return claimedSeconds.getOrDefault(party, Long.MIN_VALUE) >= seconds;
+    }
+
+    private static void withLatestClaim(Held lock, BiConsumer<PeerId, Long> action) {
+        if (lock.claimCount() > 0) {
+            long seconds = lock.claim(lock.claimCount() - 1).receivedSeconds();
+            action.accept(lock.lock.account(), seconds);
+            action.accept(lock.lock.provider(), seconds);
+        }
     }
 
     void remove(Held lock) {
         count--;
+        withLatestClaim(lock, claimedSeconds::remove);
         held.remove(lock);
         found(lock.lock.account(), lock.lock.before());
     }

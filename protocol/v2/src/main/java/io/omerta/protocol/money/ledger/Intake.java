@@ -330,6 +330,7 @@ final class Intake {
     private void add(Statement statement, Held on, long seconds) {
         if (on.isAncestor) {
             held.add(on, statement, seconds);
+            ancestors.noteClaims(on);
             reportAncestor(statement, seconds, on);
             return;
         }

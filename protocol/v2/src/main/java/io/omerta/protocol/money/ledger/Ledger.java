@@ -109,6 +109,11 @@ public final class Ledger implements LedgerView {
         return intake.ancestors().precedesOpening(account, lock);
     }
 
+    /** Whether a claim has arrived since then on an ancestor that an account pays or is paid by. It changes no balance here. */
+    public boolean hasClaimOnAncestor(PeerId account, long sinceSeconds) {
+        return intake.ancestors().isClaimedSince(account, sinceSeconds);
+    }
+
     /** Whether this ledger has pruned a lock after it confirmed a successor. It remembers only the {@link PrunedLocks latest} ones. */
     public boolean hasPruned(Hash lock) {
         return pruned.contains(lock);

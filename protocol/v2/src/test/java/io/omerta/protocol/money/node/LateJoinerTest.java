@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.ledger.Held;
+import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -44,6 +45,32 @@ class LateJoinerTest {
     private void assertGossipsTheSame() {
         assertEquals(gossiped(founder), gossiped(newcomer));
         assertEquals(0, newcomer.money.waiting());
+    }
+
+    @Test
+    void theNewcomerReportsNoBalanceThatAClaimOnAnAncestorIsAboutToChange() {
+        HonestPayments.Payment open = payments.lock(0, 2, CREDIT, GRACE_DAYS);
+        payments.pay(0, 1, CREDIT, GRACE_DAYS);
+        joinAfterHours(30, 200);
+        assertEquals(2, reportedOf(0, 2));
+
+        payments.close(open);
+        mesh.runMinutes(30);
+        assertEquals(0, reportedOf(0, 2));
+        newcomer.restartFromCheckpoint();
+        mesh.runMinutes(90);
+        assertEquals(0, reportedOf(0, 2));
+        assertEquals(List.of(), payments.errors());
+
+        mesh.runMinutes(30);
+        assertEquals(2, reportedOf(0, 2));
+    }
+
+    private int reportedOf(int payer, int provider) {
+        return newcomer.money
+                .natives()
+                .ownBalances(ValueList.of(List.of(mesh.peer(payer), mesh.peer(provider))))
+                .size();
     }
 
     /** Without grace, the lock in the middle has expired, and must be asked for as a link to the earlier ones. */
