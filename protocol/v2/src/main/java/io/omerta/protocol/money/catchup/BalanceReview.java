@@ -114,7 +114,9 @@ final class BalanceReview {
             boolean isAgreed = disputes.hasTakenSide(account);
             if (found != null && isComparable(account, found.last())) {
                 Income income = new Income(
-                        pending.getOrDefault(account, 0L), uncovered.getOrDefault(account, 0L), awaited.contains(account));
+                        pending.getOrDefault(account, 0L),
+                        uncovered.getOrDefault(account, 0L),
+                        awaited.contains(account));
                 isAgreed = compare(account, doubt, vote, found, income);
                 doubt.isUnsettled = !isAgreed;
             } else if (found != null && !isAgreed && openings.needs(account, found.last())) {
@@ -177,7 +179,8 @@ final class BalanceReview {
         if (excess > 0 && income.pendingMicros() > 0 && ExpiredRemainders.release(ledger, account, excess)) {
             return false;
         }
-        // Money that a payee would get twice must leave it first, or the supply would bar its payer's correction for good.
+        // Money that a payee would get twice must leave it first, or the supply would bar its payer's correction for
+        // good.
         long surplus = Math.min(Math.max(0, ours), income.uncoveredMicros() - excess);
         long micros = surplus > 0
                 ? deduction(account, doubt, -surplus)

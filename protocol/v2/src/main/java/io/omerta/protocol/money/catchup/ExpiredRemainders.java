@@ -23,10 +23,13 @@ final class ExpiredRemainders {
     private static boolean release(Ledger ledger, MoneyLock lock, long micros) {
         Books books = ledger.books();
         Held held = ledger.held(lock.id());
-        if (held == null || books.nowSeconds() <= held.gossipedUntilSeconds() || !books.own().counts(lock.id())) {
+        if (held == null
+                || books.nowSeconds() <= held.gossipedUntilSeconds()
+                || !books.own().counts(lock.id())) {
             return false;
         }
-        long claimed = held.claims().stream().mapToLong(Held.Shown::worthMicros).max().orElse(0);
+        long claimed =
+                held.claims().stream().mapToLong(Held.Shown::worthMicros).max().orElse(0);
         long cap = Math.max(claimed, books.own().capMicros(lock.id()) - micros);
         boolean isReleased = books.adopt(lock.id(), new Word(0, cap));
         if (isReleased) {

@@ -78,7 +78,8 @@ final class Freshness {
         long grace = Grace.leastSeconds(books.terms(), seconds);
         if (absentSeconds > grace + MoneyTerms.DAY && !isFounding && !journal.isReplaying()) {
             returnedSeconds = seconds;
-            // Without a grace period every weekend would silence all jurors, so only the first return after a restore does.
+            // Without a grace period every weekend would silence all jurors, so only the first return after a restore
+            // does.
             boolean waits = grace > 0 || seconds - absentSeconds <= restore.restoredSeconds();
             record(waits ? seconds + PATIENCE_SECONDS * (wasRestored() ? 4 : 1) : staleUntilSeconds);
         }
