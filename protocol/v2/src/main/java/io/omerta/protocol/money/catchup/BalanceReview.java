@@ -123,8 +123,8 @@ final class BalanceReview {
                 doubt.lacked = found.last();
                 lacked.add(found.last());
             }
+            openings.answered(account, found, doubt);
             if (found != null) {
-                openings.found(account, found.last(), doubt);
                 freshness.setAhead(account, !doubt.isUnsettled && openings.isFarBehind(account, found.last()));
             }
             asksAgain |= conclude(account, doubt, isAgreed);

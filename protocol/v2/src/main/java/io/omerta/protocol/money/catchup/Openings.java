@@ -14,6 +14,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Starts an account anew with the lock that the jury names as its last, when the locks before it are no longer gossiped. The account
@@ -46,9 +47,12 @@ public final class Openings {
         return clock.seconds() < recentUntilSeconds;
     }
 
-    /** The jury has found an account's last lock. A restored node may wait for that. */
-    void found(PeerId account, Hash last, Doubt doubt) {
-        restore.foundLast(account, last, doubt.answers.values().stream().map(Balance::last));
+    /** The jury has answered about an account, with or without a finding. A restored node may wait for that. */
+    void answered(PeerId account, @Nullable Balance found, Doubt doubt) {
+        restore.foundLast(
+                account,
+                found == null ? null : found.last(),
+                doubt.answers.values().stream().map(Balance::last));
     }
 
     /** Whether the ledger needs a lock that the jury names as an account's last. */

@@ -258,13 +258,19 @@ public final class RestoreGuard {
     }
 
     /**
-     * The jury has found an account's last lock. One juror that names a lock which the ledger lacks keeps the owner from dismissing that.
+     * The jury has answered about an account. One juror that names a lock which the ledger lacks keeps the owner from dismissing that.
      *
+     * @param found the last lock by its finding; null without one
      * @param named the last locks of all who answered
      */
-    public void foundLast(PeerId account, Hash id, Stream<Hash> named) {
-        if (account.equals(self)) {
-            juryLast = named.anyMatch(missing::lacks) ? null : id;
+    public void foundLast(PeerId account, @Nullable Hash found, Stream<Hash> named) {
+        if (!account.equals(self)) {
+            return;
+        }
+        if (named.anyMatch(missing::lacks)) {
+            juryLast = null;
+        } else if (found != null) {
+            juryLast = found;
         }
     }
 

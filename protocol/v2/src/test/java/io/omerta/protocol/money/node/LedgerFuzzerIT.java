@@ -22,7 +22,7 @@ class LedgerFuzzerIT {
         new LedgerFuzzer().accept(seed);
     }
 
-    /** A node restarts just after an opening, and lowers a payee's balance before it has raised the payer's. */
+    /** A node restarts just after an opening, and a payee's balance includes a lock that is still uncovered. */
     @Test
     void theMoneySupplyDoesNotBlockARepair() {
         new LedgerFuzzer().accept(750865);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.ledger.RestoreGuard;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -143,8 +144,10 @@ class RestoredBatchTest {
     void theOwnerCannotDismissALockThatOneJurorNames() {
         Batch batch = new Batch(2);
         batch.restore(List.of(batch.locks.get(5)));
-        Stream<Hash> named = Stream.of(batch.ids.get(1), batch.ids.get(5));
-        batch.node.money.signatures().restore().foundLast(batch.mesh.peer(0), batch.ids.get(1), named);
+        RestoreGuard guard = batch.node.money.signatures().restore();
+        guard.foundLast(batch.mesh.peer(0), batch.ids.get(1), Stream.of(batch.ids.get(1)));
+        assertTrue(guard.isLastLockInDoubt());
+        guard.foundLast(batch.mesh.peer(0), null, Stream.of(batch.ids.get(1), batch.ids.get(5)));
 
         batch.account().confirm();
 
