@@ -122,6 +122,11 @@ final class BalanceReview {
             } else if (found != null && !isAgreed && openings.needs(account, found.last())) {
                 doubt.lacked = found.last();
                 lacked.add(found.last());
+            } else if (found != null
+                    && books.isKnown(found.last())
+                    && !books.own().counts(found.last())) {
+                // That lock's hour is still running here. The balance after it has yet to be compared.
+                doubt.isUnsettled = true;
             }
             openings.answered(account, found, doubt);
             if (found != null) {

@@ -7,6 +7,7 @@ import io.omerta.protocol.money.MoneyRule;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** More histories: {@code -Domerta.money.fuzzed=1000}, from the seed {@code -Domerta.money.fuzzed.first} on. */
@@ -22,16 +23,15 @@ class LedgerFuzzerIT {
         new LedgerFuzzer().accept(seed);
     }
 
-    /** A node restarts just after an opening, and a payee's balance includes a lock that is still uncovered. */
-    @Test
-    void theMoneySupplyDoesNotBlockARepair() {
-        new LedgerFuzzer().accept(750865);
-    }
-
-    /** A trusted juror says that a lock has paid nothing, which would leave its payer enough for the next. */
-    @Test
-    void aProviderPrefersItsLedgerToAnEarlierLie() {
-        new LedgerFuzzer().accept(760106);
+    @ParameterizedTest(name = "{1}")
+    @CsvSource({
+        "750865, a payee's balance includes a lock that is still uncovered",
+        "760106, a juror's lie that a lock has paid nothing outlives its confirmation",
+        "770016, two returned members agree before a claim on an ancestor is confirmed",
+        "781741, a returned founder reports an account while the hour of its last lock runs"
+    })
+    void hardHistoriesEndTrue(long seed, String difficulty) {
+        new LedgerFuzzer().accept(seed);
     }
 
     @Test
