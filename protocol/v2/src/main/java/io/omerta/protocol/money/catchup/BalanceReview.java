@@ -186,7 +186,8 @@ final class BalanceReview {
         }
         // Money that a payee would get twice must leave it first, or the supply would bar its payer's correction for
         // good.
-        long surplus = Math.min(Math.max(0, ours), income.uncoveredMicros() - excess);
+        long withUncovered = income.uncoveredMicros() - excess;
+        long surplus = withUncovered <= ours ? withUncovered : -excess;
         long micros = surplus > 0
                 ? deduction(account, doubt, -surplus)
                 : addition(Math.max(0, excess - income.pendingMicros()));
