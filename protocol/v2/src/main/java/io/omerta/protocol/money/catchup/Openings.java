@@ -136,19 +136,24 @@ public final class Openings {
         MoneyLock lock = statement.lock();
         long micros = capMicros(lock) + books.chargeMicros(lock);
         ledger.open(new Opening(lock.account(), lock.before(), micros, micros, false, false, List.of(), List.of()));
+        watch(lock.account());
+        ledger.enterFirst(statement);
+    }
+
+    /** Watches an account that has just been opened, live or in a replay, and the parties of the locks that have left the ledger. */
+    public void watch(PeerId account) {
         for (Held ancestor : ledger.held().all()) {
-            if (ancestor.lock.account().equals(lock.account())) {
+            if (ancestor.lock.account().equals(account)) {
                 doubts.watchParties(ancestor.lock);
             }
         }
-        ledger.enterFirst(statement);
+        doubts.watch(account, clock.seconds());
     }
 
     /** Confirms the lock with which an account was opened, and makes all doubted balances due. */
     public void confirm(MoneyLock lock) {
         books.adopt(lock.id(), new Word(0, capMicros(lock)));
         ledger.recordFinding(lock.id());
-        doubts.watch(lock.account(), clock.seconds());
         doubts.renew();
         recentUntilSeconds = clock.seconds() + RECENT_SECONDS;
     }

@@ -214,11 +214,11 @@ final class Router {
     }
 
     private void ancestorHeld(LedgerEvent.AncestorHeld event) {
+        catchUp.watchParties(event.added().lock());
         if (journal.isReplaying()) {
             return;
         }
         journal.append(event.entry());
-        catchUp.watchParties(event.added().lock());
         if (event.isGossiped()) {
             gossip.spread(event.added());
         }
@@ -258,6 +258,9 @@ final class Router {
         }
         if (entry instanceof LedgerEntry ofLedger) {
             ledger.replay(ofLedger);
+            if (ofLedger instanceof LedgerEntry.Opened opened && opened.seconds() > 0) {
+                catchUp.openings().watch(opened.opening().name());
+            }
         } else if (entry instanceof SignatureEntry ofSignatures) {
             signatures.replay(ofSignatures);
         } else if (entry instanceof OnlineEntry ofOnline) {
