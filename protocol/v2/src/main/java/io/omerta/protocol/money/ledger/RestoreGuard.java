@@ -15,6 +15,7 @@ import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -132,7 +133,7 @@ public final class RestoreGuard {
         return !isAsking
                 && missing.areUnordered()
                 && books.lastLock(self)
-                        .filter(last -> last.id().equals(juryLast))
+                        .filter(last -> Objects.equals(last.id(), juryLast))
                         .isPresent();
     }
 
