@@ -52,13 +52,23 @@ class FullNodeHeapIT {
         return ManagementFactory.getMemoryMXBean().getHeapMemoryUsage().getUsed();
     }
 
-    private static Cost run(Scenario scenario) throws Exception {
+    private static long idleBytes() {
         UnmeasuredMetric.model(idle(10)).run(); // loads classes, and displaces what caches hold of the previous run
-        long before = liveBytes();
+        return liveBytes();
+    }
+
+    /** What earlier tests have left in this JVM can be freed during the run, so the baseline is taken on both sides. */
+    private static Cost run(Scenario scenario) throws Exception {
+        long before = idleBytes();
+        Cost whole = withWholeHeap(scenario);
+        return new Cost(whole.heapBytes - Math.min(before, idleBytes()), whole.histogram, whole.metrics);
+    }
+
+    private static Cost withWholeHeap(Scenario scenario) throws Exception {
         ScenarioModel model = UnmeasuredMetric.model(scenario);
         model.run();
         return new Cost(
-                (double) (liveBytes() - before),
+                (double) liveBytes(),
                 histogram(),
                 model.model().observations().stream().collect(Collectors.toMap(Observation::name, Observation::value)));
     }
