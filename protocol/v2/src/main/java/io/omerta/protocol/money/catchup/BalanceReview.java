@@ -55,6 +55,7 @@ final class BalanceReview {
     private final PeerId self;
     private final Books books;
     private final LaggingJurors lagging;
+    private final AncestorIncome ancestorIncome;
 
     BalanceReview(
             Ledger ledger,
@@ -63,6 +64,7 @@ final class BalanceReview {
             Freshness freshness,
             Disputes disputes,
             LaggingJurors lagging,
+            AncestorIncome ancestorIncome,
             MoneyClock clock) {
         this.ledger = ledger;
         this.doubts = doubts;
@@ -73,6 +75,7 @@ final class BalanceReview {
         this.self = ledger.self();
         this.books = ledger.books();
         this.lagging = lagging;
+        this.ancestorIncome = ancestorIncome;
     }
 
     void receive(PeerId juror, PeerId account, Balance balance) {
@@ -132,6 +135,9 @@ final class BalanceReview {
             if (found != null) {
                 freshness.setAhead(account, !doubt.isUnsettled && openings.isFarBehind(account, found.last()));
             }
+            if (found == null || !doubt.differs()) {
+                addOverdueIncome(account, doubt);
+            }
             asksAgain |= conclude(account, doubt, isAgreed);
         }
         // An opening includes all earlier income of its account, which admitted locks would pay a second time.
@@ -139,6 +145,14 @@ final class BalanceReview {
             lacked.removeIf(ledger::admitChain);
         }
         return new Result(asksAgain, lacked);
+    }
+
+    /** If the supply has no room for it, the jury has given that money to somebody already. */
+    private void addOverdueIncome(PeerId account, Doubt doubt) {
+        long micros = ancestorIncome.takeOverdue(account, doubt);
+        if (micros > 0 && micros <= books.unassignedMicros()) {
+            correct(new CatchUpEntry.Corrected(clock.seconds(), account, micros));
+        }
     }
 
     /** Drops a doubt or lets it rest; true if the jury is to be asked again at once. */
@@ -245,5 +259,9 @@ final class BalanceReview {
             deductions.note(entry);
         }
         doubts.watch(entry.account(), entry.seconds());
+        Doubt doubt = doubts.get(entry.account());
+        if (doubt != null) {
+            doubt.expected.corrected(entry.micros(), entry.seconds());
+        }
     }
 }

@@ -64,6 +64,7 @@ public final class CatchUp {
     private final LaggingJurors lagging;
     private final BalanceReview review;
     private final LateClaims lateClaims;
+    private final AncestorIncome ancestorIncome;
     private final DifferingJurors differing = new DifferingJurors();
 
     public CatchUp(Ledger ledger, RestoreGuard restore, Risk risk, Answers answers, Journal journal, MoneyClock clock) {
@@ -81,7 +82,8 @@ public final class CatchUp {
         this.openings = new Openings(ledger, restore, doubts, freshness, clock);
         this.lagging = new LaggingJurors(ledger, doubts, journal, clock);
         this.lateClaims = new LateClaims(ledger, journal, clock);
-        this.review = new BalanceReview(ledger, doubts, openings, freshness, disputes, lagging, clock);
+        this.ancestorIncome = new AncestorIncome(ledger, doubts, journal, clock);
+        this.review = new BalanceReview(ledger, doubts, openings, freshness, disputes, lagging, ancestorIncome, clock);
         this.comparedAllSeconds = risk.trust().settings().foundedSeconds();
     }
 
@@ -91,6 +93,10 @@ public final class CatchUp {
 
     public Openings openings() {
         return openings;
+    }
+
+    public AncestorIncome ancestorIncome() {
+        return ancestorIncome;
     }
 
     // ---- Reasons to ask
@@ -255,6 +261,7 @@ public final class CatchUp {
         }
         tickedSeconds = now;
         freshness.tick();
+        ancestorIncome.tick();
         Round ended = round;
         if (ended == null || !ended.isOver(now)) {
             return List.of();
@@ -307,6 +314,7 @@ public final class CatchUp {
         isInRepair &= openings.areRecent() || !freshness.isCurrent(account) || !doubts.isReportedLower(account);
         // Others confirm such a claim within an hour. This node learns of that only at its next comparison.
         isInRepair |= ledger.hasClaimOnAncestor(account, clock.seconds() - Openings.RECENT_SECONDS);
+        isInRepair |= doubts.expectsIncome(account);
         // Lying jurors must not silence a node that was always online.
         if (absences.wasOffline() && isInRepair) {
             return Optional.empty();
@@ -368,6 +376,8 @@ public final class CatchUp {
             review.deductions.replay(deducted);
         } else if (entry instanceof CatchUpEntry.LateClaim late) {
             lateClaims.replay(late);
+        } else if (entry instanceof CatchUpEntry.Expected expected) {
+            ancestorIncome.apply(expected);
         } else if (entry instanceof CatchUpEntry.Lagging lag) {
             lagging.apply(lag);
         } else {

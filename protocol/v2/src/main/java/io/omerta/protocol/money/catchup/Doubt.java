@@ -12,6 +12,7 @@ final class Doubt {
     final Map<PeerId, Balance> answers = new LinkedHashMap<>();
 
     final Difference difference = new Difference();
+    final ExpectedIncome expected = new ExpectedIncome();
 
     /** Questions since the last news about the account. */
     int tries;

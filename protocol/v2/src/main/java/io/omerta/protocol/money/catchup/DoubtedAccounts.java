@@ -66,6 +66,11 @@ final class DoubtedAccounts {
         return doubt != null && doubt.lacked == null && doubt.difference.micros() < 0;
     }
 
+    boolean expectsIncome(PeerId account) {
+        Doubt doubt = doubts.get(account);
+        return doubt != null && doubt.expected.micros() > 0;
+    }
+
     boolean isUnsettled(PeerId account) {
         Doubt doubt = doubts.get(account);
         return doubt != null && doubt.isUnsettled;
@@ -229,6 +234,9 @@ final class DoubtedAccounts {
         doubts.forEach((account, doubt) -> {
             if (doubt.isWatched()) {
                 out.add(new CatchUpEntry.Corrected(doubt.watchedUntilSeconds - watchedSeconds, account, 0));
+            }
+            if (expectsIncome(account)) {
+                out.add(new CatchUpEntry.Expected(doubt.expected.changedSeconds(), account, doubt.expected.micros()));
             }
         });
     }

@@ -148,6 +148,10 @@ public final class Openings {
             }
         }
         doubts.watch(account, clock.seconds());
+        Doubt doubt = doubts.get(account);
+        if (doubt != null) {
+            doubt.expected.opened(clock.seconds());
+        }
     }
 
     /** Confirms the lock with which an account was opened, and makes all doubted balances due. */

@@ -29,6 +29,9 @@ public sealed interface CatchUpEntry extends JournalEntry {
     /** A claim contradicted a settled payment, by this amount. */
     record LateClaim(long seconds, PeerId payer, PeerId provider, long micros) implements CatchUpEntry {}
 
+    /** Ancestors have paid or returned this much to an account in total. Later additions to its balance count against that. */
+    record Expected(long seconds, PeerId account, long micros) implements CatchUpEntry {}
+
     /** How far a juror is behind on an account. The order is stored. */
     enum Lag {
         NONE,

@@ -267,7 +267,12 @@ public final class EntryCodec {
                             .withPeer(e.payer())
                             .withPeer(e.provider())
                             .withNumber(e.micros()),
-                    f -> new CatchUpEntry.LateClaim(f.seconds(), f.peer(), f.secondPeer(), f.number())));
+                    f -> new CatchUpEntry.LateClaim(f.seconds(), f.peer(), f.secondPeer(), f.number())),
+            new Form<>(
+                    "EXPECTED",
+                    CatchUpEntry.Expected.class,
+                    e -> at(e.seconds()).withPeer(e.account()).withNumber(e.micros()),
+                    f -> new CatchUpEntry.Expected(f.seconds(), f.peer(), f.number())));
 
     private static final RecordCodec<JournalEntry> CODEC = new RecordCodec<>(
             new TypeDescriptor.StructOf(

@@ -4,8 +4,11 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.PriorityQueue;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
@@ -43,6 +46,9 @@ final class Ancestors {
     /** By payer and provider, when the latest claim on one of their ancestors arrived. */
     private final Map<PeerId, Long> claimedSeconds = new TreeMap<>();
 
+    private final PriorityQueue<Held> byDeadline =
+            new PriorityQueue<>(Comparator.comparingLong(lock -> lock.lock.deadlineSeconds()));
+
     private int count;
 
     Ancestors(HeldStatements held) {
@@ -77,6 +83,7 @@ final class Ancestors {
     void add(Held lock) {
         lock.isAncestor = true;
         count++;
+        byDeadline.add(lock);
         found(lock.lock.account(), lock.lock.id());
         seek(lock.lock.account(), lock.lock.before());
         noteClaims(lock);
@@ -124,6 +131,16 @@ final class Ancestors {
             chain.requested.addAll(chain.missing);
             requests.addAll(chain.missing);
         }
+    }
+
+    /** The ancestors whose deadline has passed, each of them once. */
+    List<Held> takeEnded(long nowSeconds) {
+        List<Held> ended = new ArrayList<>();
+        while (!byDeadline.isEmpty() && byDeadline.element().lock.deadlineSeconds() <= nowSeconds) {
+            ended.add(byDeadline.remove());
+        }
+        ended.removeIf(Held::isReleased);
+        return ended;
     }
 
     /** The locks to ask neighbours for now. */

@@ -168,6 +168,11 @@ public final class Ledger implements LedgerView {
         return intake.ancestors().takeRequests();
     }
 
+    /** The ancestors that are past their deadline, and that no call since the start has returned. */
+    public List<Held> takeEndedAncestors() {
+        return intake.ancestors().takeEnded(clock.seconds());
+    }
+
     // ---- Findings of the jury
 
     /** Starts an account anew. Its locks become ancestors. */

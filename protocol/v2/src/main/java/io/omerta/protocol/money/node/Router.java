@@ -219,6 +219,9 @@ final class Router {
             return;
         }
         journal.append(event.entry());
+        if (!event.added().statement().isLock()) {
+            catchUp.ancestorIncome().claimed(event.added().held(), event.added().claim());
+        }
         if (event.isGossiped()) {
             gossip.spread(event.added());
         }
@@ -275,6 +278,7 @@ final class Router {
 
     void restarted() {
         online.endAtRestart();
+        catchUp.ancestorIncome().restarted();
         routeRiskEvents();
     }
 

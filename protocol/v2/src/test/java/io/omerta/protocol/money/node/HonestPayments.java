@@ -46,6 +46,13 @@ final class HonestPayments {
         mesh.runMinutes(1);
     }
 
+    /** The provider shows a receipt for the price, and never closes the lock. */
+    void showReceipt(Payment payment) {
+        MoneyMesh.Node payer = mesh.nodes.get(payment.from);
+        payer.hear(payer.writer().receipt(payment.lock.id(), payment.micros));
+        mesh.runMinutes(1);
+    }
+
     /** The provider never claims anything. */
     void abandon(Payment payment) {
         payments.set(payments.indexOf(payment), new Payment(payment.lock, payment.from, payment.to, 0));

@@ -28,7 +28,8 @@ class LedgerFuzzerIT {
         "750865, a payee's balance includes a lock that is still uncovered",
         "760106, a juror's lie that a lock has paid nothing outlives its confirmation",
         "770016, two returned members agree before a claim on an ancestor is confirmed",
-        "781741, a returned founder reports an account while the hour of its last lock runs"
+        "781741, a returned founder reports an account while the hour of its last lock runs",
+        "790920, only jurors that hold an unclosed lock as an ancestor are online at its deadline"
     })
     void hardHistoriesEndTrue(long seed, String difficulty) {
         new LedgerFuzzer().accept(seed);

@@ -1,0 +1,159 @@
+package io.omerta.protocol.money.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.money.node.HonestPayments.Payment;
+import io.omerta.protocol.money.node.MoneyMesh.Node;
+import java.util.List;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Three of five members return while a lock is open, and hold it only as an ancestor. The other two are its payer and its provider. */
+class AncestorIncomeTest {
+    private static final long CREDIT = 1_000_000;
+    private static final int GRACE_DAYS = 1;
+
+    enum Restart {
+        NEVER(node -> {}),
+        FROM_JOURNAL(Node::start),
+        FROM_CHECKPOINT(Node::restartFromCheckpoint);
+
+        final Consumer<Node> action;
+
+        Restart(Consumer<Node> action) {
+            this.action = action;
+        }
+    }
+
+    private final MoneyMesh mesh = MoneyMesh.ofLiveNodes(1, 5, 5, GRACE_DAYS).listed();
+    private final HonestPayments payments = new HonestPayments(mesh);
+    private final List<Node> parties = mesh.nodes.subList(0, 2);
+    private final List<Node> holders = mesh.nodes.subList(2, 5);
+    private Payment open;
+
+    @BeforeEach
+    void returnWhileALockIsOpen() {
+        mesh.runMinutes(5);
+        setAsleep(holders, true);
+        payments.pay(0, 1, 5 * CREDIT, GRACE_DAYS);
+        mesh.runMinutes(60 * 60);
+        open = payments.lock(0, 1, 10 * CREDIT, GRACE_DAYS);
+        payments.pay(0, 1, CREDIT, GRACE_DAYS);
+        mesh.runMinutes(130);
+        setAsleep(holders, false);
+        mesh.runMinutes(6 * 60);
+        for (Node holder : holders) {
+            assertFalse(holder.money.books().isKnown(open.lock().id()), holder.name + " has the lock in its ledger");
+        }
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void theRemainderIsReleasedOnceWhileThePartiesAreAway(Restart restart) {
+        payments.abandon(open);
+        setAsleep(parties, true);
+        runWithoutExcess(24 * 60, restart);
+
+        assertTrueAfterThePartiesReturn();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void aClosingIsPaidOnceAlthoughThePartiesLeaveAfterIt(Restart restart) {
+        payments.close(open);
+        setAsleep(parties, true);
+        runWithoutExcess(24 * 60, restart);
+
+        assertTrueAfterThePartiesReturn();
+    }
+
+    @Test
+    void aReceiptIsPaidAndKeptFromTheRemainder() {
+        payments.showReceipt(open);
+        setAsleep(parties, true);
+        runWithoutExcess(24 * 60, Restart.NEVER);
+
+        assertTrueAfterThePartiesReturn();
+    }
+
+    @Test
+    void laptopsThatAreOnlineForTwentyMinutesADayReleaseTheRemainder() {
+        payments.abandon(open);
+        for (int day = 0; day < 3; day++) {
+            setAsleep(mesh.nodes, true);
+            mesh.runMinutes(24 * 60 - 20);
+            setAsleep(holders, false);
+            runWithoutExcess(20, Restart.NEVER);
+        }
+
+        assertTrueAfterThePartiesReturn();
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void whatTheJuryHasAddedIsNotAddedAgain(Restart restart) {
+        payments.close(open);
+        runWithoutExcess(90, restart);
+        setAsleep(parties, true);
+        runWithoutExcess(24 * 60, restart);
+
+        assertTrueAfterThePartiesReturn();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void holdersThatSleepThroughTheDeadlineReleaseTheRemainder(boolean arePartiesBack) {
+        payments.abandon(open);
+        setAsleep(mesh.nodes, true);
+        mesh.runMinutes(23 * 60);
+        setAsleep(arePartiesBack ? mesh.nodes : holders, false);
+        runWithoutExcess(6 * 60, Restart.NEVER);
+
+        assertEquals(List.of(), payments.errors());
+    }
+
+    @Test
+    void aHolderThatMissedTheClosingDoesNotReleaseWhatWasPaid() {
+        setAsleep(holders, true);
+        payments.close(open);
+        mesh.runMinutes(4 * 24 * 60);
+        setAsleep(holders, false);
+        runWithoutExcess(6 * 60, Restart.NEVER);
+
+        assertEquals(List.of(), payments.errors());
+    }
+
+    private void assertTrueAfterThePartiesReturn() {
+        assertEquals(List.of(), payments.errors());
+        mesh.runMinutes(2 * 24 * 60);
+        setAsleep(parties, false);
+        mesh.runMinutes(6 * 60);
+        assertEquals(List.of(), payments.errors());
+    }
+
+    private void runWithoutExcess(int minutes, Restart restart) {
+        for (int minute = 1; minute <= minutes; minute++) {
+            mesh.runMinutes(1);
+            for (Node holder : holders) {
+                for (Node party : parties) {
+                    long excess = holder.money.books().own().freeMicros(mesh.peer(party.place))
+                            - payments.trueMicros(party.place);
+                    assertTrue(excess <= 0, holder.name + " gives " + party.name + " too much in minute " + minute);
+                }
+                if (minute % 100 == 10 * holder.place) {
+                    restart.action.accept(holder);
+                }
+            }
+        }
+    }
+
+    private static void setAsleep(List<Node> nodes, boolean isAsleep) {
+        nodes.forEach(node -> node.isAsleep = isAsleep);
+    }
+}
