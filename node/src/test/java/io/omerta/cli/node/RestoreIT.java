@@ -37,6 +37,7 @@ class RestoreIT {
             network.start("server");
 
             network.run("founder", "restore", backup, "--confirm").refused("a later step");
+            network.run("backup", "restore", "--confirm").refused("this is a file; --data takes");
             network.run("founder", "restore", backup, "--invite", network.invite("server"))
                     .succeeded();
             network.start("founder");

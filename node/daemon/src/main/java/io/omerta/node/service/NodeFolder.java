@@ -432,6 +432,9 @@ public record NodeFolder(Path root) {
 
     /** @throws NodeRefusedException if there is no node */
     public void requireNode() {
+        if (Files.isRegularFile(root)) {
+            throw new NodeRefusedException(root + ": this is a file; --data takes a node's folder");
+        }
         if (Files.exists(root) && !Files.isExecutable(root)) {
             throw new NodeRefusedException(root + ": the folder belongs to another user, as whom the node must be run");
         }
