@@ -238,6 +238,15 @@ final class LocalNetwork implements AutoCloseable {
         }
     }
 
+    /** All that nodes in this process sign until {@link #releaseClock} has the same date, however slow the computer is. */
+    void holdClock() {
+        clock.hold();
+    }
+
+    void releaseClock() {
+        clock.release();
+    }
+
     /** As if all computers were suspended until the next midnight, UTC. */
     void skipToNextDay() {
         long day = Duration.ofDays(1).toNanos();

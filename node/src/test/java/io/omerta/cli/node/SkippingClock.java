@@ -10,6 +10,7 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.OptionalLong;
 
 /** A clock that a test can wind forward, in all processes that map the same file. */
 final class SkippingClock implements HostClock {
@@ -17,6 +18,8 @@ final class SkippingClock implements HostClock {
 
     private final HostClock system = HostClock.system();
     private final ByteBuffer shared;
+    private OptionalLong heldNanos = OptionalLong.empty();
+    private long lagNanos;
 
     SkippingClock(Path file) throws IOException {
         try (FileChannel channel =
@@ -29,13 +32,25 @@ final class SkippingClock implements HostClock {
         LONGS.setVolatile(shared, 0, skippedNanos() + time.toNanos());
     }
 
+    /** Stops the time of day in this process. Timers go on. */
+    synchronized void hold() {
+        heldNanos = OptionalLong.of(wallNanos());
+    }
+
+    /** The time of day goes on from where it was held, so that nodes see no jump. */
+    synchronized void release() {
+        long held = heldNanos.orElseThrow();
+        heldNanos = OptionalLong.empty();
+        lagNanos += wallNanos() - held;
+    }
+
     private long skippedNanos() {
         return (long) LONGS.getVolatile(shared, 0);
     }
 
     @Override
-    public long wallNanos() {
-        return system.wallNanos() + skippedNanos();
+    public synchronized long wallNanos() {
+        return heldNanos.orElse(system.wallNanos() + skippedNanos() - lagNanos);
     }
 
     @Override

@@ -127,7 +127,11 @@ final class NodeRestore {
         boolean waits = isAsking || look(RestoredAccount::isLastLockInDoubt).orElse(false);
         answer.put("confirmed", waits);
         if (!waits) {
-            answer.put("note", "this node waits for no peer's answer, so there is nothing to confirm");
+            answer.put(
+                    "note",
+                    obstacle().isPresent()
+                            ? "a confirmation cannot end this wait, so nothing was changed"
+                            : "this node waits for no peer's answer, so there is nothing to confirm");
             return;
         }
         if (isAsking) {

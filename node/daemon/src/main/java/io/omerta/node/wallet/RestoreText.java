@@ -1,5 +1,6 @@
 package io.omerta.node.wallet;
 
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.node.RestoredAccount;
@@ -27,17 +28,24 @@ public final class RestoreText {
         } else if (account.isLastLockInDoubt()) {
             return Optional.of(
                     "this node was restored, and cannot tell which of several payments in one second was its last."
-                            + " A peer reports " + lastPayment(account, names) + ", but its trusted peers name another."
+                            + " A peer reports " + lastPayment(account, names) + ", but its trusted peers name "
+                            + payment(
+                                    account.lastLock()
+                                            .flatMap(own -> money.books().lastLock(own.account())),
+                                    names) + "."
                             + " If they have missed the reported payment, paying now is a double spend, which can block the account for good."
                             + " Run \"omerta node trust PEER=" + Amount.text(MoneySetup.INTRODUCED_MICROS)
-                            + "\" for members that were online at that time, and stay online with them for a day."
+                            + "\" for members that were online at that time, until they outweigh the peers"
+                            + " that it trusts now, and stay online with them for a day."
                             + " If this message stays, accept the risk with \"omerta node restore --confirm\"");
         } else if (account.lacksOwnLock()) {
             return Optional.of("this node was restored, and its ledger still lacks its last payment: "
                     + lastPayment(account, names)
                     + ". It gets that and its balance from a trusted peer, usually within two hours. Keep it online; if"
                     + " \"omerta node wallet\" shows no trusted peer that is connected, run \"omerta node trust PEER="
-                    + Amount.text(MoneySetup.INTRODUCED_MICROS) + "\"");
+                    + Amount.text(MoneySetup.INTRODUCED_MICROS)
+                    + "\". If this message stays for a day, its trusted peers may disagree;"
+                    + " see \"Payments of one second\" in backup.md");
         }
         return account.isAsking()
                 ? Optional.of(
@@ -55,9 +63,13 @@ public final class RestoreText {
     }
 
     public static String lastPayment(RestoredAccount account, Function<PeerId, String> names) {
-        return account.lastLock()
-                .map(lock -> Amount.text(lock.amountMicros()) + " credits locked for " + names.apply(lock.provider())
-                        + " at " + Instant.ofEpochSecond(lock.startSeconds() + RestoredAccount.BACKDATED_SECONDS))
+        return payment(account.lastLock(), names);
+    }
+
+    private static String payment(Optional<MoneyLock> known, Function<PeerId, String> names) {
+        return known.map(lock -> Amount.text(lock.amountMicros()) + " credits locked for "
+                        + names.apply(lock.provider()) + " at "
+                        + Instant.ofEpochSecond(lock.startSeconds() + RestoredAccount.BACKDATED_SECONDS))
                 .orElse("none");
     }
 
