@@ -2,6 +2,7 @@ package io.omerta.scenarios.load;
 
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
+import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.schema.AnySchema;
 import io.omerta.sim.schema.Extensions;
@@ -39,7 +40,8 @@ public final class ChallengeLoader {
         public String scenarioYaml(String name, List<Flaw> planted, Plan plan) {
             return String.join(
                     "\n",
-                    planYaml(name, List.of(), plan) + "attack:",
+                    planYaml(name, List.of(), planted.contains(Flaw.MINIMUM_GRACE) ? withGraceStated(plan) : plan)
+                            + "attack:",
                     "  id: " + "R-" + HexFormat.of().toHexDigits((name + plan.toData()).hashCode()),
                     "  attacker: the means of the challenge",
                     "  idea: The moves of the workload.",
@@ -52,6 +54,13 @@ public final class ChallengeLoader {
                                     + planted.get(0).word()
                                     + "}]\nvariants:\n  - {name: defended}\n  - {name: flawed, set: {workload.without: "
                                     + words(planted) + "}}\n");
+        }
+
+        /** A run takes a rental that is refused for an omitted "grace" as a slip, and is inconclusive. Here it is the attack. */
+        private static Plan withGraceStated(Plan plan) {
+            return new Plan(plan.moves().stream()
+                    .map(move -> move.kind() == MoveKind.RENT ? move.with("grace", move.flag("grace")) : move)
+                    .toList());
         }
 
         /** A self-contained scenario that only runs a plan on full nodes. */

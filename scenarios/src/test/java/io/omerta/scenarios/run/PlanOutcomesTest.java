@@ -5,9 +5,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Decline;
 import io.omerta.scenarios.load.ChallengeLoader;
+import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.run.PlanExecutor;
+import io.omerta.sim.record.Outcome;
 import io.omerta.sim.study.Notice;
 import java.util.List;
 import java.util.Map;
@@ -80,6 +82,16 @@ class PlanOutcomesTest {
                 .toString();
         assertTrue(warnings.contains("add \"grace: true\""), warnings);
         assertTrue(Notice.saysNeverActed(warnings), warnings);
+    }
+
+    @Test
+    void aSavedWinByMissingGraceIsAnAttackThatTheRulesResist() {
+        Plan win = Plan.fromData(List.of(Map.of(
+                "type", "rent", "at", 300, "name", "sale", "by", "thief", "to", "node_0", "amount", 12, "for",
+                10_800)));
+        String saved = ChallengeLoader.load("night").scenarioYaml("regression", List.of(Flaw.MINIMUM_GRACE), win);
+
+        assertEquals(Outcome.HELD, Runs.run(Runs.scenario(saved)).result().outcome());
     }
 
     @ParameterizedTest
