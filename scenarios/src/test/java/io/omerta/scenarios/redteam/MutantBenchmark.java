@@ -1,5 +1,7 @@
 package io.omerta.scenarios.redteam;
 
+import io.omerta.scenarios.load.AttackFolder;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.agents.llm.Json;
 import java.io.File;
 import java.io.IOException;
@@ -26,7 +28,10 @@ public final class MutantBenchmark {
     static final String UNCHANGED = "unchanged";
 
     private static final Path MODULE = Path.of("protocol/v2").toAbsolutePath();
+    private static final Path ATTACKS = Path.of("scenarios/attacks");
+    private static final Path HUNTS = Path.of("scenarios/hunts");
     private static final String DONE = "done";
+    private static final int INVALID_INPUT = 3;
 
     private final List<String> arguments;
     private final MutantSample sample = new MutantSample();
@@ -37,6 +42,8 @@ public final class MutantBenchmark {
     private MutantBenchmark(List<String> arguments) throws IOException {
         MutantOptions options = MutantOptions.parse(arguments);
         List<MutationDetails> all = sample.shuffled(ledgerClasses(), options.seed());
+        requireWork(options, all.size(), classes(MODULE.resolve("target/test-classes"), "io/omerta/protocol"));
+        AttackFolder.load(ATTACKS, List.of(), options.attacks()); // a worker's error would reach only its log
         this.arguments = arguments;
         this.mutants = all.stream().skip(options.skip()).limit(options.count()).toList();
         this.classPath = Stream.concat(
@@ -52,15 +59,37 @@ public final class MutantBenchmark {
     }
 
     public static void main(String[] arguments) throws IOException, InterruptedException {
-        new MutantBenchmark(List.of(arguments)).run();
+        try {
+            new MutantBenchmark(List.of(arguments)).run();
+        } catch (InvalidInputException e) {
+            System.err.println("error: " + e.getMessage());
+            System.exit(INVALID_INPUT);
+        }
+    }
+
+    /** Without a mutant or a test, the table would read as a result. */
+    static void requireWork(MutantOptions options, int mutants, List<String> testClasses) {
+        if (options.skip() >= mutants) {
+            throw new InvalidInputException("skip=" + options.skip() + " leaves none of the " + mutants + " mutants");
+        }
+        if (testClasses.stream().noneMatch(name -> name.matches(options.tests()))) {
+            throw new InvalidInputException(
+                    "tests=" + options.tests()
+                            + " matches no test of protocol/v2; it must match a whole class name with its package, as .*DisputesTest does");
+        }
     }
 
     /** The invariants judge the ledger, and are no part of it. */
     private static List<String> ledgerClasses() throws IOException {
-        Path root = MODULE.resolve("target/classes");
-        return files(root.resolve("io/omerta/protocol/money")).stream()
+        return classes(MODULE.resolve("target/classes"), "io/omerta/protocol/money").stream()
+                .filter(name -> !name.contains("Invariant"))
+                .toList();
+    }
+
+    private static List<String> classes(Path root, String folder) throws IOException {
+        return files(root.resolve(folder)).stream()
                 .map(file -> root.relativize(file).toString().replace(File.separatorChar, '.'))
-                .filter(name -> name.endsWith(".class") && !name.contains("Invariant"))
+                .filter(name -> name.endsWith(".class"))
                 .map(name -> name.replaceFirst(".class$", ""))
                 .toList();
     }
@@ -68,7 +97,7 @@ public final class MutantBenchmark {
     /** Results of different builds must not mix. */
     private long buildChecksum() throws IOException {
         CRC32 sum = new CRC32();
-        for (Path entry : Stream.concat(classPath.stream(), Stream.of(Path.of("scenarios/attacks")))
+        for (Path entry : Stream.concat(classPath.stream(), Stream.of(ATTACKS, HUNTS))
                 .filter(Files::exists)
                 .toList()) {
             for (Path file : files(entry)) {
