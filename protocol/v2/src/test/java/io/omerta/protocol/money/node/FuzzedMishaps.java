@@ -41,7 +41,7 @@ final class FuzzedMishaps {
         Node away = absentee();
         trade.rentAtRandom();
         if (network.graceDays == 0) {
-            network.audit.incomplete.add(away);
+            network.audit.excuse(away);
         }
         away.isAsleep = true;
         trade();
@@ -86,7 +86,7 @@ final class FuzzedMishaps {
         Node second = network.members.size() > 3 && network.oneIn(2) ? absentee() : away;
         for (Node node : List.of(away, second)) {
             node.isAsleep = true;
-            network.audit.incomplete.add(node);
+            network.audit.excuse(node);
             trade();
         }
         network.passDays(network.graceDays + network.any(1, 3, 3, 16));
@@ -111,7 +111,7 @@ final class FuzzedMishaps {
             network.passDays(network.any(0, network.graceDays + 3));
             whileOthersTrade(() -> {
                 network.members.add(newcomer);
-                network.audit.incomplete.add(newcomer);
+                network.audit.excuse(newcomer);
                 newcomer.journal.clear();
                 newcomer.start();
                 arrive(newcomer);
@@ -149,7 +149,7 @@ final class FuzzedMishaps {
         trade();
         trade.rentMany(node);
         network.passDays(network.any(0, 0, network.graceDays + 3));
-        network.audit.incomplete.add(node);
+        network.audit.excuse(node);
         node.journal = new ArrayList<>(network.oneIn(2) ? backup : List.of());
         node.start();
         List<Node> others = network.reachedBy(node);

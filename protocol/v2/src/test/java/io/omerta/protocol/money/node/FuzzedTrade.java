@@ -90,7 +90,7 @@ final class FuzzedTrade {
         if (!signers.isEmpty() && 1000 * now < ((Value.Timestamp) next.get("alone_from")).millis()) {
             List<Node> able = network.reachedBy(consumer).stream()
                     .filter(node -> signers.contains(peer(node))
-                            && !network.audit.incomplete.contains(node)
+                            && !network.audit.wasExcused(node)
                             && node.money.books().isKnown((Hash) next.get("before"))
                             && node.money
                                             .books()

@@ -32,8 +32,11 @@ final class FuzzerAudit {
     /** Balances are compared daily, and stand-ins need another day. */
     private static final int REPAIR_HOURS = 54;
 
-    /** Nodes that may have missed statements for good, and depend on their jury. */
-    final Set<Node> incomplete = new LinkedHashSet<>();
+    /** Nodes that may have missed statements for good, until their jury has repaired their ledgers. */
+    private final Set<Node> incomplete = new LinkedHashSet<>();
+
+    /** For each such node, the number of locks when it was repaired. It knows what those have paid only from balances. */
+    private final Map<Node, Integer> missedLocks = new LinkedHashMap<>();
 
     /** Locks that no ledger may confirm. */
     final List<Hash> invalid = new ArrayList<>();
@@ -44,12 +47,22 @@ final class FuzzerAudit {
         this.network = network;
     }
 
+    /** The node's ledger may be wrong until the episode ends. */
+    void excuse(Node node) {
+        incomplete.add(node);
+    }
+
+    boolean wasExcused(Node node) {
+        return incomplete.contains(node) || missedLocks.containsKey(node);
+    }
+
     /** Holds at any time. */
     void requireSafe(Node node) {
         node.money.books().requireInvariants(node.name);
         Settled own = node.money.books().own();
         invalid.forEach(lock -> assertFalse(own.counts(lock), "an invalid lock is confirmed"));
-        for (TrueBalances.Entry entry : network.truth.entries) {
+        List<TrueBalances.Entry> entries = network.truth.entries;
+        for (TrueBalances.Entry entry : entries.subList(missedLocks.getOrDefault(node, 0), entries.size())) {
             Hash id = entry.lock.id();
             if (own.counts(id) && !incomplete.contains(node)) {
                 assertTrue(
@@ -78,6 +91,8 @@ final class FuzzerAudit {
         }
         assertEquals(List.of(), errors(), "ledgers are wrong");
         network.members.forEach(this::requireEarnedTrust);
+        incomplete.forEach(node -> missedLocks.put(node, network.truth.entries.size()));
+        incomplete.clear();
     }
 
     private List<String> errors() {
