@@ -35,7 +35,8 @@ public final class LateClaims {
     public void accepted(Held.Shown claim) {
         MoneyLock lock = claim.on().lock;
         Settled settled = ledger.books().own();
-        if (!settled.counts(lock.id())) {
+        // An account is opened with an expired lock as if it had paid nothing, since the jury's balances include it.
+        if (!settled.counts(lock.id()) || claim.on().receivedSeconds > lock.keptUntilSeconds()) {
             return;
         }
         long returned = claim.worthMicros() - settled.capMicros(lock.id());

@@ -275,6 +275,11 @@ public final class RestoreGuard {
         }
     }
 
+    /** A new juror may know a later lock, so the owner dismisses none before it was asked. */
+    public void juryChanged() {
+        juryLast = null;
+    }
+
     /** Some of what the node signed before the restore cannot be recovered. */
     public void noteGap() {
         if (gapSeconds < restoredSeconds) {

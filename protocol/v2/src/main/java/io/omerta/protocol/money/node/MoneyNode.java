@@ -201,6 +201,7 @@ public final class MoneyNode {
     /** The owner replaces the trust limit of a peer. */
     public void trust(PeerId peer, long micros) {
         risk.trust().name(peer, micros);
+        signatures.restore().juryChanged();
     }
 
     /** The owner allows the income that is {@link DisputedIncome disputed} now to be spent. */

@@ -15,6 +15,7 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -152,6 +153,34 @@ class RestoredBatchTest {
         batch.account().confirm();
 
         assertFalse(batch.account().maySign());
+    }
+
+    @Test
+    void theOwnerCannotDismissALockBeforeANewJurorWasAsked() {
+        Batch batch = new Batch(2);
+        batch.restore(List.of(batch.locks.get(5)));
+        batch.node.money.signatures().restore().foundLast(batch.mesh.peer(0), batch.ids.get(1), Stream.empty());
+        assertTrue(batch.account().isLastLockInDoubt());
+
+        batch.node.money.trust(batch.mesh.peer(2), 50_000_000);
+        batch.account().confirm();
+
+        assertFalse(batch.account().maySign());
+        batch.assertContinuesAfterTheLastLock();
+    }
+
+    @Test
+    void theClosingOfAnExpiredLastLockIsNoLateClaim() {
+        Batch batch = new Batch(0);
+        batch.restore(List.of(batch.locks.get(5)));
+        batch.assertContinuesAfterTheLastLock();
+        Struct receipt = batch.node.writer().receipt(batch.last, 1_000);
+
+        batch.node.money.hearRequested(batch.mesh.nodes.get(1).writer().closing(batch.last, 1_000, receipt));
+        batch.mesh.runMinutes(2);
+
+        assertTrue(batch.node.money.ledger().held(batch.last).isClosed());
+        assertEquals(Optional.empty(), LedgerDoubts.of(batch.node.money).lateClaim());
     }
 
     @Test
