@@ -129,6 +129,93 @@ class AncestorIncomeTest {
         assertEquals(List.of(), payments.errors());
     }
 
+    @Test
+    void aHolderWaitsForItsJuryInSilenceAndThenReportsTheRemainder() {
+        payments.abandon(open);
+        setAsleep(parties, true);
+        Node holder = holders.get(0);
+        long before = freeMicros(holder, 0);
+
+        runUntilDeadlinePlus(130);
+        assertEquals(before, freeMicros(holder, 0));
+        assertTrue(holder.money.catchUp().report(mesh.peer(0)).isEmpty());
+
+        runUntilDeadlinePlus(240);
+        assertEquals(payments.trueMicros(0), freeMicros(holder, 0));
+        assertTrue(holder.money.catchUp().report(mesh.peer(0)).isPresent());
+    }
+
+    @Test
+    void aClaimInTheLastHourIsNotPaid() {
+        long before = freeMicros(holders.get(0), 1);
+        runUntilDeadlinePlus(-30);
+        payments.close(open);
+        setAsleep(parties, true);
+        mesh.runMinutes(6 * 60);
+
+        holders.forEach(holder -> assertEquals(before, freeMicros(holder, 1), holder.name));
+    }
+
+    @Test
+    void aReceiptAboveTheClosingIsNotPaid() {
+        Node payer = parties.get(0);
+        payments.close(open);
+        payer.hear(payer.writer().receipt(open.lock().id(), 15 * CREDIT));
+        mesh.runMinutes(1);
+        setAsleep(parties, true);
+
+        runWithoutExcess(6 * 60, Restart.NEVER);
+    }
+
+    @Test
+    void aClosingAfterTheDeadlineDoesNotReleaseTheRemainderAgain() {
+        setAsleep(parties, true);
+        long before = freeMicros(holders.get(0), 0);
+        runUntilDeadlinePlus(10);
+        setAsleep(parties, false);
+        payments.close(open);
+        setAsleep(parties, true);
+        mesh.runMinutes(6 * 60);
+
+        holders.forEach(holder -> assertEquals(before + 10 * CREDIT, freeMicros(holder, 0), holder.name));
+    }
+
+    /** The holders leave before they confirm it. Another open lock leaves room in the money supply. */
+    @Test
+    void theLosingSideOfADoubleSpendReturnsNothing() {
+        MoneyMesh week = MoneyMesh.ofLiveNodes(1, 5, 5, 7).listed();
+        HonestPayments honest = new HonestPayments(week);
+        List<Node> traders = week.nodes.subList(0, 2);
+        List<Node> cheated = week.nodes.subList(2, 5);
+        week.runMinutes(5);
+        setAsleep(traders, true);
+        cheated.get(0).hear(traders.get(0).lock(null, 2, 20 * CREDIT, 1 + 7 * 24));
+        week.runMinutes(5);
+        setAsleep(cheated, true);
+        setAsleep(traders, false);
+        for (int i = 0; i < 2; i++) {
+            honest.pay(0, 1, CREDIT, 1);
+            week.runMinutes(60 * 60);
+        }
+        honest.lock(0, 1, 15 * CREDIT, 7);
+        honest.pay(0, 1, CREDIT, 7);
+        week.runMinutes(130);
+        setAsleep(cheated, false);
+        week.runMinutes(6 * 60);
+        setAsleep(traders, true);
+        week.runMinutes(3 * 24 * 60);
+
+        cheated.forEach(node -> assertEquals(honest.totalMicros(traders.get(0)), honest.totalMicros(node), node.name));
+    }
+
+    private long freeMicros(Node at, int account) {
+        return at.money.books().own().freeMicros(mesh.peer(account));
+    }
+
+    private void runUntilDeadlinePlus(int minutes) {
+        mesh.runSeconds(open.lock().deadlineSeconds() + 60L * minutes - mesh.nowMillis / 1000);
+    }
+
     private void assertTrueAfterThePartiesReturn() {
         assertEquals(List.of(), payments.errors());
         mesh.runMinutes(2 * 24 * 60);
