@@ -58,11 +58,14 @@ public final class AncestorIncome {
         note(lock, lock.account(), isNew ? returned : Math.min(0, returned), now - GOSSIP_SECONDS);
     }
 
-    /** At each tick, before any correction: notes the remainders of ancestors whose deadline has passed. */
+    /**
+     * At each tick online, before any correction: notes the remainders of ancestors whose deadline has passed. Once a lock is no longer
+     * gossiped, a node that has just returned cannot learn of its claims, and would return what the provider has earned.
+     */
     void tick() {
         for (Held held : ledger.takeEndedAncestors()) {
             MoneyLock lock = held.lock;
-            if (lock.deadlineSeconds() > notedSeconds) {
+            if (lock.deadlineSeconds() > notedSeconds && clock.seconds() <= held.gossipedUntilSeconds()) {
                 Split before = Split.of(lock, held.claims(), false);
                 Split after = Split.of(lock, held.claims(), true);
                 note(lock, lock.account(), after.returnedMicros - before.returnedMicros, lock.deadlineSeconds());

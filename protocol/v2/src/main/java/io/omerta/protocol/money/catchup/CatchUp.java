@@ -261,7 +261,9 @@ public final class CatchUp {
         }
         tickedSeconds = now;
         freshness.tick();
-        ancestorIncome.tick();
+        if (risk.online().isOnline()) {
+            ancestorIncome.tick();
+        }
         Round ended = round;
         if (ended == null || !ended.isOver(now)) {
             return List.of();

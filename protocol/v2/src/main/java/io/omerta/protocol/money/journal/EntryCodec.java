@@ -272,7 +272,12 @@ public final class EntryCodec {
                     "EXPECTED",
                     CatchUpEntry.Expected.class,
                     e -> at(e.seconds()).withPeer(e.account()).withNumber(e.micros()),
-                    f -> new CatchUpEntry.Expected(f.seconds(), f.peer(), f.number())));
+                    f -> new CatchUpEntry.Expected(f.seconds(), f.peer(), f.number())),
+            new Form<>(
+                    "NEWEST",
+                    LedgerEntry.NewestAncestor.class,
+                    e -> at(e.seconds()).withPeer(e.account()).append(e.lock()),
+                    f -> new LedgerEntry.NewestAncestor(f.seconds(), f.peer(), f.hash())));
 
     private static final RecordCodec<JournalEntry> CODEC = new RecordCodec<>(
             new TypeDescriptor.StructOf(

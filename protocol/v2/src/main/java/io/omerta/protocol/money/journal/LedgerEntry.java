@@ -24,6 +24,9 @@ public sealed interface LedgerEntry extends JournalEntry {
     /** A verified statement from before an opening is held for gossip only. */
     record Ancestor(long seconds, ByteString statement) implements LedgerEntry {}
 
+    /** In a checkpoint: the lock that an account's opening follows. The ledger may have pruned the links to it. */
+    record NewestAncestor(long seconds, PeerId account, Hash lock) implements LedgerEntry {}
+
     /** An account starts from this state: at time 0 in a checkpoint, later by a jury's finding. */
     record Opened(long seconds, Opening opening) implements LedgerEntry {}
 

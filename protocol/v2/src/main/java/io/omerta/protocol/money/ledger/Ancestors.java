@@ -2,6 +2,8 @@ package io.omerta.protocol.money.ledger;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.journal.Checkpoint;
+import io.omerta.protocol.money.journal.LedgerEntry;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -157,6 +159,19 @@ final class Ancestors {
     boolean isLink(Held lock, long nowSeconds) {
         Hash before = lock.lock.before();
         return before != null && (held.get(before) != null || nowSeconds - lock.receivedSeconds < MoneyTerms.DAY);
+    }
+
+    void replay(LedgerEntry.NewestAncestor entry) {
+        chain(entry.account()).newest = entry.lock();
+    }
+
+    void checkpoint(Checkpoint out) {
+        chains.forEach((account, chain) -> {
+            Held newest = chain.newest == null ? null : held.get(chain.newest);
+            if (newest != null && newest.isAncestor) {
+                out.add(new LedgerEntry.NewestAncestor(newest.receivedSeconds, account, newest.lock.id()));
+            }
+        });
     }
 
     private void seek(PeerId account, @Nullable Hash id) {

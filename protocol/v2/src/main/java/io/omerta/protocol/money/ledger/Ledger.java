@@ -260,6 +260,8 @@ public final class Ledger implements LedgerView {
             });
         } else if (entry instanceof LedgerEntry.Ancestor ancestor) {
             parse(ancestor.statement()).ifPresent(statement -> intake.replayAncestor(statement, seconds));
+        } else if (entry instanceof LedgerEntry.NewestAncestor newest) {
+            intake.ancestors().replay(newest);
         } else if (entry instanceof LedgerEntry.Opened opened) {
             if (seconds > 0) {
                 books.advance(seconds);
@@ -316,6 +318,7 @@ public final class Ledger implements LedgerView {
                 checkpointClaims(lock, true, out);
             }
         }
+        intake.ancestors().checkpoint(out);
         corrections.checkpoint(out);
         pruned.checkpoint(out, clock.seconds());
 

@@ -118,15 +118,56 @@ class AncestorIncomeTest {
         assertEquals(List.of(), payments.errors());
     }
 
-    @Test
-    void aHolderThatMissedTheClosingDoesNotReleaseWhatWasPaid() {
+    /** While the parties are away, the provider's unpaid share leaves room in the money supply. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aHolderThatMissedTheClosingDoesNotReleaseWhatWasPaid(boolean arePartiesAway) {
         setAsleep(holders, true);
         payments.close(open);
         mesh.runMinutes(4 * 24 * 60);
+        setAsleep(parties, arePartiesAway);
         setAsleep(holders, false);
+        runWithoutExcess(6 * 60, Restart.NEVER);
+        setAsleep(parties, false);
         runWithoutExcess(6 * 60, Restart.NEVER);
 
         assertEquals(List.of(), payments.errors());
+    }
+
+    @Test
+    void holdersWithoutNeighboursAtTheDeadlineDoNotEither() {
+        holders.forEach(holder -> holder.side = holder.place);
+        mesh.runMinutes(10);
+        payments.close(open);
+        mesh.runMinutes(4 * 24 * 60);
+        holders.forEach(holder -> holder.side = 1);
+
+        runWithoutExcess(6 * 60, Restart.NEVER);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void anAncestorThatOutlivesLaterLocksIsReleased(Restart restart) {
+        MoneyMesh week = MoneyMesh.ofLiveNodes(1, 5, 5, 7).listed();
+        HonestPayments honest = new HonestPayments(week);
+        List<Node> traders = week.nodes.subList(0, 2);
+        List<Node> late = week.nodes.subList(2, 5);
+        week.runMinutes(5);
+        setAsleep(late, true);
+        honest.pay(0, 1, CREDIT, 1);
+        week.runMinutes(60 * 60);
+        honest.abandon(honest.lock(0, 1, 10 * CREDIT, 7));
+        honest.pay(0, 1, CREDIT, 1);
+        week.runMinutes(130);
+        setAsleep(late, false);
+        week.runMinutes(6 * 60);
+        honest.pay(0, 1, CREDIT, 1);
+        week.runMinutes(4 * 24 * 60);
+        late.forEach(restart.action);
+        setAsleep(traders, true);
+        week.runMinutes(4 * 24 * 60);
+
+        assertEquals(List.of(), honest.errors());
     }
 
     @Test
