@@ -271,7 +271,7 @@ final class Society {
         long now = asking.clock(seconds);
         Hearsay hearsay =
                 new Hearsay(words, peer -> asking.belief().believedMicros(peer, now), Math.max(1, lock.amountMicros()));
-        return new Opinion(books.with(hearsay), said);
+        return new Opinion(books.with(hearsay.within(books.own())), said);
     }
 
     /** What an honest peer answers about a lock. It is asked only while it is online. */
