@@ -329,6 +329,8 @@ public final class ReportPage {
             }
             if (answer.tables().contains(i)) {
                 new Tables(html).writeCaption(table);
+                html.element("p", "This table is at the top of the page.", "class", "caption")
+                        .raw("\n");
             } else {
                 new Tables(html).write(table);
             }

@@ -91,7 +91,11 @@ class PlanOutcomesTest {
                 10_800)));
         String saved = ChallengeLoader.load("night").scenarioYaml("regression", List.of(Flaw.MINIMUM_GRACE), win);
 
-        assertEquals(Outcome.HELD, Runs.run(Runs.scenario(saved)).result().outcome());
+        RunOutcome run = Runs.run(Runs.scenario(saved));
+
+        assertEquals(Outcome.HELD, run.result().outcome());
+        String warnings = run.result().warnings().toString();
+        assertTrue(warnings.contains("has no grace period") && !warnings.contains("grace: true"), warnings);
     }
 
     @ParameterizedTest

@@ -96,13 +96,12 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
         List<Notice> all = new ArrayList<>(notices);
         for (Move move : run.refusedForGrace()) {
             String rental = "the rental \"" + move.text("name") + "\"";
-            String reason =
-                    "the provider refused its lock, which has no grace period; add \"grace: true\" to that move";
+            String reason = "the provider refused its lock, which has no grace period";
             // With "grace: false" written out, the missing grace is the attack.
             all.add(
                     move.values().containsKey("grace")
                             ? Notice.warning(rental, rental + " failed: " + reason)
-                            : Notice.neverActed(rental, reason));
+                            : Notice.neverActed(rental, reason + "; add \"grace: true\" to that move"));
         }
         run.notGuaranteed().ifPresent(loss -> all.add(Notice.warning("not-guaranteed", loss.text())));
         return all;
