@@ -35,8 +35,7 @@ public final class LateClaims {
     public void accepted(Held.Shown claim) {
         MoneyLock lock = claim.on().lock;
         Settled settled = ledger.books().own();
-        // An account is opened with an expired lock as if it had paid nothing, since the jury's balances include it.
-        if (!settled.counts(lock.id()) || claim.on().receivedSeconds > lock.keptUntilSeconds()) {
+        if (!settled.counts(lock.id()) || claim.on().wasOpenedExpired()) {
             return;
         }
         long returned = claim.worthMicros() - settled.capMicros(lock.id());

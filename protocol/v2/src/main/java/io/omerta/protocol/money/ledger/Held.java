@@ -147,6 +147,13 @@ public final class Held {
         return adopted;
     }
 
+    /** Whether its account was opened with it after it had expired. It then pays nothing here: the jury's balances include that. */
+    public boolean wasOpenedExpired() {
+        return receivedSeconds > lock.keptUntilSeconds()
+                && !adopted.isEmpty()
+                && adopted.get(0).seconds() == receivedSeconds;
+    }
+
     void adopt(LedgerEntry.Adopted entry) {
         adopted = Stream.concat(adopted.stream(), Stream.of(entry)).toList();
     }

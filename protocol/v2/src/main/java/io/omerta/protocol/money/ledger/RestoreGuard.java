@@ -40,6 +40,9 @@ public final class RestoreGuard {
     /** With more peers than this, the owner decides. */
     private static final int PEERS_MAX = 8_192;
 
+    /** A question is decided at the first tick after its answers are due. */
+    private static final long QUESTION_SECONDS = 120;
+
     private static final int CLOSINGS_MAX = 4_096;
 
     private final Set<PeerId> silent = new TreeSet<>();
@@ -57,6 +60,8 @@ public final class RestoreGuard {
 
     /** The account's last lock by the latest finding. A restart asks again. */
     private @Nullable Hash juryLast;
+
+    private long juryChangedSeconds = NEVER;
 
     private final Ledger ledger;
     private final Journal journal;
@@ -270,14 +275,15 @@ public final class RestoreGuard {
         }
         if (named.anyMatch(missing::lacks)) {
             juryLast = null;
-        } else if (found != null) {
+        } else if (found != null && clock.seconds() > juryChangedSeconds + QUESTION_SECONDS) {
             juryLast = found;
         }
     }
 
-    /** A new juror may know a later lock, so the owner dismisses none before it was asked. */
+    /** A new juror may know a later lock, so the owner dismisses none before the next question has ended. */
     public void juryChanged() {
         juryLast = null;
+        juryChangedSeconds = clock.seconds();
     }
 
     /** Some of what the node signed before the restore cannot be recovered. */

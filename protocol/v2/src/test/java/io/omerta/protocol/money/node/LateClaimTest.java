@@ -43,6 +43,14 @@ class LateClaimTest {
     }
 
     @Test
+    void aReceiptOnALockThatArrivedAfterItHadExpiredIsReported() {
+        node.runMinutes(4 * 24 * 60);
+        receiveAndWait(125, lock);
+        receiveAndWait(1, receipt(3));
+        assertReported(3);
+    }
+
+    @Test
     void aReceiptAboveAConfirmedClosingIsReported() {
         receiveAndWait(65, lock, at.closing(0, lock, 1, CR));
         receiveAndWait(1, receipt(6));

@@ -164,6 +164,9 @@ class RestoredBatchTest {
 
         batch.node.money.trust(batch.mesh.peer(2), 50_000_000);
         batch.account().confirm();
+        // The answer to a question that was already open.
+        batch.node.money.signatures().restore().foundLast(batch.mesh.peer(0), batch.ids.get(1), Stream.empty());
+        batch.account().confirm();
 
         assertFalse(batch.account().maySign());
         batch.assertContinuesAfterTheLastLock();
