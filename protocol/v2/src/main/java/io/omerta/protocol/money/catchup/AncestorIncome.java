@@ -74,9 +74,9 @@ public final class AncestorIncome {
         notedSeconds = clock.seconds();
     }
 
-    /** At the end of a replay, when the clock shows the time of the last entry. */
-    public void restarted() {
-        notedSeconds = clock.seconds();
+    /** At the end of a replay. */
+    public void restarted(long lastOnlineSeconds) {
+        notedSeconds = lastOnlineSeconds;
     }
 
     /** @param earliestSeconds from when jurors may have reported it */

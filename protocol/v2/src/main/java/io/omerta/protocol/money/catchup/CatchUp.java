@@ -261,7 +261,7 @@ public final class CatchUp {
         }
         tickedSeconds = now;
         freshness.tick();
-        if (risk.online().isOnline()) {
+        if (risk.online().lastOnlineSeconds() == now) {
             ancestorIncome.tick();
         }
         Round ended = round;

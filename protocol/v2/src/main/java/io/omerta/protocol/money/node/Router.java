@@ -278,7 +278,7 @@ final class Router {
 
     void restarted() {
         online.endAtRestart();
-        catchUp.ancestorIncome().restarted();
+        catchUp.ancestorIncome().restarted(online.lastOnlineSeconds());
         routeRiskEvents();
     }
 

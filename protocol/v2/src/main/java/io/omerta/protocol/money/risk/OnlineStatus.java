@@ -36,6 +36,11 @@ public final class OnlineStatus {
         return isOnline;
     }
 
+    /** The last tick at which the node was online. It is journalled. */
+    public long lastOnlineSeconds() {
+        return lastOnlineSeconds;
+    }
+
     /** Begins an interval, unless one is open. */
     public void begin() {
         if (!isOnline) {

@@ -170,6 +170,22 @@ class AncestorIncomeTest {
         assertEquals(List.of(), honest.errors());
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aRestartWithoutNeighboursAfterTheDeadlineLosesNothing(Restart restart) {
+        payments.abandon(open);
+        setAsleep(parties, true);
+        runUntilDeadlinePlus(-60);
+        holders.forEach(holder -> holder.side = holder.place);
+        runUntilDeadlinePlus(120);
+        holders.forEach(holder -> holder.money.trust(mesh.peer(0), MoneySetup.INTRODUCED_MICROS));
+        holders.forEach(restart.action);
+        holders.forEach(holder -> holder.side = 0);
+        runWithoutExcess(6 * 60, restart);
+
+        assertTrueAfterThePartiesReturn();
+    }
+
     @Test
     void aHolderWaitsForItsJuryInSilenceAndThenReportsTheRemainder() {
         payments.abandon(open);
