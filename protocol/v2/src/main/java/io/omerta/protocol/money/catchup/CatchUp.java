@@ -378,6 +378,8 @@ public final class CatchUp {
             review.deductions.replay(deducted);
         } else if (entry instanceof CatchUpEntry.LateClaim late) {
             lateClaims.replay(late);
+        } else if (entry instanceof CatchUpEntry.Raised raised) {
+            doubts.noteRaised(raised.account(), raised.seconds());
         } else if (entry instanceof CatchUpEntry.Expected expected) {
             ancestorIncome.apply(expected);
         } else if (entry instanceof CatchUpEntry.Lagging lag) {

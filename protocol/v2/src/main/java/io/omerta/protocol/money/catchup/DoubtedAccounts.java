@@ -212,6 +212,14 @@ final class DoubtedAccounts {
         }
     }
 
+    /** The balance of an account may include all income up to then. */
+    void noteRaised(PeerId account, long seconds) {
+        Doubt doubt = doubts.get(account);
+        if (doubt != null) {
+            doubt.expected.opened(seconds);
+        }
+    }
+
     private void putLast(PeerId account, Doubt doubt) {
         remove(account);
         doubts.put(account, doubt);
@@ -235,9 +243,7 @@ final class DoubtedAccounts {
             if (doubt.isWatched()) {
                 out.add(new CatchUpEntry.Corrected(doubt.watchedUntilSeconds - watchedSeconds, account, 0));
             }
-            if (expectsIncome(account)) {
-                out.add(new CatchUpEntry.Expected(doubt.expected.changedSeconds(), account, doubt.expected.micros()));
-            }
+            doubt.expected.checkpoint(account, out);
         });
     }
 }

@@ -1,5 +1,9 @@
 package io.omerta.protocol.money.catchup;
 
+import io.omerta.protocol.money.journal.CatchUpEntry;
+import io.omerta.protocol.money.journal.Checkpoint;
+import io.omerta.protocol.wire.PeerId;
+
 /** What ancestors have paid or returned to one account, and no correction has added yet. See {@link AncestorIncome}. */
 final class ExpectedIncome {
     private long micros;
@@ -8,10 +12,6 @@ final class ExpectedIncome {
 
     long micros() {
         return micros;
-    }
-
-    long changedSeconds() {
-        return changedSeconds;
     }
 
     void set(long newMicros, long seconds) {
@@ -41,5 +41,14 @@ final class ExpectedIncome {
     /** Whether jurors with the lock in their ledger have had the time to report it. */
     boolean isOverdue(long nowSeconds) {
         return micros > 0 && nowSeconds - changedSeconds >= Openings.RECENT_SECONDS;
+    }
+
+    void checkpoint(PeerId account, Checkpoint out) {
+        if (correctedSeconds > 0) {
+            out.add(new CatchUpEntry.Raised(correctedSeconds, account));
+        }
+        if (micros > 0) {
+            out.add(new CatchUpEntry.Expected(changedSeconds, account, micros));
+        }
     }
 }

@@ -148,10 +148,7 @@ public final class Openings {
             }
         }
         doubts.watch(account, clock.seconds());
-        Doubt doubt = doubts.get(account);
-        if (doubt != null) {
-            doubt.expected.opened(clock.seconds());
-        }
+        doubts.noteRaised(account, clock.seconds());
     }
 
     /** Confirms the lock with which an account was opened, and makes all doubted balances due. */

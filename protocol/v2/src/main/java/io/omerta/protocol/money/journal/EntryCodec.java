@@ -277,7 +277,12 @@ public final class EntryCodec {
                     "NEWEST",
                     LedgerEntry.NewestAncestor.class,
                     e -> at(e.seconds()).withPeer(e.account()).append(e.lock()),
-                    f -> new LedgerEntry.NewestAncestor(f.seconds(), f.peer(), f.hash())));
+                    f -> new LedgerEntry.NewestAncestor(f.seconds(), f.peer(), f.hash())),
+            new Form<>(
+                    "RAISED",
+                    CatchUpEntry.Raised.class,
+                    e -> at(e.seconds()).withPeer(e.account()),
+                    f -> new CatchUpEntry.Raised(f.seconds(), f.peer())));
 
     private static final RecordCodec<JournalEntry> CODEC = new RecordCodec<>(
             new TypeDescriptor.StructOf(

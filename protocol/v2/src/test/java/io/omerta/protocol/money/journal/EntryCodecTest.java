@@ -95,7 +95,8 @@ class EntryCodecTest {
             row(new CatchUpEntry.Deducted(9, 7), "DEDUCTED", "", 7),
             row(new CatchUpEntry.LateClaim(9, ANN, BOB, 7), "LATE", "", 7, ANN, BOB),
             row(new CatchUpEntry.Expected(9, ANN, 7), "EXPECTED", "", 7, ANN),
-            row(new LedgerEntry.NewestAncestor(9, ANN, LOCK), "NEWEST", ID, 0, ANN));
+            row(new LedgerEntry.NewestAncestor(9, ANN, LOCK), "NEWEST", ID, 0, ANN),
+            row(new CatchUpEntry.Raised(9, ANN), "RAISED", "", 0, ANN));
 
     private static Row row(JournalEntry entry, String kind, String hex, long number, PeerId... peers) {
         return new Row(entry, kind, hex, number, List.of(peers));

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.node.HonestPayments.Payment;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import java.util.List;
@@ -184,6 +185,26 @@ class AncestorIncomeTest {
         runWithoutExcess(6 * 60, restart);
 
         assertTrueAfterThePartiesReturn();
+    }
+
+    /** With a wrong clock a node counts as offline, but its jury still answers. A lowered account leaves room in the money supply. */
+    @ParameterizedTest
+    @EnumSource
+    void whatTheJuryAddsToAnOfflineHolderIsNotNotedAfterARestart(Restart restart) {
+        Node holder = holders.get(0);
+        payments.abandon(open);
+        holder.money.catchUp().replay(new CatchUpEntry.Corrected(mesh.nowMillis / 1000, mesh.peer(4), -30 * CREDIT));
+        runUntilDeadlinePlus(-60);
+        holder.clockAheadMillis = 120_000;
+        runUntilDeadlinePlus(240);
+        assertFalse(holder.money.isAwake());
+        assertEquals(payments.trueMicros(0), freeMicros(holder, 0));
+
+        restart.action.accept(holder);
+        mesh.runMinutes(3);
+        holder.clockAheadMillis = 0;
+
+        runWithoutExcess(6 * 60, Restart.NEVER);
     }
 
     @Test
