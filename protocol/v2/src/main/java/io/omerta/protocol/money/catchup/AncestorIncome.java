@@ -93,16 +93,6 @@ public final class AncestorIncome {
         }
     }
 
-    /** Gives up what an account expects, and returns the amount, once the jury has had its time; otherwise 0. */
-    long takeOverdue(PeerId account, Doubt doubt) {
-        if (!doubt.expected.isOverdue(clock.seconds())) {
-            return 0;
-        }
-        long micros = doubt.expected.micros();
-        apply(new CatchUpEntry.Expected(clock.seconds(), account, 0));
-        return micros;
-    }
-
     void apply(CatchUpEntry.Expected entry) {
         journal.append(entry);
         doubts.watch(entry.account(), entry.seconds());

@@ -149,9 +149,13 @@ final class BalanceReview {
 
     /** If the supply has no room for it, the jury has given that money to somebody already. */
     private void addOverdueIncome(PeerId account, Doubt doubt) {
-        long micros = ancestorIncome.takeOverdue(account, doubt);
-        if (micros > 0 && micros <= books.unassignedMicros()) {
-            correct(new CatchUpEntry.Corrected(clock.seconds(), account, micros));
+        if (!doubt.expected.isOverdue(clock.seconds())) {
+            return;
+        }
+        if (doubt.expected.micros() <= books.unassignedMicros()) {
+            correct(new CatchUpEntry.Corrected(clock.seconds(), account, doubt.expected.micros()));
+        } else {
+            ancestorIncome.apply(new CatchUpEntry.Expected(clock.seconds(), account, 0));
         }
     }
 

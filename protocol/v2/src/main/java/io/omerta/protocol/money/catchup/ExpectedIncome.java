@@ -19,12 +19,12 @@ final class ExpectedIncome {
         changedSeconds = seconds;
     }
 
-    /** A jury names no reasons, so every addition is taken for this income. */
+    /** A jury names no reasons, so every addition is taken for this income. Only what exceeds it may be income that is not noted yet. */
     void corrected(long addedMicros, long seconds) {
-        if (addedMicros > 0) {
-            micros = Math.max(0, micros - addedMicros);
+        if (addedMicros > micros) {
             correctedSeconds = seconds;
         }
+        micros = Math.max(0, micros - Math.max(0, addedMicros));
     }
 
     /** The account gets the jury's balance, with or without this income. */

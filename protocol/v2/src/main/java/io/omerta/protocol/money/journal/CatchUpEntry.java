@@ -32,7 +32,7 @@ public sealed interface CatchUpEntry extends JournalEntry {
     /** Ancestors have paid or returned this much to an account in total. Later additions to its balance count against that. */
     record Expected(long seconds, PeerId account, long micros) implements CatchUpEntry {}
 
-    /** In a checkpoint: when a watched account was last opened or had money added. Its balance may include all that came before. */
+    /** In a checkpoint: when a watched account was last opened or got more than was expected. Its balance may include all that came before. */
     record Raised(long seconds, PeerId account) implements CatchUpEntry {}
 
     /** How far a juror is behind on an account. The order is stored. */

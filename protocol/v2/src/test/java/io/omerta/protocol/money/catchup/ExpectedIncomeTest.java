@@ -14,13 +14,14 @@ class ExpectedIncomeTest {
     private final ExpectedIncome expected = new ExpectedIncome();
 
     @ParameterizedTest
-    @CsvSource({"4, 6", "15, 0", "-4, 10"})
-    void onlyAnAdditionCountsAgainstIt(long corrected, long left) {
+    @CsvSource({"4, 6, false", "10, 0, false", "15, 0, true", "-4, 10, false"})
+    void onlyAnAdditionCountsAgainstIt(long corrected, long left, boolean mayIncludeMore) {
         expected.set(10, NOTED);
 
         expected.corrected(corrected, NOTED + 60);
 
         assertEquals(left, expected.micros());
+        assertEquals(mayIncludeMore, expected.mayInclude(NOTED));
     }
 
     @Test

@@ -83,6 +83,28 @@ class AncestorIncomeTest {
         assertTrueAfterThePartiesReturn();
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void aClosingJustAfterTheHoldersHaveAddedAReceiptIsPaidToo(Restart restart) {
+        Node payer = parties.get(0);
+        long before = freeMicros(holders.get(0), 1);
+        payer.hear(payer.writer().receipt(open.lock().id(), 5 * CREDIT));
+        mesh.runMinutes(1);
+        setAsleep(parties, true);
+        for (int minute = 0; minute < 240 && freeMicros(holders.get(0), 1) == before; minute++) {
+            mesh.runMinutes(1);
+        }
+        assertEquals(before + 5 * CREDIT, freeMicros(holders.get(0), 1));
+        holders.forEach(restart.action);
+        mesh.runMinutes(5);
+        setAsleep(parties, false);
+        payments.close(open);
+        setAsleep(parties, true);
+        runWithoutExcess(6 * 60, Restart.NEVER);
+
+        assertTrueAfterThePartiesReturn();
+    }
+
     @Test
     void laptopsThatAreOnlineForTwentyMinutesADayReleaseTheRemainder() {
         payments.abandon(open);
