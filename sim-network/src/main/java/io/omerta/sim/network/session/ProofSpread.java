@@ -116,7 +116,7 @@ final class ProofSpread implements StepWatcher {
                 Observation.count("proofs.culprits", "peers proved to have equivocated", learntNanos.size()),
                 Observation.share(
                         "proofs.informed",
-                        "share of honest peers that hold the proof at the end",
+                        "honest peers that hold the proof at the end",
                         learntNanos.isEmpty() ? 0 : informed.mean()),
                 new Observation(
                         "proofs.missing",
