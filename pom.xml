@@ -43,8 +43,10 @@
     <module>sim-core/bom</module>
     <module>protocol/core</module>
     <module>protocol/language</module>
+    <module>protocol/ledger</module>
     <module>protocol/v1</module>
     <module>protocol/v2</module>
+    <module>protocol/v3</module>
     <module>protocol</module>
     <module>sim-core</module>
     <module>sim-network/core</module>
@@ -53,6 +55,7 @@
     <module>sim-agents</module>
     <module>sim-economics</module>
     <module>reports</module>
+    <module>node/http</module>
     <module>scenarios</module>
     <module>node/mesh</module>
     <module>node/daemon</module>
@@ -110,8 +113,10 @@
     <dependencies>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-language</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-v1</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-v2</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>protocol-v3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-network-core</artifactId><version>${project.version}</version></dependency>
@@ -122,6 +127,7 @@
       <dependency><groupId>io.omerta</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>scenarios</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>node-daemon</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>omerta-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>nl.tudelft.simulation</groupId><artifactId>dsol-core</artifactId><version>${dsol.version}</version></dependency>
       <dependency><groupId>org.apache.commons</groupId><artifactId>commons-math3</artifactId><version>${commons-math.version}</version></dependency>

@@ -20,6 +20,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.omerta</groupId><artifactId>omerta-http</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>com.fasterxml.jackson.dataformat</groupId><artifactId>jackson-dataformat-yaml</artifactId></dependency>

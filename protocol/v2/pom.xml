@@ -20,7 +20,7 @@
   </properties>
 
   <dependencies>
-    <dependency><groupId>io.omerta</groupId><artifactId>protocol-language</artifactId></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId></dependency>
   </dependencies>
 
   <build>

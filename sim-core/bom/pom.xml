@@ -20,8 +20,10 @@
     <dependencies>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-language</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-v1</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol-v2</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>protocol-v3</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>sim-network-core</artifactId><version>${project.version}</version></dependency>
@@ -32,6 +34,7 @@
       <dependency><groupId>io.omerta</groupId><artifactId>reports</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>scenarios</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>node-daemon</artifactId><version>${project.version}</version></dependency>
+      <dependency><groupId>io.omerta</groupId><artifactId>omerta-http</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>omerta-mesh</artifactId><version>${project.version}</version></dependency>
       <dependency><groupId>io.omerta</groupId><artifactId>node</artifactId><version>${project.version}</version></dependency>
     </dependencies>

@@ -1,0 +1,25 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0"
+         xmlns:xsi="http://www.w3.org/2001/XMLSchema-instance"
+         xsi:schemaLocation="http://maven.apache.org/POM/4.0.0 http://maven.apache.org/xsd/maven-4.0.0.xsd">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>io.omerta</groupId>
+    <artifactId>omerta</artifactId>
+    <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
+  </parent>
+
+  <artifactId>protocol-ledger</artifactId>
+  <name>Omerta ledger interface</name>
+  <description>What a peer needs of its ledger, and what the ledgers of protocols v2 and v3 share.</description>
+
+  <properties>
+    <module.name>io.omerta.protocol.shared</module.name>
+  </properties>
+
+  <dependencies>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-language</artifactId></dependency>
+    <dependency><groupId>io.omerta</groupId><artifactId>protocol-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+  </dependencies>
+</project>
