@@ -73,6 +73,12 @@
     <!-- Integration tests at once. Modules whose tests mostly wait for timers and VMs run more. -->
     <tests.forks>2</tests.forks>
     <errorprone.options>-XepDisableWarningsInGeneratedCode</errorprone.options>
+    <errorprone.plugin>-Xplugin:ErrorProne ${errorprone.options}</errorprone.plugin>
+    <errorprone.strict>-Xep:IntLongMath:ERROR -Xep:NarrowCalculation:ERROR -Xep:ReferenceEquality:ERROR</errorprone.strict>
+    <errorprone.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.omerta -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand</errorprone.nullaway>
+    <!-- Classes that are older than the strict checks and fail them, as A|B in their module's POM. Add none. -->
+    <errorprone.exempt/>
+    <errorprone.exempt.tests/>
     <tests.integration>${maven.multiModuleProjectDirectory}/.ci/integration-tests.txt</tests.integration>
     <!-- Where the sources are. Whoever publishes packages gives the address: -Domerta.home=https://... -->
     <omerta.home>https://localhost/omerta.git</omerta.home>
@@ -370,18 +376,48 @@
           </plugin>
           <plugin>
             <artifactId>maven-compiler-plugin</artifactId>
+            <configuration>
+              <compilerArgs combine.children="append">
+                <arg>-XDcompilePolicy=simple</arg>
+                <arg>--should-stop=ifError=FLOW</arg>
+              </compilerArgs>
+              <annotationProcessorPaths>
+                <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
+                <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+              </annotationProcessorPaths>
+            </configuration>
             <executions>
               <execution>
                 <id>default-compile</id>
                 <configuration>
                   <compilerArgs combine.children="append">
-                    <arg>-XDcompilePolicy=simple</arg>
-                    <arg>--should-stop=ifError=FLOW</arg>
-                    <arg>-Xplugin:ErrorProne ${errorprone.options} -Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.omerta -XepOpt:NullAway:ExcludedFieldAnnotations=picocli.CommandLine.Spec,picocli.CommandLine.Option,picocli.CommandLine.Parameters,picocli.CommandLine.Mixin,picocli.CommandLine.ParentCommand</arg>
+                    <arg>${errorprone.plugin} ${errorprone.strict} ${errorprone.nullaway} -XepExcludedPaths:.*/(${errorprone.exempt})\.java</arg>
                   </compilerArgs>
-                  <annotationProcessorPaths>
-                    <path><groupId>com.google.errorprone</groupId><artifactId>error_prone_core</artifactId><version>${errorprone.version}</version></path>
-                    <path><groupId>com.uber.nullaway</groupId><artifactId>nullaway</artifactId><version>${nullaway.version}</version></path>
+                </configuration>
+              </execution>
+              <execution>
+                <!-- Error Prone exempts a file only from all checks, so those files get the other checks here. The goal "compile"
+                     would make this folder the module's classes. -->
+                <id>exempt-classes</id>
+                <phase>compile</phase>
+                <goals><goal>testCompile</goal></goals>
+                <configuration>
+                  <compileSourceRoots><root>${project.build.sourceDirectory}</root></compileSourceRoots>
+                  <testIncludes><include>%regex[.*/(${errorprone.exempt})\.java]</include></testIncludes>
+                  <outputDirectory>${project.build.directory}/exempt-classes</outputDirectory>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone.plugin} ${errorprone.nullaway}</arg>
+                  </compilerArgs>
+                </configuration>
+              </execution>
+              <execution>
+                <id>default-testCompile</id>
+                <configuration>
+                  <compilerArgs combine.children="append">
+                    <arg>${errorprone.plugin} -XepDisableAllWarnings ${errorprone.strict} -Xep:NullAway:OFF -XepExcludedPaths:.*/(${errorprone.exempt.tests}|.*_jmh.*)\.java</arg>
+                  </compilerArgs>
+                  <annotationProcessorPaths combine.children="append">
+                    <path><groupId>org.openjdk.jmh</groupId><artifactId>jmh-generator-annprocess</artifactId><version>${jmh.version}</version></path>
                   </annotationProcessorPaths>
                 </configuration>
               </execution>

@@ -19,6 +19,7 @@
     <failsafe.runOrder>reversealphabetical</failsafe.runOrder>
     <!-- Set by mvnw, which asks git. -->
     <omerta.commit>unknown</omerta.commit>
+    <errorprone.exempt.tests>IdentityHash</errorprone.exempt.tests>
   </properties>
 
   <dependencyManagement>

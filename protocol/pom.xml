@@ -15,6 +15,7 @@
   <properties>
     <module.name>io.omerta.protocol</module.name>
     <tests.compilers>${tests.both-compilers}</tests.compilers>
+    <errorprone.exempt.tests>Facts|MoneyRulesTest|SchedulerTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>io.omerta.reports</module.name>
+    <errorprone.exempt>DecadeAxis|ErrorBarRenderer|Figure|QuantileBoxRenderer</errorprone.exempt>
+    <errorprone.exempt.tests>ViewPageTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

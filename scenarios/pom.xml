@@ -15,6 +15,8 @@
   <properties>
     <module.name>io.omerta.scenarios</module.name>
     <tests.compilers>${tests.both-compilers}</tests.compilers>
+    <errorprone.exempt>Minimiser</errorprone.exempt>
+    <errorprone.exempt.tests>DataTablesTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

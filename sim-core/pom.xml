@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>io.omerta.sim.core</module.name>
+    <errorprone.exempt.tests>BootstrapIntervalTest|LevelPanelTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

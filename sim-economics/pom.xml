@@ -14,6 +14,8 @@
 
   <properties>
     <module.name>io.omerta.sim.economics</module.name>
+    <errorprone.exempt>SlowDegradation</errorprone.exempt>
+    <errorprone.exempt.tests>OrderBookTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

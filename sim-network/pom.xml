@@ -14,6 +14,7 @@
 
   <properties>
     <module.name>io.omerta.sim.network</module.name>
+    <errorprone.exempt>Hosting</errorprone.exempt>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
   <properties>
     <module.name>io.omerta.mesh</module.name>
     <tests.compilers>${tests.both-compilers}</tests.compilers>
+    <errorprone.exempt.tests>IdleMeshTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

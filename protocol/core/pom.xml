@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>io.omerta.protocol.core</module.name>
+    <errorprone.exempt.tests>ValueTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

@@ -17,6 +17,8 @@
   <properties>
     <module.name>io.omerta.protocol.language</module.name>
     <tests.compilers>${tests.both-compilers}</tests.compilers>
+    <errorprone.exempt>Adversary|AutoMoves|MessageCharts|Reactions|ReplayWindow|SenderRules|StateGraph|StateRules|StubbornSets|SystemState|TlaTransitions|Walks</errorprone.exempt>
+    <errorprone.exempt.tests>ConfigurationTest|FuzzerTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

@@ -17,6 +17,7 @@
   <properties>
     <module.name>io.omerta.protocol.v2</module.name>
     <tests.compilers>${tests.both-compilers}</tests.compilers>
+    <errorprone.exempt.tests>BooksPropertiesTest|KnownPeersTest|LongSplitTest|RecomputedBooks</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

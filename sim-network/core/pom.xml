@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>io.omerta.sim.network.core</module.name>
+    <errorprone.exempt.tests>RandomFaults|ReliableTransportTest|RepetitionTest|SmallWorldGraphTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>

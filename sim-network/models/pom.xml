@@ -16,6 +16,7 @@
 
   <properties>
     <module.name>io.omerta.sim.network.models</module.name>
+    <errorprone.exempt.tests>RumoursTest</errorprone.exempt.tests>
   </properties>
 
   <dependencies>
