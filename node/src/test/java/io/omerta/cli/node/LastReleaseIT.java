@@ -1,0 +1,82 @@
+package io.omerta.cli.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import io.omerta.node.machine.Guests;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * A network that release 0.4 (d89fd0c5a) founds and half of which stays on it, with real VMs. Build that commit elsewhere, and name its folder
+ * with {@code -Domerta.last.build=FOLDER}.
+ */
+@EnabledIfSystemProperty(named = "omerta.last.build", matches = ".+")
+@Timeout(1_200)
+class LastReleaseIT {
+    @TempDir
+    private Path temporary;
+
+    private LocalNetwork network;
+    private TwoReleases releases;
+
+    @BeforeEach
+    void open() throws IOException {
+        network = new LocalNetwork(temporary);
+        releases = new TwoReleases(network, temporary, System.getProperty("omerta.last.build"));
+    }
+
+    @AfterEach
+    void stop() {
+        network.close();
+    }
+
+    @Test
+    void bothReleasesRentPayAndRunJobsAtEachOther() throws Exception {
+        Guests.qemu();
+        releases.found();
+
+        releases.rentAndPay("old1", "new1");
+        releases.rentAndPay("new1", "old1");
+        runJob("old2", "new2");
+        runJob("new2", "old2");
+
+        for (String member : TwoReleases.MEMBERS) {
+            assertEquals(
+                    0, network.ask(member, "status").path("accusations_proved").asInt(-1), member);
+        }
+    }
+
+    private void runJob(String consumer, String provider) throws Exception {
+        Path results = temporary.resolve("results of " + consumer);
+        releases.run(
+                        consumer,
+                        "swarm",
+                        "run",
+                        "--from=" + network.key(provider),
+                        "--count=2",
+                        "--out=" + results,
+                        "--",
+                        "expr",
+                        "6",
+                        "*",
+                        "7")
+                .succeeded();
+
+        try (Stream<Path> files = Files.walk(results)) {
+            List<Path> outputs = files.filter(file -> file.endsWith("stdout")).toList();
+            assertEquals(2, outputs.size(), outputs::toString);
+            for (Path output : outputs) {
+                assertEquals("42\n", Files.readString(output));
+            }
+        }
+    }
+}
