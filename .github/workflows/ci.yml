@@ -15,15 +15,14 @@ concurrency:
   cancel-in-progress: ${{ github.event_name == 'pull_request' }}
 
 jobs:
-  test:
-    name: ${{ matrix.tier }} tests, JDK ${{ matrix.java }}
+  quick:
+    name: quick tier, JDK ${{ matrix.java }}
     runs-on: ubuntu-24.04
-    timeout-minutes: 90
+    timeout-minutes: 30
     strategy:
       fail-fast: false
       matrix:
         java: [17, 25]
-        tier: [quick, all]
     steps:
       - uses: actions/checkout@v6
         with:
@@ -33,18 +32,44 @@ jobs:
           distribution: temurin
           java-version: ${{ matrix.java }}
           cache: maven
-      - name: Run the quick tier without root
-        if: matrix.tier == 'quick'
+      - name: Run the README's test command without root
         run: ./mvnw -B -Dquick test
-      - name: Run both tiers
-        if: matrix.tier == 'all'
-        # It installs packages and creates network namespaces.
-        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run
       - uses: actions/upload-artifact@v7
         if: failure()
         with:
-          name: reports-${{ matrix.tier }}-${{ matrix.java }}
+          name: reports-quick-${{ matrix.java }}
           path: |
+            target/ci
+            */target/*-reports
+            */*/target/*-reports
+
+  gate:
+    name: shard ${{ matrix.shard }} of the gate, JDK ${{ matrix.java }}
+    runs-on: ubuntu-24.04
+    timeout-minutes: 45
+    strategy:
+      fail-fast: false
+      matrix:
+        java: [17, 25]
+        shard: [1, 2]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: ${{ matrix.java }}
+          cache: maven
+      - name: Run the static checks and the integration tests
+        # It installs packages and creates network namespaces.
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run --only checks,integration ${{ matrix.shard }}/2
+      - uses: actions/upload-artifact@v7
+        if: failure()
+        with:
+          name: reports-${{ matrix.shard }}-${{ matrix.java }}
+          path: |
+            target/ci
             */target/*-reports
             */*/target/*-reports
 

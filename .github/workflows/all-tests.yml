@@ -1,0 +1,43 @@
+name: All tests
+
+on:
+  schedule:
+    - cron: "17 3 * * *"
+  push:
+    tags: ["v*"]
+  workflow_dispatch:
+
+permissions:
+  contents: read
+
+jobs:
+  all:
+    name: shard ${{ matrix.shard }} of all tests
+    runs-on: ubuntu-24.04
+    timeout-minutes: 150
+    strategy:
+      fail-fast: false
+      matrix:
+        shard: [1, 2, 3, 4]
+    steps:
+      - uses: actions/checkout@v6
+        with:
+          persist-credentials: false
+          fetch-depth: 0 # earlier releases are built from the history
+      - uses: actions/setup-java@v5
+        with:
+          distribution: temurin
+          java-version: 17
+          cache: maven
+      - uses: mamba-org/setup-micromamba@v2
+      - name: Run every test once
+        # It installs packages, and starts containers and VMs.
+        run: sudo env "PATH=$PATH" "JAVA_HOME=$JAVA_HOME" .ci/run --all ${{ matrix.shard }}/4
+      - uses: actions/upload-artifact@v7
+        if: always()
+        with:
+          name: reports-${{ matrix.shard }}
+          path: |
+            target/ci
+            */target/*-reports
+            */*/target/*-reports
