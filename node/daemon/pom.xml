@@ -31,8 +31,9 @@
     <dependency><groupId>dnsjava</groupId><artifactId>dnsjava</artifactId><version>3.7.1</version></dependency>
     <dependency><groupId>com.github.oshi</groupId><artifactId>oshi-core</artifactId><version>7.5.0</version></dependency>
     <dependency><groupId>net.fornwall</groupId><artifactId>jelf</artifactId><version>0.9.0</version></dependency>
-    <!-- The device descriptions and SOAP messages of UPnP. -->
-    <dependency><groupId>org.jupnp</groupId><artifactId>org.jupnp</artifactId><version>3.0.4</version></dependency>
+    <!-- UPnP: XML that is not well-formed, and HTTP on a connection of its own. -->
+    <dependency><groupId>org.jsoup</groupId><artifactId>jsoup</artifactId><version>1.24.1</version></dependency>
+    <dependency><groupId>org.apache.httpcomponents.core5</groupId><artifactId>httpcore5</artifactId><version>5.3.6</version></dependency>
     <!-- Archives of container images and batch jobs. -->
     <dependency><groupId>org.apache.commons</groupId><artifactId>commons-compress</artifactId><version>1.28.0</version></dependency>
     <dependency><groupId>com.github.luben</groupId><artifactId>zstd-jni</artifactId><version>1.5.7-28</version></dependency>

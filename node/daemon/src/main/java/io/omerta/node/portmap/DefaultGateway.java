@@ -1,7 +1,6 @@
 package io.omerta.node.portmap;
 
 import io.netty.util.NetUtil;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.net.DatagramPacket;
 import java.net.DatagramSocket;
@@ -12,9 +11,6 @@ import java.net.SocketTimeoutException;
 import java.net.StandardProtocolFamily;
 import java.net.StandardSocketOptions;
 import java.net.URI;
-import java.net.http.HttpClient;
-import java.net.http.HttpRequest;
-import java.net.http.HttpResponse;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.nio.channels.DatagramChannel;
@@ -27,14 +23,10 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.function.Predicate;
 import oshi.SystemInfo;
 
-/** The router of this computer's IPv4 default route. Datagrams from any other address are ignored. */
+/** The router of this computer's IPv4 default route. No other address is asked for a port. */
 record DefaultGateway(InetAddress address, InetAddress localAddress) implements Gateway {
     private static final int PCP_PORT = 5351;
     private static final InetSocketAddress SSDP = new InetSocketAddress("239.255.255.250", 1900);
@@ -46,17 +38,7 @@ record DefaultGateway(InetAddress address, InetAddress localAddress) implements 
 
     private static final int ANSWERS_MAX = 4;
     private static final int DATAGRAM_BYTES_MAX = 2_048;
-    private static final int BODY_BYTES_MAX = 64 << 10;
-    private static final long HTTP_SECONDS = 5;
     private static final Path ROUTES = Path.of("/proc/net/route");
-
-    /** Created at first use, because a client has a thread. */
-    private static final class Http {
-        static final HttpClient CLIENT = HttpClient.newBuilder()
-                .version(HttpClient.Version.HTTP_1_1)
-                .proxy(HttpClient.Builder.NO_PROXY)
-                .build();
-    }
 
     static Optional<Gateway> find() {
         try (DatagramSocket socket = new DatagramSocket()) {
@@ -99,9 +81,10 @@ record DefaultGateway(InetAddress address, InetAddress localAddress) implements 
             channel.bind(new InetSocketAddress(localAddress, 0)).connect(new InetSocketAddress(address, PCP_PORT));
             for (int millis : WAITS_MILLIS) {
                 channel.write(ByteBuffer.wrap(request));
-                List<byte[]> answers = receive(channel, millis, 1, isAnswer);
+                List<Datagram> answers =
+                        receive(channel, millis, 1, each -> isAnswer.test(ByteBuffer.wrap(each.content())));
                 if (!answers.isEmpty()) {
-                    return Optional.of(ByteBuffer.wrap(answers.get(0)));
+                    return Optional.of(ByteBuffer.wrap(answers.get(0).content()));
                 }
             }
             return Optional.empty();
@@ -111,31 +94,35 @@ record DefaultGateway(InetAddress address, InetAddress localAddress) implements 
     }
 
     @Override
-    public List<byte[]> search(String target) {
+    public List<Datagram> search(String target) {
         byte[] request = ("M-SEARCH * HTTP/1.1\r\nHOST: 239.255.255.250:1900\r\nMAN: \"ssdp:discover\"\r\nMX: 1\r\nST: "
                         + target + "\r\n\r\n")
                 .getBytes(StandardCharsets.US_ASCII);
         try (DatagramChannel channel = DatagramChannel.open(StandardProtocolFamily.INET)) {
             channel.bind(new InetSocketAddress(localAddress, 0));
             channel.send(ByteBuffer.wrap(request), new InetSocketAddress(address, SSDP.getPort()));
-            List<byte[]> answers = receive(channel, UNICAST_SEARCH_MILLIS, ANSWERS_MAX, any -> true);
+            Predicate<Datagram> isAnswer = each -> each.sender().equals(address)
+                    || new String(each.content(), StandardCharsets.ISO_8859_1).contains(target);
+            List<Datagram> answers = receive(channel, UNICAST_SEARCH_MILLIS, ANSWERS_MAX, isAnswer);
             NetworkInterface lan = NetworkInterface.getByInetAddress(localAddress);
-            if (!answers.isEmpty() || lan == null) {
-                return answers;
+            if (lan != null && answers.stream().noneMatch(each -> each.sender().equals(address))) {
+                // UPnP 1.0 has no unicast search. This one stays on the router's link.
+                channel.setOption(StandardSocketOptions.IP_MULTICAST_IF, lan);
+                channel.setOption(StandardSocketOptions.IP_MULTICAST_TTL, 1);
+                channel.send(ByteBuffer.wrap(request), SSDP);
+                answers.addAll(receive(channel, MULTICAST_SEARCH_MILLIS, ANSWERS_MAX, isAnswer));
             }
-            // UPnP 1.0 has no unicast search. This one stays on the router's link.
-            channel.setOption(StandardSocketOptions.IP_MULTICAST_IF, lan);
-            channel.setOption(StandardSocketOptions.IP_MULTICAST_TTL, 1);
-            channel.send(ByteBuffer.wrap(request), SSDP);
-            return receive(channel, MULTICAST_SEARCH_MILLIS, ANSWERS_MAX, any -> true);
+            return answers;
         } catch (IOException unreachable) {
             return List.of();
         }
     }
 
-    private List<byte[]> receive(DatagramChannel channel, int millis, int countMax, Predicate<ByteBuffer> isAnswer)
+    /** The router's answers, and the first from another address, which does not count towards the limit. */
+    private List<Datagram> receive(DatagramChannel channel, int millis, int countMax, Predicate<Datagram> isAnswer)
             throws IOException {
-        List<byte[]> answers = new ArrayList<>();
+        List<Datagram> answers = new ArrayList<>();
+        List<Datagram> others = new ArrayList<>();
         long until = System.nanoTime() + millis * 1_000_000L;
         for (long left = millis;
                 left > 0 && answers.size() < countMax;
@@ -147,47 +134,22 @@ record DefaultGateway(InetAddress address, InetAddress localAddress) implements 
             } catch (SocketTimeoutException silent) {
                 break;
             }
-            byte[] answer = Arrays.copyOf(packet.getData(), packet.getLength());
-            if (packet.getAddress().equals(address) && isAnswer.test(ByteBuffer.wrap(answer))) {
+            Datagram answer = new Datagram(packet.getAddress(), Arrays.copyOf(packet.getData(), packet.getLength()));
+            if (!isAnswer.test(answer)) {
+                continue;
+            }
+            if (answer.sender().equals(address)) {
                 answers.add(answer);
+            } else if (others.isEmpty()) {
+                others.add(answer);
             }
         }
+        answers.addAll(others);
         return answers;
     }
 
     @Override
     public Reply http(URI uri, Map<String, String> headers, String body) throws IOException {
-        HttpRequest.Builder request = HttpRequest.newBuilder(uri);
-        headers.forEach(request::header);
-        if (!body.isEmpty()) {
-            request.POST(HttpRequest.BodyPublishers.ofString(body));
-        }
-        ByteArrayOutputStream content = new ByteArrayOutputStream();
-        CompletableFuture<Void> tooLong = new CompletableFuture<>();
-        CompletableFuture<HttpResponse<Void>> response = Http.CLIENT.sendAsync(
-                request.build(),
-                HttpResponse.BodyHandlers.ofByteArrayConsumer(part -> part.ifPresent(bytes -> {
-                    if (content.size() + bytes.length > BODY_BYTES_MAX) {
-                        tooLong.complete(null);
-                    } else {
-                        content.writeBytes(bytes);
-                    }
-                })));
-        try {
-            CompletableFuture.anyOf(response, tooLong).get(HTTP_SECONDS, TimeUnit.SECONDS);
-            if (tooLong.isDone()) {
-                throw new IOException("its answer is longer than " + (BODY_BYTES_MAX >> 10) + " KiB");
-            }
-            return new Reply(response.get().statusCode(), content.toString(StandardCharsets.UTF_8));
-        } catch (TimeoutException e) {
-            throw new IOException("no complete answer within " + HTTP_SECONDS + " s", e);
-        } catch (ExecutionException e) {
-            throw new IOException("the HTTP request failed", e);
-        } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw new IOException("interrupted", e);
-        } finally {
-            response.cancel(true);
-        }
+        return RouterHttp.send(uri, headers, body);
     }
 }

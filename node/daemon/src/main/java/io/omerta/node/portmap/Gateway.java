@@ -13,6 +13,9 @@ import java.util.function.Predicate;
 interface Gateway {
     record Reply(int status, String body) {}
 
+    @SuppressWarnings("ArrayRecordComponent") // never compared
+    record Datagram(InetAddress sender, byte[] content) {}
+
     InetAddress address();
 
     /** This computer's address on the router's network. */
@@ -21,8 +24,8 @@ interface Gateway {
     /** Sends a datagram to the port of PCP and NAT-PMP, a few times if no answer comes. */
     Optional<ByteBuffer> exchange(byte[] request, Predicate<ByteBuffer> isAnswer);
 
-    /** The router's answers to an SSDP search. */
-    List<byte[]> search(String target);
+    /** The router's answers to an SSDP search, and one of another device that claims to be the target. */
+    List<Datagram> search(String target);
 
     /** A POST, or a GET if the body is empty. Redirects are not followed. */
     Reply http(URI uri, Map<String, String> headers, String body) throws IOException;

@@ -3,14 +3,10 @@ package io.omerta.node.portmap;
 import io.omerta.node.portmap.MappingProtocol.Lease;
 import io.omerta.node.portmap.MappingProtocol.Transport;
 import io.omerta.node.portmap.PortMapping.State;
-import java.net.Inet4Address;
-import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.EnumMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
@@ -22,12 +18,14 @@ final class MappedPort {
 
     private static final long REFRESH_SECONDS_MIN = 4;
 
+    private record Grant(MappingProtocol protocol, int port) {}
+
     private final Gateway gateway;
     private final int port;
     private final boolean tcp;
-    private final byte[] nonce;
-    private final Map<Transport, Lease> leases = new EnumMap<>(Transport.class);
-    private @Nullable MappingProtocol granting;
+    private final Requests requests = new Requests();
+    private final List<MappingProtocol> protocols;
+    private @Nullable Grant grant;
     private PortMapping status = PortMapping.PENDING;
     private int failures;
 
@@ -35,7 +33,10 @@ final class MappedPort {
         this.gateway = gateway;
         this.port = port;
         this.tcp = tcp;
-        this.nonce = nonce;
+        this.protocols = List.of(
+                new Pcp(gateway, port, nonce, requests),
+                new NatPmp(gateway, port, requests),
+                new Upnp(gateway, port, requests));
     }
 
     Gateway gateway() {
@@ -48,24 +49,25 @@ final class MappedPort {
 
     /** Creates or renews the mappings, and returns when to do so again. */
     Duration refresh(BooleanSupplier cancelled) {
-        List<MappingProtocol> protocols = new ArrayList<>(
-                List.of(new Pcp(gateway, port, nonce), new NatPmp(gateway, port), new Upnp(gateway, port)));
-        if (granting != null) {
-            protocols.add(0, granting);
+        List<MappingProtocol> order = new ArrayList<>(protocols);
+        if (grant != null) {
+            order.remove(grant.protocol());
+            order.add(0, grant.protocol());
         }
         MappingException failure = MappingException.noAnswer();
-        for (MappingProtocol protocol : protocols) {
+        for (MappingProtocol protocol : order) {
             if (cancelled.getAsBoolean()) {
                 break;
             }
             try {
-                status = granted(protocol, map(protocol));
+                Lease udp = mapUdp(protocol, cancelled);
+                Optional<Lease> tcpLease =
+                        tcp && !cancelled.getAsBoolean() ? mapTcp(protocol, udp.port(), cancelled) : Optional.empty();
+                status = granted(protocol, udp, tcpLease.isPresent());
                 failures = 0;
-                long shortest =
-                        leases.values().stream().mapToLong(Lease::seconds).min().orElseThrow();
-                return bounded(shortest / 2);
+                return bounded(Math.min(udp.seconds(), tcpLease.orElse(udp).seconds()) / 2);
             } catch (MappingException e) {
-                failure = e.state.compareTo(failure.state) > 0 ? e : failure;
+                failure = e.saysMoreThan(failure) ? e : failure;
             }
         }
         // One failed renewal is no reason to withdraw an address.
@@ -80,53 +82,51 @@ final class MappedPort {
         return Duration.ofSeconds(Math.max(REFRESH_SECONDS_MIN, Math.min(REFRESH_SECONDS, seconds)));
     }
 
-    private Lease map(MappingProtocol protocol) throws MappingException {
-        Lease before = leases.get(Transport.UDP);
-        Lease udp = protocol.map(Transport.UDP, before == null ? port : before.port());
-        if (udp.port() == 0 || udp.seconds() == 0 || !isUnicast(udp.address())) {
-            release(protocol, Transport.UDP, udp);
+    private Lease mapUdp(MappingProtocol protocol, BooleanSupplier cancelled) throws MappingException {
+        Grant before = grant;
+        Lease udp = protocol.map(Transport.UDP, before == null ? port : before.port(), cancelled);
+        if (udp.port() == 0 || udp.seconds() == 0 || !Addresses.isUnicast(udp.address())) {
+            release(protocol, Transport.UDP);
             throw udp.address().isAnyLocalAddress()
                     ? MappingException.noPublicAddress()
                     : MappingException.refused(
                             protocol.name(), "it grants the unusable " + text(udp) + " for " + udp.seconds() + " s");
         }
-        Lease tcpBefore = leases.get(Transport.TCP);
-        if (tcpBefore != null && granting != null && tcpBefore.port() != udp.port()) {
-            release(granting, Transport.TCP, tcpBefore);
-            leases.remove(Transport.TCP);
+        if (before != null && before.port() != udp.port()) {
+            release(before.protocol(), Transport.TCP);
         }
-        granting = protocol;
-        leases.put(Transport.UDP, udp);
+        grant = new Grant(protocol, udp.port());
         return udp;
     }
 
     /** Peers try TCP at the number of the UDP port, so any other is of no use. */
-    private boolean mapTcp(MappingProtocol protocol, int external) {
+    private Optional<Lease> mapTcp(MappingProtocol protocol, int external, BooleanSupplier cancelled) {
         try {
-            Lease lease = protocol.map(Transport.TCP, external);
+            Lease lease = protocol.map(Transport.TCP, external, cancelled);
             if (lease.port() == external && lease.seconds() > 0) {
-                leases.put(Transport.TCP, lease);
-                return true;
+                return Optional.of(lease);
             }
-            release(protocol, Transport.TCP, lease);
-            return false;
+            release(protocol, Transport.TCP);
+            return Optional.empty();
         } catch (MappingException refused) {
-            return false;
+            return Optional.empty();
         }
     }
 
-    private PortMapping granted(MappingProtocol protocol, Lease udp) {
-        String transports = tcp && mapTcp(protocol, udp.port()) ? "UDP and TCP" : "UDP only";
+    private PortMapping granted(MappingProtocol protocol, Lease udp, boolean withTcp) {
+        String transports = withTcp ? "UDP and TCP" : "UDP only";
         String forwards =
                 "forwards " + text(udp) + " to port " + port + " (" + transports + ", by " + protocol.name() + ")";
-        // The mapping is kept: with it, a port forwarded on the outer router reaches this computer.
-        return isPrivate(udp.address())
-                ? failed(State.DOUBLE_NAT, forwards + ", but that address is behind another NAT (double NAT)")
-                : new PortMapping(
-                        State.MAPPED,
-                        Optional.of(new InetSocketAddress(udp.address(), udp.port())),
-                        router() + forwards,
-                        "");
+        if (Addresses.isPrivate(udp.address())) {
+            // The mapping is kept: with it, a port forwarded on the outer router reaches this computer.
+            return failed(State.DOUBLE_NAT, forwards + ", but that address is behind another NAT (double NAT)");
+        }
+        String doubt = ", but does not list it: perhaps it accepts the mapping but does not keep it";
+        return new PortMapping(
+                State.MAPPED,
+                Optional.of(new InetSocketAddress(udp.address(), udp.port())),
+                router() + forwards + (udp.denied() ? doubt : ""),
+                udp.denied() ? "if no member can connect, forward the port by hand" : "");
     }
 
     private PortMapping failed(State state, String what) {
@@ -145,29 +145,9 @@ final class MappedPort {
         return lease.address().getHostAddress() + ":" + lease.port();
     }
 
-    private static boolean isUnicast(InetAddress address) {
-        int first = Byte.toUnsignedInt(address.getAddress()[0]);
-        return address instanceof Inet4Address && first != 0 && first < 224 && !address.isLoopbackAddress();
-    }
-
-    /** Also 100.64.0.0/10 of carrier-grade NAT and 192.0.0.0/24 of DS-Lite. */
-    private static boolean isPrivate(InetAddress address) {
-        byte[] bytes = address.getAddress();
-        return address.isSiteLocalAddress()
-                || address.isLinkLocalAddress()
-                || (bytes[0] == 100 && (bytes[1] & 0xc0) == 64)
-                || (bytes[0] == (byte) 192 && bytes[1] == 0 && bytes[2] == 0);
-    }
-
-    /** Returns a warning if the router may still forward a port. */
+    /** Releases whatever was asked for. Returns a warning if the router may still forward a port. */
     Optional<PortMapping> release() {
-        List<String> kept = new ArrayList<>();
-        leases.forEach((transport, lease) -> {
-            if (granting != null && !release(granting, transport, lease)) {
-                kept.add(transport + " port " + lease.port());
-            }
-        });
-        leases.clear();
+        List<String> kept = requests.release(any -> true);
         return kept.isEmpty()
                 ? Optional.empty()
                 : Optional.of(new PortMapping(
@@ -177,12 +157,8 @@ final class MappedPort {
                         "check its list of port mappings"));
     }
 
-    private static boolean release(MappingProtocol protocol, Transport transport, Lease lease) {
-        try {
-            protocol.release(transport, lease);
-            return true;
-        } catch (MappingException e) {
-            return false;
-        }
+    /** What the router does not confirm is tried again at the stop. */
+    private void release(MappingProtocol protocol, Transport transport) {
+        requests.release(request -> request.protocol().equals(protocol) && request.transport() == transport);
     }
 }

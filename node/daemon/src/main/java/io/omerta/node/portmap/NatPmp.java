@@ -1,7 +1,10 @@
 package io.omerta.node.portmap;
 
+import io.omerta.node.portmap.Requests.Request;
 import java.net.InetAddress;
 import java.nio.ByteBuffer;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 
 /** The NAT Port Mapping Protocol (RFC 6886, section 3). */
@@ -12,10 +15,12 @@ final class NatPmp implements MappingProtocol {
 
     private final Gateway gateway;
     private final int port;
+    private final Requests requests;
 
-    NatPmp(Gateway gateway, int port) {
+    NatPmp(Gateway gateway, int port, Requests requests) {
         this.gateway = gateway;
         this.port = port;
+        this.requests = requests;
     }
 
     @Override
@@ -24,16 +29,22 @@ final class NatPmp implements MappingProtocol {
     }
 
     @Override
-    public Lease map(Transport transport, int suggestedPort) throws MappingException {
+    public Lease map(Transport transport, int suggestedPort, BooleanSupplier cancelled) throws MappingException {
         InetAddress address =
                 MappingProtocol.address(ask(new byte[2], answer -> answer.limit() >= BODY_AT + 4), BODY_AT, 4);
+        if (cancelled.getAsBoolean()) {
+            throw MappingException.noAnswer();
+        }
+        Request request = new Request(this, 0, transport, port);
+        requests.add(request);
         ByteBuffer answer = askForMapping(transport, suggestedPort, LEASE_SECONDS);
+        requests.estimate(request, OptionalInt.of(answer.getChar(BODY_AT + 2)));
         return new Lease(address, answer.getChar(BODY_AT + 2), Integer.toUnsignedLong(answer.getInt(BODY_AT + 4)));
     }
 
     @Override
-    public void release(Transport transport, Lease lease) throws MappingException {
-        askForMapping(transport, 0, 0);
+    public void release(Request request) throws MappingException {
+        askForMapping(request.transport(), 0, 0);
     }
 
     private ByteBuffer askForMapping(Transport transport, int suggestedPort, int seconds) throws MappingException {

@@ -1,6 +1,9 @@
 package io.omerta.node.portmap;
 
+import io.omerta.node.portmap.Requests.Request;
 import java.nio.ByteBuffer;
+import java.util.OptionalInt;
+import java.util.function.BooleanSupplier;
 
 /** The MAP request of the Port Control Protocol (RFC 6887, sections 7 and 11). */
 final class Pcp implements MappingProtocol {
@@ -19,12 +22,14 @@ final class Pcp implements MappingProtocol {
     private final Gateway gateway;
     private final int port;
     private final byte[] nonce;
+    private final Requests requests;
 
     /** @param nonce at least 12 bytes; only a request with the same ones can renew a mapping */
-    Pcp(Gateway gateway, int port, byte[] nonce) {
+    Pcp(Gateway gateway, int port, byte[] nonce, Requests requests) {
         this.gateway = gateway;
         this.port = port;
         this.nonce = nonce;
+        this.requests = requests;
     }
 
     @Override
@@ -33,8 +38,11 @@ final class Pcp implements MappingProtocol {
     }
 
     @Override
-    public Lease map(Transport transport, int suggestedPort) throws MappingException {
+    public Lease map(Transport transport, int suggestedPort, BooleanSupplier cancelled) throws MappingException {
+        Request request = new Request(this, 0, transport, port);
+        requests.add(request); // silence most likely means that the router has no PCP
         ByteBuffer answer = ask(transport, suggestedPort, LEASE_SECONDS);
+        requests.estimate(request, OptionalInt.of(answer.getChar(EXTERNAL_PORT_AT)));
         return new Lease(
                 MappingProtocol.address(answer, EXTERNAL_ADDRESS_AT, 16),
                 answer.getChar(EXTERNAL_PORT_AT),
@@ -42,8 +50,8 @@ final class Pcp implements MappingProtocol {
     }
 
     @Override
-    public void release(Transport transport, Lease lease) throws MappingException {
-        ask(transport, 0, 0);
+    public void release(Request request) throws MappingException {
+        ask(request.transport(), 0, 0);
     }
 
     private ByteBuffer ask(Transport transport, int suggestedPort, int seconds) throws MappingException {

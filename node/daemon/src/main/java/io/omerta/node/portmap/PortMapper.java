@@ -17,7 +17,10 @@ import org.jspecify.annotations.Nullable;
 /** Keeps a port mapped at the default gateway, on a thread of its own, until it is closed. For use by several threads. */
 public final class PortMapper implements AutoCloseable {
     private static final Duration RETRY = Duration.ofSeconds(10);
-    private static final long CLOSE_MILLIS = 8_000;
+
+    /** Enough for a request under way to time out, and for the release after it. */
+    private static final long CLOSE_MILLIS = 15_000;
+
     private static final PortMapping NO_GATEWAY = new PortMapping(
             State.NO_GATEWAY,
             Optional.empty(),
@@ -28,6 +31,10 @@ public final class PortMapper implements AutoCloseable {
     private final Function<Gateway, MappedPort> ports;
     private final Consumer<PortMapping> onChange;
     private final Thread thread = new Thread(this::run, "port-mapper");
+
+    /** A signal may end the process while the node starts, before anything else would close the mapper. */
+    private final Thread onExit = new Thread(this::close, "port-release");
+
     private final Semaphore wakeUps = new Semaphore(0);
     private final CountDownLatch attempted = new CountDownLatch(1);
     private volatile PortMapping status = PortMapping.PENDING;
@@ -47,7 +54,7 @@ public final class PortMapper implements AutoCloseable {
      * @param port the local UDP port; the same external port is asked for
      * @param tcp whether to map the TCP port too; true only if this node is what listens there
      * @param owner the same at each start, such as the peer id, so that a node can renew its mappings after a crash; only its hash is sent
-     * @param onChange is called on the mapper's thread with each status that differs from the last, and if the release fails
+     * @param onChange is called on the mapper's thread with each status that differs from the last, and on either thread if the release fails
      */
     public static PortMapper start(int port, boolean tcp, String owner, Consumer<PortMapping> onChange) {
         return start(DefaultGateway::find, port, tcp, owner, onChange);
@@ -60,6 +67,11 @@ public final class PortMapper implements AutoCloseable {
         }
         PortMapper mapper = new PortMapper(
                 gateways, gateway -> new MappedPort(gateway, port, tcp, nonce(owner, gateway)), onChange);
+        try {
+            Runtime.getRuntime().addShutdownHook(mapper.onExit);
+        } catch (IllegalStateException exiting) {
+            mapper.closed = true;
+        }
         mapper.thread.setDaemon(true);
         mapper.thread.start();
         return mapper;
@@ -137,15 +149,25 @@ public final class PortMapper implements AutoCloseable {
         }
     }
 
-    /** Releases the mappings; waits at most eight seconds for the router. */
+    /** Releases the mappings; waits at most 15 seconds for the router. */
     @Override
     public void close() {
         closed = true;
         wakeUps.release();
         try {
             thread.join(CLOSE_MILLIS);
+            if (thread.isAlive()) {
+                onChange.accept(new PortMapping(
+                        State.NO_ANSWER,
+                        Optional.empty(),
+                        "the router did not confirm the release of the port within " + CLOSE_MILLIS / 1_000 + " s",
+                        "check its list of port mappings"));
+            }
+            Runtime.getRuntime().removeShutdownHook(onExit);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+        } catch (IllegalStateException exiting) {
+            // The hook runs already.
         }
     }
 }

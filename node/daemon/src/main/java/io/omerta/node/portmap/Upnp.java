@@ -1,32 +1,62 @@
 package io.omerta.node.portmap;
 
 import io.netty.util.NetUtil;
+import io.omerta.node.portmap.Requests.Request;
 import io.omerta.node.portmap.UpnpService.Result;
 import java.net.InetAddress;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalInt;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Port mappings of a UPnP Internet Gateway Device, version 1 or 2. It changes no entry that the router lists as somebody else's. */
+/** Port mappings of a UPnP Internet Gateway Device, version 1 or 2. It deletes only entries that it knows to be this node's. */
 final class Upnp implements MappingProtocol {
     private static final String DESCRIPTION = "Omerta";
-    private static final int INVALID_ARGUMENTS = 402;
     private static final int NOT_AUTHORIZED = 606;
     private static final int NO_SUCH_ENTRY = 714;
     private static final int CONFLICT = 718;
-    private static final int ONLY_PERMANENT_LEASES = 725;
     private static final int PORTS_TRIED = 8;
     private static final int PORT_MIN = 1_024;
     private static final int PORT_MAX = 65_535;
 
+    /** Who has an external port, by the router's list. */
+    private enum Holder {
+        /** The router says that there is no such entry. */
+        NOBODY,
+        /** This node has asked for it, in this run or before a crash. */
+        NODE,
+        /** The owner has forwarded it to this node by hand. */
+        OWNER,
+        /** It leads to another computer or program. */
+        OTHER,
+        /** The answer was lost, an error, or too short to tell. */
+        UNKNOWN
+    }
+
+    private record Entry(Holder holder, boolean enabled, boolean expiresSoon) {
+        static Entry of(Holder holder) {
+            return new Entry(holder, true, true);
+        }
+    }
+
+    private record Wan(int service, InetAddress address) {}
+
     private final Gateway gateway;
     private final int port;
-    private @Nullable UpnpService connected;
+    private final Requests requests;
+    private List<UpnpService> services = List.of();
 
-    Upnp(Gateway gateway, int port) {
+    /** Some routers deny every entry. Their "no such entry" says nothing. */
+    private boolean hasListedAnEntry;
+
+    Upnp(Gateway gateway, int port, Requests requests) {
         this.gateway = gateway;
         this.port = port;
+        this.requests = requests;
     }
 
     @Override
@@ -35,130 +65,226 @@ final class Upnp implements MappingProtocol {
     }
 
     @Override
-    public Lease map(Transport transport, int suggestedPort) throws MappingException {
-        UpnpService service = connected == null ? connect() : connected;
-        InetAddress address = externalAddress(service).orElseThrow(MappingException::noPublicAddress);
-        int external = suggestedPort;
-        int error = claim(service, transport, external);
-        for (int tried = 1;
-                tried < PORTS_TRIED && (error == CONFLICT || (error != 0 && external < PORT_MIN));
-                tried++) {
-            external = external < PORT_MIN || external == PORT_MAX ? PORT_MIN : external + 1;
-            error = claim(service, transport, external);
+    public Lease map(Transport transport, int suggestedPort, BooleanSupplier cancelled) throws MappingException {
+        Wan wan = connect(cancelled);
+        int error = 0;
+        for (int external : candidates(transport, suggestedPort)) {
+            Request request = new Request(this, wan.service(), transport, external);
+            checkNot(cancelled);
+            Entry before = entry(request, false);
+            if (before.holder() == Holder.OTHER || !before.enabled()) {
+                error = CONFLICT;
+                continue;
+            }
+            // An entry with time left is only read, because some routers write each change to flash memory.
+            if (before.holder() == Holder.OWNER || (before.holder() == Holder.NODE && !before.expiresSoon())) {
+                return new Lease(wan.address(), external, LEASE_SECONDS);
+            }
+            MappingException unanswered = null;
+            try {
+                error = write(request, before.holder() == Holder.NODE, cancelled);
+            } catch (MappingException e) {
+                unanswered = e;
+            }
+            checkNot(cancelled);
+            Entry after = entry(request, before.holder() == Holder.NOBODY);
+            if (after.holder() == Holder.NODE && (!after.expiresSoon() || before.holder() == Holder.NOBODY)) {
+                return new Lease(wan.address(), external, LEASE_SECONDS); // whatever the answer was
+            } else if (unanswered != null) {
+                throw unanswered;
+            } else if (after.holder() == Holder.OTHER) {
+                error = CONFLICT;
+            } else if (error == 0) {
+                return new Lease(wan.address(), external, LEASE_SECONDS, after.holder() == Holder.NOBODY);
+            } else if (error == NOT_AUTHORIZED && external >= PORT_MIN) {
+                break;
+            }
         }
-        return switch (error) {
-            case 0 -> new Lease(address, external, LEASE_SECONDS);
-            case NOT_AUTHORIZED -> throw MappingException.refused(name(), "not authorized");
-            case CONFLICT -> throw MappingException.refused(name(), "the ports tried are taken or forbidden");
-            case NO_SUCH_ENTRY -> throw MappingException.refused(name(), "it accepts the mapping but does not keep it");
-            default -> throw MappingException.refused(name(), "error " + error);
-        };
+        throw refusal(error);
     }
 
-    private UpnpService connect() throws MappingException {
-        MappingException failure = MappingException.noPublicAddress();
-        for (UpnpService service : UpnpService.discover(gateway)) {
+    private MappingException refusal(int error) {
+        return MappingException.refused(
+                name(),
+                switch (error) {
+                    case NOT_AUTHORIZED -> "not authorized";
+                    case CONFLICT -> "the ports tried are taken or forbidden";
+                    default -> "error " + error;
+                });
+    }
+
+    private static void checkNot(BooleanSupplier cancelled) throws MappingException {
+        if (cancelled.getAsBoolean()) {
+            throw MappingException.noAnswer();
+        }
+    }
+
+    /** The alternatives are the same each time, which bounds the requests to release. TCP is of use only at UDP's number. */
+    private Set<Integer> candidates(Transport transport, int suggestedPort) {
+        Set<Integer> ports = new LinkedHashSet<>(List.of(suggestedPort));
+        for (int i = 0, next = port; transport == Transport.UDP && i < PORTS_TRIED; i++) {
+            ports.add(next);
+            next = next < PORT_MIN || next == PORT_MAX ? PORT_MIN : next + 1;
+        }
+        return ports;
+    }
+
+    private Wan connect(BooleanSupplier cancelled) throws MappingException {
+        if (!services.isEmpty()) {
             try {
-                if (externalAddress(service).isPresent()) {
-                    connected = service;
-                    return service;
+                return bestWan(cancelled);
+            } catch (MappingException e) {
+                checkNot(cancelled); // otherwise search again: after a restart, a router may listen at another port
+            }
+        }
+        services = UpnpService.discover(gateway);
+        return bestWan(cancelled);
+    }
+
+    /** The first service with a public address, or else the first with any. */
+    private Wan bestWan(BooleanSupplier cancelled) throws MappingException {
+        MappingException failure = MappingException.noPublicAddress();
+        Wan fallback = null;
+        for (int service = 0; service < services.size(); service++) {
+            checkNot(cancelled);
+            try {
+                InetAddress address = externalAddress(services.get(service));
+                if (address != null && Addresses.isUnicast(address) && !Addresses.isPrivate(address)) {
+                    return new Wan(service, address);
+                } else if (address != null && fallback == null) {
+                    fallback = new Wan(service, address);
                 }
             } catch (MappingException e) {
                 failure = e;
             }
         }
-        throw failure;
+        if (fallback == null) {
+            throw failure;
+        }
+        return fallback;
     }
 
-    private Optional<InetAddress> externalAddress(UpnpService service) throws MappingException {
-        Result result = service.call("GetExternalIPAddress", Map.of(), "NewExternalIPAddress");
+    private @Nullable InetAddress externalAddress(UpnpService service) throws MappingException {
+        Result result = service.call("GetExternalIPAddress", Map.of());
         if (result.error() == NOT_AUTHORIZED) {
-            throw MappingException.refused(name(), "not authorized");
+            throw refusal(NOT_AUTHORIZED);
         }
-        return Optional.ofNullable(NetUtil.createInetAddressFromIpAddressString(result.get("NewExternalIPAddress")))
-                .filter(address -> !address.isAnyLocalAddress());
-    }
-
-    /** Returns an error code, or 0. An entry with time left is only read, because some routers write each change to flash memory. */
-    private int claim(UpnpService service, Transport transport, int external) throws MappingException {
-        Result before = entry(service, transport, external);
-        if (before.error() == 0) {
-            if (!leadsHere(before)) {
-                return CONFLICT;
-            }
-            if (!isOurs(before) || !expiresSoon(before)) {
-                return 0;
-            }
+        if (result.error() != 0 && result.get("errorCode").isEmpty()) {
+            throw MappingException.refused(name(), "HTTP status " + result.error());
         }
-        int error = add(service, transport, external, LEASE_SECONDS);
-        if (error == ONLY_PERMANENT_LEASES || error == INVALID_ARGUMENTS) {
-            error = add(service, transport, external, 0);
-        } else if (error == CONFLICT && isOurs(before)) { // this router cannot renew in place
-            service.call("DeletePortMapping", key(transport, external));
-            error = add(service, transport, external, LEASE_SECONDS);
+        InetAddress address = NetUtil.createInetAddressFromIpAddressString(result.get("NewExternalIPAddress"));
+        return address == null || address.isAnyLocalAddress() ? null : address;
+    }
+
+    /** @param isNew whether the port was free just before this node asked for it */
+    private Entry entry(Request request, boolean isNew) {
+        Result result;
+        try {
+            result = call(request, "GetSpecificPortMappingEntry", key(request));
+        } catch (MappingException unanswered) {
+            return Entry.of(Holder.UNKNOWN);
         }
-        if (error != 0) {
-            return error;
+        if (result.error() == NO_SUCH_ENTRY && hasListedAnEntry && requests.isLikelyOpen(request)) {
+            requests.estimate(request, OptionalInt.empty());
         }
-        Result after = entry(service, transport, external);
-        return after.error() == NO_SUCH_ENTRY || (after.error() == 0 && !leadsHere(after)) ? NO_SUCH_ENTRY : 0;
+        if (result.error() != 0) {
+            return Entry.of(result.error() == NO_SUCH_ENTRY ? Holder.NOBODY : Holder.UNKNOWN);
+        }
+        hasListedAnEntry = true;
+        Holder holder = holder(result, isNew || requests.isLikelyOpen(request));
+        if (holder == Holder.NODE) {
+            requests.estimate(request, OptionalInt.of(request.port()));
+        }
+        String left = result.get("NewLeaseDuration");
+        return new Entry(
+                holder,
+                !result.get("NewEnabled").equals("0"),
+                !left.equals("0") && (!left.matches("[0-9]{1,10}") || Long.parseLong(left) < LEASE_SECONDS / 2));
     }
 
-    private static boolean expiresSoon(Result entry) {
-        String left = entry.get("NewLeaseDuration");
-        return !left.equals("0") && (!left.matches("[0-9]{1,10}") || Long.parseLong(left) < LEASE_SECONDS / 2);
+    private Holder holder(Result entry, boolean asked) {
+        String client = entry.get("NewInternalClient");
+        String internalPort = entry.get("NewInternalPort");
+        boolean isThisComputer = client.equals(gateway.localAddress().getHostAddress());
+        boolean isThisPort = internalPort.equals(Integer.toString(port));
+        if (isThisComputer && isThisPort) {
+            // Routers drop and replace descriptions.
+            return asked || entry.get("NewPortMappingDescription").contains(DESCRIPTION) ? Holder.NODE : Holder.OWNER;
+        }
+        if ((!isThisComputer && NetUtil.isValidIpV4Address(client)) || (!isThisPort && !internalPort.isEmpty())) {
+            return Holder.OTHER;
+        }
+        // A host name may be this computer's, but only if this node has asked for the port.
+        return isThisComputer || client.isEmpty() || asked ? Holder.UNKNOWN : Holder.OTHER;
     }
 
-    private boolean leadsHere(Result entry) {
-        return entry.get("NewInternalClient").equals(gateway.localAddress().getHostAddress())
-                && entry.get("NewInternalPort").equals(Integer.toString(port))
-                && !entry.get("NewEnabled").equals("0");
+    /** Returns an error code, or 0. Routers refuse leases with all kinds of codes. */
+    private int write(Request request, boolean renews, BooleanSupplier cancelled) throws MappingException {
+        int error = add(request, LEASE_SECONDS, cancelled);
+        if (error == CONFLICT && renews) { // this router cannot renew in place
+            call(request, "DeletePortMapping", key(request));
+            error = add(request, LEASE_SECONDS, cancelled);
+        }
+        return error == 0 || error == NOT_AUTHORIZED ? error : add(request, 0, cancelled);
     }
 
-    /** The owner may have forwarded the same port by hand. */
-    private boolean isOurs(Result entry) {
-        return leadsHere(entry) && entry.get("NewPortMappingDescription").contains(DESCRIPTION);
-    }
-
-    private static Result entry(UpnpService service, Transport transport, int external) throws MappingException {
-        return service.call(
-                "GetSpecificPortMappingEntry",
-                key(transport, external),
-                "NewInternalPort",
-                "NewInternalClient",
-                "NewEnabled",
-                "NewPortMappingDescription",
-                "NewLeaseDuration");
-    }
-
-    private int add(UpnpService service, Transport transport, int external, int seconds) throws MappingException {
-        Map<String, Object> inputs = key(transport, external);
+    private int add(Request request, int seconds, BooleanSupplier cancelled) throws MappingException {
+        checkNot(cancelled);
+        Map<String, Object> inputs = key(request);
         inputs.put("NewInternalPort", port);
         inputs.put("NewInternalClient", gateway.localAddress().getHostAddress());
         inputs.put("NewEnabled", 1);
         inputs.put("NewPortMappingDescription", DESCRIPTION);
         inputs.put("NewLeaseDuration", seconds);
-        return service.call("AddPortMapping", inputs).error();
+        OptionalInt before = requests.estimate(request, OptionalInt.of(request.port()));
+        int error = call(request, "AddPortMapping", inputs).error();
+        if (error != 0) {
+            requests.estimate(request, before);
+        }
+        return error;
     }
 
-    private static Map<String, Object> key(Transport transport, int external) {
+    private Result call(Request request, String action, Map<String, Object> inputs) throws MappingException {
+        if (request.service() >= services.size()) {
+            throw MappingException.noAnswer();
+        }
+        return services.get(request.service()).call(action, inputs);
+    }
+
+    private static Map<String, Object> key(Request request) {
         Map<String, Object> key = new LinkedHashMap<>();
         key.put("NewRemoteHost", "");
-        key.put("NewExternalPort", external);
-        key.put("NewProtocol", transport);
+        key.put("NewExternalPort", request.port());
+        key.put("NewProtocol", request.transport());
         return key;
     }
 
     @Override
-    public void release(Transport transport, Lease lease) throws MappingException {
-        UpnpService service = connected == null ? connect() : connected;
-        Result entry = entry(service, transport, lease.port());
-        if (entry.error() == 0 ? isOurs(entry) : entry.error() != NO_SUCH_ENTRY) {
-            int error = service.call("DeletePortMapping", key(transport, lease.port()))
-                    .error();
-            if (error != 0) {
-                throw MappingException.refused(name(), "error " + error);
-            }
+    public void release(Request request) throws MappingException {
+        try {
+            delete(request);
+        } catch (MappingException lostOrRestarted) {
+            services = UpnpService.discover(gateway);
+            delete(request);
+        }
+    }
+
+    /**
+     * A deletion names only the external port, and many routers carry it out for anybody. If the list does not say whose the port is,
+     * it is asked for again: a router grants that only if no other computer has it.
+     */
+    private void delete(Request request) throws MappingException {
+        Holder holder = entry(request, false).holder();
+        if (holder == Holder.OTHER || !requests.isLikelyOpen(request)) {
+            return;
+        }
+        int refused = holder == Holder.NODE ? 0 : write(request, false, () -> false);
+        if (refused != 0) {
+            throw refusal(refused);
+        }
+        int error = call(request, "DeletePortMapping", key(request)).error();
+        if (error != 0 && error != NO_SUCH_ENTRY) {
+            throw refusal(error);
         }
     }
 }

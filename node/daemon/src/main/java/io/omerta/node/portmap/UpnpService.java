@@ -1,168 +1,144 @@
 package io.omerta.node.portmap;
 
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+
+import io.netty.util.NetUtil;
 import java.io.IOException;
-import java.net.DatagramPacket;
 import java.net.URI;
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import org.jupnp.binding.xml.DescriptorBindingException;
-import org.jupnp.binding.xml.RecoveringUDA10DeviceDescriptorBinderImpl;
-import org.jupnp.model.ValidationException;
-import org.jupnp.model.action.ActionInvocation;
-import org.jupnp.model.message.StreamResponseMessage;
-import org.jupnp.model.message.control.IncomingActionResponseMessage;
-import org.jupnp.model.message.control.OutgoingActionRequestMessage;
-import org.jupnp.model.meta.Action;
-import org.jupnp.model.meta.ActionArgument;
-import org.jupnp.model.meta.RemoteDevice;
-import org.jupnp.model.meta.RemoteDeviceIdentity;
-import org.jupnp.model.meta.RemoteService;
-import org.jupnp.model.meta.StateVariable;
-import org.jupnp.model.meta.StateVariableTypeDetails;
-import org.jupnp.model.types.Datatype;
-import org.jupnp.model.types.UDN;
-import org.jupnp.transport.impl.DatagramProcessorImpl;
-import org.jupnp.transport.impl.SOAPActionProcessorImpl;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 
-/**
- * A WAN connection service of a router. jUPnP reads and writes the messages. Its own network stack is not used, because that
- * listens on every interface and fetches whatever URL a device announces.
- */
+/** A WAN connection service of a router: its discovery, and calls by SOAP (UPnP Device Architecture 1.1, sections 1 to 3). */
 final class UpnpService {
     static final String PROTOCOL = "UPnP";
 
     /** Devices of version 2 answer this search too. */
     private static final String DEVICE = "urn:schemas-upnp-org:device:InternetGatewayDevice:1";
 
-    private static final Set<String> TYPES = Set.of("WANIPConnection", "WANPPPConnection");
-    private static final int SERVICES_MAX = 4;
-    private static final String TEXT = "Text";
+    private static final Pattern TYPE = Pattern.compile("urn:[\\w.-]{1,64}:service:WAN(IP|PPP)Connection:[0-9]{1,3}");
+    private static final Pattern LOCATION = Pattern.compile("(?im)^location[ \\t]*:[ \\t]*(\\S+)");
+    private static final int SERVICES_MAX = 8;
+    private static final String ENVELOPE = "<?xml version=\"1.0\"?>\r\n"
+            + "<s:Envelope xmlns:s=\"http://schemas.xmlsoap.org/soap/envelope/\""
+            + " s:encodingStyle=\"http://schemas.xmlsoap.org/soap/encoding/\">"
+            + "<s:Body><u:%1$s xmlns:u=\"%2$s\">%3$s</u:%1$s></s:Body></s:Envelope>\r\n";
 
-    /** @param error a UPnP error code, or 0 */
-    record Result(int error, Map<String, String> values) {
+    /** @param error a UPnP error code, the HTTP status of a failure that has none, or 0 */
+    record Result(int error, RouterXml answer) {
+        /** Empty if the router left it out. */
         String get(String name) {
-            return values.getOrDefault(name, "");
+            return answer.text(name);
         }
     }
 
     private final Gateway gateway;
-    private final RemoteService service;
+    private final String type;
     private final URI control;
 
-    private UpnpService(Gateway gateway, RemoteService service, URI control) {
+    private UpnpService(Gateway gateway, String type, URI control) {
         this.gateway = gateway;
-        this.service = service;
+        this.type = type;
         this.control = control;
     }
 
-    /** At least one. A DSL router has several, of which one is connected. */
+    /** At least one, in the same order each time. A DSL router has several, of which one may lead to the Internet. */
     static List<UpnpService> discover(Gateway gateway) throws MappingException {
         MappingException failure = MappingException.noAnswer();
-        Set<String> tried = new LinkedHashSet<>();
-        for (byte[] answer : gateway.search(DEVICE)) {
-            try {
-                String location = new DatagramProcessorImpl()
-                        .read(gateway.localAddress(), new DatagramPacket(answer, answer.length, gateway.address(), 0))
-                        .getHeaders()
-                        .getFirstHeader("Location");
-                List<UpnpService> found = tried.add(location) ? describedAt(gateway, URI.create(location)) : List.of();
-                if (!found.isEmpty()) {
-                    return found;
-                }
-            } catch (IOException e) {
-                failure = MappingException.refused(PROTOCOL, String.valueOf(e.getMessage()));
-            } catch (DescriptorBindingException | ValidationException | RuntimeException | StackOverflowError e) {
-                failure = MappingException.refused(PROTOCOL, "its device description is invalid");
+        SortedSet<String> locations = new TreeSet<>();
+        for (Gateway.Datagram answer : gateway.search(DEVICE)) {
+            Matcher location = LOCATION.matcher(new String(answer.content(), ISO_8859_1));
+            if (!answer.sender().equals(gateway.address())) {
+                failure = MappingException.answerFrom(answer.sender());
+            } else if (location.find()) {
+                locations.add(location.group(1));
             }
         }
-        throw failure;
+        List<UpnpService> found = new ArrayList<>();
+        for (String location : locations) {
+            try {
+                found.addAll(describedAt(gateway, URI.create(location)));
+            } catch (MappingException e) {
+                failure = e;
+            } catch (IllegalArgumentException e) {
+                failure = MappingException.refused(PROTOCOL, "it names an invalid URL");
+            }
+        }
+        if (found.isEmpty()) {
+            throw failure;
+        }
+        return found.stream().limit(SERVICES_MAX).toList();
     }
 
-    private static List<UpnpService> describedAt(Gateway gateway, URI location)
-            throws IOException, DescriptorBindingException, ValidationException {
-        String description = fetch(gateway, location, Map.of(), "");
-        RemoteDevice device = new RecoveringUDA10DeviceDescriptorBinderImpl()
-                .describe(
-                        new RemoteDevice(new RemoteDeviceIdentity(
-                                new UDN("gateway"), 0, location.toURL(), null, gateway.localAddress())),
-                        description);
+    private static List<UpnpService> describedAt(Gateway gateway, URI location) throws MappingException {
+        Gateway.Reply reply = fetch(gateway, location, Map.of(), "");
+        if (reply.status() != 200) {
+            throw MappingException.refused(PROTOCOL, "HTTP status " + reply.status());
+        }
+        if (reply.body().contains("<!DOCTYPE")) { // its entities would stay unexpanded in the URLs
+            throw MappingException.refused(PROTOCOL, "its XML has a DOCTYPE");
+        }
+        RouterXml description = RouterXml.parse(reply.body());
+        String urlBase = description.text("URLBase");
+        URI base = urlBase.isEmpty() ? location : URI.create(urlBase);
         List<UpnpService> found = new ArrayList<>();
-        for (RemoteService service : device.findServices()) {
-            if (TYPES.contains(service.getServiceType().getType()) && found.size() < SERVICES_MAX) {
-                URI control =
-                        URI.create(device.normalizeURI(service.getControlURI()).toString());
-                found.add(new UpnpService(gateway, service, control));
+        for (RouterXml service : description.all("service")) {
+            String type = service.text("serviceType");
+            String control = service.text("controlURL");
+            if (TYPE.matcher(type).matches() && !control.isEmpty()) {
+                found.add(new UpnpService(gateway, type, resolve(base, control)));
             }
+        }
+        if (found.isEmpty()) {
+            throw MappingException.refused(PROTOCOL, "its device description has no WAN connection");
         }
         return found;
     }
 
-    private static String fetch(Gateway gateway, URI uri, Map<String, String> headers, String body) throws IOException {
-        if (!"http".equals(uri.getScheme())
-                || !gateway.address().getHostAddress().equals(uri.getHost())) {
-            throw new IOException("it names a URL that is not on the router");
-        }
-        Gateway.Reply reply = gateway.http(uri, headers, body);
-        if (reply.status() != 200 && reply.status() != 500) { // SOAP errors have status 500
-            throw new IOException("HTTP status " + reply.status());
-        }
-        if (reply.body().contains("<!DOCTYPE")) {
-            throw new IOException("its XML has a DOCTYPE"); // entities could name files and other hosts
-        }
-        return reply.body();
+    /** {@link URI#resolve} alone would append a relative path to the port of a base without a path. */
+    private static URI resolve(URI base, String reference) {
+        return ("".equals(base.getRawPath()) ? base.resolve("/") : base).resolve(reference.replace(" ", "%20"));
     }
 
-    /** @param inputs in the order of the specification, on which some routers insist */
-    Result call(String name, Map<String, Object> inputs, String... outputs) throws MappingException {
+    private static Gateway.Reply fetch(Gateway gateway, URI uri, Map<String, String> headers, String body)
+            throws MappingException {
+        String host = String.valueOf(uri.getHost());
+        if (!"http".equalsIgnoreCase(uri.getScheme())
+                || !gateway.address().getHostAddress().equals(host)) {
+            throw MappingException.refused(
+                    PROTOCOL,
+                    "it names a URL" + (NetUtil.isValidIpV4Address(host) ? " at " + host : "")
+                            + " that is not on the router");
+        }
         try {
-            ActionInvocation<RemoteService> call = new ActionInvocation<>(action(name, inputs.keySet(), outputs));
-            inputs.forEach((input, value) -> call.setInput(input, value.toString()));
-            OutgoingActionRequestMessage request = new OutgoingActionRequestMessage(call, control.toURL());
-            SOAPActionProcessorImpl soap = new SOAPActionProcessorImpl();
-            soap.writeBody(request, call);
-            Map<String, String> headers = Map.of(
-                    "Content-Type",
-                    "text/xml; charset=\"utf-8\"",
-                    "SOAPAction",
-                    request.getHeaders().getFirstHeader("SOAPAction"));
-            String answer = fetch(gateway, control, headers, request.getBodyString());
-            soap.readBody(new IncomingActionResponseMessage(new StreamResponseMessage(answer)), call);
-            Map<String, String> values = new HashMap<>();
-            call.getOutputMap()
-                    .forEach((output, value) -> values.put(
-                            output, Objects.toString(value.getValue(), "").strip()));
-            return new Result(call.getFailure() == null ? 0 : call.getFailure().getErrorCode(), values);
+            return gateway.http(uri, headers, body);
         } catch (IOException e) {
             throw MappingException.refused(PROTOCOL, String.valueOf(e.getMessage()));
-        } catch (ValidationException | RuntimeException | StackOverflowError e) {
-            throw MappingException.refused(PROTOCOL, "its answer to " + name + " is invalid");
         }
     }
 
-    /** The actions are standard, so the router's own description of them is not needed. */
-    @SuppressWarnings({"unchecked", "rawtypes"}) // jUPnP takes arrays of generic types
-    private Action<RemoteService> action(String name, Set<String> inputs, String... outputs)
-            throws ValidationException {
-        List<ActionArgument> arguments = new ArrayList<>();
-        inputs.forEach(input -> arguments.add(new ActionArgument(input, TEXT, ActionArgument.Direction.IN)));
-        for (String output : outputs) {
-            arguments.add(new ActionArgument(output, TEXT, ActionArgument.Direction.OUT));
+    /**
+     * Status 200 is success unless the answer has an error code.
+     *
+     * @param inputs in the order of the specification, on which some routers insist; no value may need escaping
+     */
+    Result call(String action, Map<String, Object> inputs) throws MappingException {
+        StringBuilder arguments = new StringBuilder();
+        inputs.forEach((name, value) -> arguments.append("<" + name + ">" + value + "</" + name + ">"));
+        Gateway.Reply reply = fetch(
+                gateway,
+                control,
+                Map.of("Content-Type", "text/xml; charset=\"utf-8\"", "SOAPAction", '"' + type + "#" + action + '"'),
+                ENVELOPE.formatted(action, type, arguments));
+        RouterXml answer = RouterXml.parse(reply.body());
+        String code = answer.text("errorCode");
+        if (code.matches("-?[1-9][0-9]{0,8}")) {
+            return new Result(Integer.parseInt(code), answer);
         }
-        return new RemoteService(
-                        service.getServiceType(),
-                        service.getServiceId(),
-                        control,
-                        control,
-                        control,
-                        new Action[] {new Action(name, arguments.toArray(ActionArgument[]::new))},
-                        new StateVariable[] {
-                            new StateVariable(TEXT, new StateVariableTypeDetails(Datatype.Builtin.STRING.getDatatype()))
-                        })
-                .getAction(name);
+        return new Result(reply.status() == 200 ? 0 : reply.status(), answer);
     }
 }

@@ -3,6 +3,7 @@ package io.omerta.node.portmap;
 import static java.nio.charset.StandardCharsets.ISO_8859_1;
 
 import io.netty.util.NetUtil;
+import java.io.IOException;
 import java.net.InetAddress;
 import java.net.URI;
 import java.nio.ByteBuffer;
@@ -11,6 +12,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
+import java.util.function.IntBinaryOperator;
 import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
@@ -33,6 +36,20 @@ final class FakeRouter implements Gateway {
     boolean onlyPermanent;
     boolean keepsNothing;
     int writes;
+    String searchAnsweredBy = "192.168.1.1";
+
+    /** The external addresses of further WAN services, which are described first. */
+    List<String> otherWans = List.of();
+
+    /** From the external port and the lease to an error code, or 0. */
+    IntBinaryOperator refusal = (port, seconds) -> 0;
+
+    /** Replaces the reply to an action that has been carried out; null loses it. */
+    BiFunction<String, Reply, Reply> replies = (action, reply) -> reply;
+
+    /** Each action with its key, such as "AddPortMapping UDP 9999". */
+    final List<String> actions = new ArrayList<>();
+
     UnaryOperator<String> damage = UnaryOperator.identity();
 
     FakeRouter(String protocol) {
@@ -101,47 +118,75 @@ final class FakeRouter implements Gateway {
     }
 
     @Override
-    public List<byte[]> search(String target) {
+    public List<Datagram> search(String target) {
         return protocol.equals("UPnP")
-                ? List.of(damage.apply("HTTP/1.1 200 OK\r\nLOCATION: " + location + "\r\n\r\n")
-                        .getBytes(ISO_8859_1))
+                ? List.of(new Datagram(
+                        ip(searchAnsweredBy),
+                        damage.apply("HTTP/1.1 200 OK\r\nLOCATION: " + location + "\r\n\r\n")
+                                .getBytes(ISO_8859_1)))
                 : List.of();
     }
 
     @Override
-    public Reply http(URI uri, Map<String, String> headers, String body) {
+    public Reply http(URI uri, Map<String, String> headers, String body) throws IOException {
         fetched.add(uri);
-        String xml = body.isEmpty()
-                ? description()
-                : "<s:Envelope xmlns:s='http://schemas.xmlsoap.org/soap/envelope/'>"
-                        + tag("s:Body", act(headers.get("SOAPAction").replaceAll(".*#|\"", ""), body))
-                        + "</s:Envelope>";
-        return new Reply(xml.contains("Fault") ? 500 : 200, damage.apply(xml));
+        if (uri.getPort() != URI.create(location).getPort()) {
+            throw new IOException("the HTTP request failed");
+        }
+        if (body.isEmpty()) {
+            return new Reply(200, damage.apply(description()));
+        }
+        String action = headers.get("SOAPAction").replaceAll(".*#|\"", "");
+        String xml = "<s:Envelope xmlns:s='http://schemas.xmlsoap.org/soap/envelope/'>"
+                + tag("s:Body", act(uri.getPath(), action, body))
+                + "</s:Envelope>";
+        Reply reply = replies.apply(action, new Reply(xml.contains("Fault") ? 500 : 200, damage.apply(xml)));
+        if (reply == null) {
+            throw new IOException("no complete answer within 5 s");
+        }
+        return reply;
+    }
+
+    private static String service(String control) {
+        return tag(
+                "service",
+                tag("serviceType", SERVICE)
+                        + tag("serviceId", "urn:upnp-org:serviceId:WANPPPConn1")
+                        + tag("SCPDURL", "/s.xml")
+                        + tag("controlURL", control)
+                        + tag("eventSubURL", "/events"));
     }
 
     private String description() {
-        String service = tag("serviceType", SERVICE)
-                + tag("serviceId", "urn:upnp-org:serviceId:WANPPPConn1")
-                + tag("SCPDURL", "/s.xml")
-                + tag("controlURL", control)
-                + tag("eventSubURL", "/events");
+        StringBuilder services = new StringBuilder();
+        otherWans.forEach(address -> services.append(service("/wan/" + address)));
         String device = tag("deviceType", "urn:schemas-upnp-org:device:InternetGatewayDevice:1")
                 + tag("UDN", "uuid:1")
-                + tag("serviceList", tag("service", service));
+                + tag("serviceList", services + service(control));
         return "<root xmlns='urn:schemas-upnp-org:device-1-0'>" + tag("device", device) + "</root>";
     }
 
-    private String act(String action, String body) {
+    private String act(String path, String action, String body) {
         String key = value("NewProtocol", body) + " " + value("NewExternalPort", body);
         String outputs = "";
+        actions.add(action + " " + key);
         switch (action) {
-            case "GetExternalIPAddress" -> outputs = tag("NewExternalIPAddress", external);
+            case "GetExternalIPAddress" -> outputs =
+                    tag("NewExternalIPAddress", path.startsWith("/wan/") ? path.substring(5) : external);
             case "GetSpecificPortMappingEntry" -> outputs = keepsNothing ? null : table.get(key);
-            case "DeletePortMapping" -> table.remove(key);
+            case "DeletePortMapping" -> outputs = table.remove(key) == null ? null : ""; // whoever asks
             default -> {
                 int seconds = Integer.parseInt(value("NewLeaseDuration", body));
                 if (onlyPermanent && seconds != 0) {
                     return fault(725);
+                }
+                int error = refusal.applyAsInt(Integer.parseInt(value("NewExternalPort", body)), seconds);
+                if (error != 0) {
+                    return fault(error);
+                }
+                if (table.containsKey(key)
+                        && !value("NewInternalClient", table.get(key)).equals(value("NewInternalClient", body))) {
+                    return fault(718);
                 }
                 writes++;
                 table.put(
@@ -154,7 +199,7 @@ final class FakeRouter implements Gateway {
                 : "<u:" + action + "Response xmlns:u='" + SERVICE + "'>" + outputs + "</u:" + action + "Response>";
     }
 
-    private static String fault(int code) {
+    static String fault(int code) {
         return tag("s:Fault", tag("detail", tag("UPnPError", tag("errorCode", code))));
     }
 }

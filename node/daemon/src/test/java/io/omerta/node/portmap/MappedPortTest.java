@@ -165,7 +165,7 @@ class MappedPortTest {
             };
         };
         Set<State> seen = EnumSet.noneOf(State.class);
-        for (int i = 0; i < (protocol.equals("UPnP") ? 60 : 2_000); i++) {
+        for (int i = 0; i < 2_000; i++) {
             seen.add(refreshed().state());
             assertTrue(
                     port.status().describe().matches("[ -~]{20,300}"),

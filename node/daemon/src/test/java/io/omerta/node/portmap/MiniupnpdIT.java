@@ -155,6 +155,19 @@ class MiniupnpdIT {
     }
 
     @Test
+    void aSignalReleasesThePortOfAMapperThatNobodyCloses() throws IOException {
+        restartRouter(PUBLIC, "");
+        ask("start");
+        assertEquals(2, forwardedPorts());
+        computer.toHandle().destroy();
+        computer.onExit().join();
+        long left = forwardedPorts();
+        computer = home.java(Computer.class, "-XX:TieredStopAtLevel=1");
+        ask("start");
+        assertEquals(0, left);
+    }
+
+    @Test
     void aRefusalNamesThePortToForwardByHand() throws IOException {
         restartRouter(PUBLIC, "", "deny 0-65535 0.0.0.0/0 0-65535");
         String status = ask("start");
@@ -177,6 +190,7 @@ class MiniupnpdIT {
         try {
             String status = ask("start");
             assertTrue(status.startsWith("NO_ANSWER the router 192.168.1.9"), status);
+            assertTrue(status.contains("a device at 192.168.1.1 answered"), status);
             assertFalse(forwardedPorts() > 0);
         } finally {
             home.sh("ip route replace default via 192.168.1.1");
