@@ -38,6 +38,8 @@ class MaintainerScriptsIT {
         Files.writeString(root.resolve("calls"), "");
         standIn("adduser", "");
         standIn("install", "");
+        standIn("deb-systemd-helper", "");
+        standIn("deb-systemd-invoke", "exec systemctl \"$@\"");
         standIn(
                 "systemctl",
                 """
