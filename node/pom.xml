@@ -333,8 +333,8 @@
     <profile>
       <id>image</id>
       <properties>
-        <!-- A JDK with fonts: plug-ins are compiled, and charts are drawn. -->
-        <omerta.image.base>eclipse-temurin:17-jdk</omerta.image.base>
+        <!-- A JDK with fonts: plug-ins are compiled, and charts are drawn. The digest is of the index of all architectures. -->
+        <omerta.image.base>eclipse-temurin:17.0.20_8-jdk-jammy@sha256:ef4374b4b6b9d813dd3f5b593a35ec9a820cfb64a55994798147cc73435a0208</omerta.image.base>
       </properties>
       <build>
         <plugins>
