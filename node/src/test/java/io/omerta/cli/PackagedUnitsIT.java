@@ -164,6 +164,11 @@ class PackagedUnitsIT {
     }
 
     @Test
+    void aFirstInstallationThatWasInterruptedCanBeRepeated() throws Exception {
+        assertEquals(NODE, after("dpkg --unpack $PACKAGES/0.5.deb; put 0.5"));
+    }
+
+    @Test
     void thePolicyCanForbidEveryStartAndStop() throws Exception {
         assertEquals("enabled: omerta; running:", after("forbid; put 0.5"));
         after(PROVIDE);
