@@ -70,5 +70,6 @@ wait $one && wait $two
 man=/usr/share/man/man1/omerta.1
 [ -s $man ] || [ -s $man.gz ]
 END
+# shellcheck disable=SC2016 # the inner shell expands it
 unshare --net --mount sh -c 'mount -t proc proc "$1/proc"; exec chroot "$1" sh /tmp/use.sh' sh "$root"
 say "all of it works"
