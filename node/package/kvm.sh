@@ -9,6 +9,7 @@ here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
 mkdir -p "$1"
 cd "$1"
 if [ ! -e complete ]; then
+    rm -rf root # mmdebstrap refuses what an interrupted run has left
     mmdebstrap --variant=apt --include=systemd-sysv,udev,kmod,dbus,dbus-user-session,libpam-systemd,adduser,procps \
         --include=linux-image-amd64,tiny-initramfs,qemu-system-x86,bubblewrap,default-jre-headless,openssh-client bookworm root
     touch complete

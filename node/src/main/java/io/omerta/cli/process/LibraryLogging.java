@@ -71,10 +71,7 @@ public final class LibraryLogging extends ContextAwareBase implements Configurat
                 @Nullable String format,
                 Object @Nullable [] arguments,
                 @Nullable Throwable thrown) {
-            // jUPnP warns of every quirk of a router, at each attempt; the port mapper reports what matters.
-            return level.isGreaterOrEqual(Level.WARN) && !logger.getName().startsWith("org.jupnp")
-                    ? FilterReply.NEUTRAL
-                    : FilterReply.DENY;
+            return level.isGreaterOrEqual(Level.WARN) ? FilterReply.NEUTRAL : FilterReply.DENY;
         }
     }
 }
