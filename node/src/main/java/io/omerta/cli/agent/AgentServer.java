@@ -8,7 +8,6 @@ import io.modelcontextprotocol.modern.server.HmacRequestStateCodec;
 import io.modelcontextprotocol.modern.server.McpServer;
 import io.modelcontextprotocol.modern.server.RequestStateCodec;
 import io.modelcontextprotocol.modern.server.feature.ToolsFeature;
-import io.modelcontextprotocol.modern.server.transport.StdioMcpTransport;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.security.SecureRandom;
@@ -19,7 +18,7 @@ public final class AgentServer {
     private static final int KEY_BYTES = 32;
 
     private final ToolCalls calls;
-    private final StdioMcpTransport transport;
+    private final HostConnection host;
 
     /** @param instructions what an agent should know of all tools together */
     public AgentServer(String version, String instructions, List<AgentTool> tools, InputStream in, OutputStream out) {
@@ -33,7 +32,7 @@ public final class AgentServer {
                 .requestStateCodec(stateCodec(json))
                 .feature(ToolsFeature.ofAsync(calls))
                 .build();
-        this.transport = new StdioMcpTransport(new HandshakeVersions(server, self, instructions), json, in, out);
+        this.host = new HostConnection(new HandshakeVersions(server, self, instructions), json, in, out);
     }
 
     /** No tool keeps a state with the host, but the library warns if it has no key for one. */
@@ -44,13 +43,13 @@ public final class AgentServer {
     }
 
     public void serve() {
-        transport.start().block();
+        host.serve();
         end();
     }
 
     /** Cancels what is being done, and lets it clean up. For any thread. */
     public void end() {
-        transport.closeGracefully().block();
+        host.close();
         calls.awaitEnd();
     }
 }

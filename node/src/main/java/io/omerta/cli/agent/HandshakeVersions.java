@@ -28,16 +28,37 @@ final class HandshakeVersions implements McpRequestManager {
             ProtocolVersions.MCP_2025_03_26,
             ProtocolVersions.MCP_2024_11_05);
 
+    /** The only version with JSON-RPC batches: the one before does not list them, and the next has dropped them. */
+    static final String WITH_BATCHES = ProtocolVersions.MCP_2025_03_26;
+
     private static final String META = "_meta";
 
     private final McpRequestManager server;
     private final Implementation self;
     private final String instructions;
+    private volatile boolean takesBatches;
 
     HandshakeVersions(McpRequestManager server, Implementation self, String instructions) {
         this.server = server;
         this.self = self;
         this.instructions = instructions;
+    }
+
+    /** Gets each request in the host's order, before it is handled, since a batch may follow the handshake at once. */
+    void note(JSONRPCRequest request) {
+        if (McpSchema.METHOD_INITIALIZE.equals(request.method())) {
+            takesBatches = WITH_BATCHES.equals(fields(request.params()).get("protocolVersion"));
+        }
+    }
+
+    boolean takesBatches() {
+        return takesBatches;
+    }
+
+    /** Not the handshake, nor a request that names a version of its own, as only later versions do. */
+    static boolean mayBeInBatch(JSONRPCRequest request) {
+        return !McpSchema.METHOD_INITIALIZE.equals(request.method())
+                && !fields(fields(request.params()).get(META)).containsKey(MetaKeys.PROTOCOL_VERSION);
     }
 
     @Override

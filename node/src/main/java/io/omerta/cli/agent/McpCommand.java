@@ -121,7 +121,8 @@ public final class McpCommand implements Callable<Integer> {
         BlindTask blind = new BlindTask(file, showsSource);
         Path scoreFile = Objects.requireNonNullElse(score, Path.of(file + ".score.json"));
         try {
-            List<AgentTool> tools = new TaskTools(blind, new TaskScore(scoreFile, blind)).tools();
+            List<AgentTool> tools = new TaskTools(blind, new TaskScore(scoreFile, blind))
+                    .tools().stream().map(AgentTool::asContained).toList();
             new AgentServer(
                             BuildInfo.ofProcess().version(),
                             TaskTools.INSTRUCTIONS,
@@ -153,6 +154,7 @@ public final class McpCommand implements Callable<Integer> {
                             new ChallengeTools(worker, out).tools())
                     .flatMap(List::stream)
                     .map(tool -> tool.readOnly() ? tool : rentals.background().offerText(tool))
+                    .map(tool -> programs ? tool : tool.asContained())
                     .forEach(tools::add);
             AgentServer server = new AgentServer(
                     BuildInfo.ofProcess().version(), INSTRUCTIONS, tools, System.in, terminal.out().stream());

@@ -67,10 +67,13 @@ final class ToolCalls implements McpAsyncToolRepository {
     }
 
     private static Tool declaration(AgentTool tool) {
+        ToolAnnotations.Builder hints = ToolAnnotations.builder().readOnlyHint(tool.readOnly());
+        if (tool.contained()) { // both are true by default, and some hosts then refuse a call that nobody approves
+            hints.destructiveHint(false).openWorldHint(false);
+        }
         return Tool.builder(tool.name(), tool.input().schema())
                 .description(tool.description())
-                .annotations(
-                        ToolAnnotations.builder().readOnlyHint(tool.readOnly()).build())
+                .annotations(hints.build())
                 .build();
     }
 

@@ -24,6 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The lines of the protocol, as hosts of different versions write them. */
 @Timeout(120)
@@ -147,5 +148,120 @@ class AgentServerTest {
         send(0, "tools/call", "\"name\": \"greet\"");
 
         assertTrue(answer().at("/result/content/0/text").asText().startsWith("512 calls are under way"));
+    }
+
+    private static String call(int id, String tool) {
+        return "{'jsonrpc': '2.0', 'id': %d, 'method': 'tools/call', 'params': {'name': '%s'}}".formatted(id, tool);
+    }
+
+    private void writeJson(String singleQuoted) throws IOException {
+        write(singleQuoted.replace('\'', '"'));
+    }
+
+    private void agreeOn(String version) throws IOException {
+        send(0, "initialize", "\"protocolVersion\": \"" + version + "\"");
+        assertEquals(version, answer().at("/result/protocolVersion").asText());
+    }
+
+    /** Also shows that nothing else was answered before. */
+    private void assertTheNextAnswerIsToAPing() throws IOException {
+        send(99, "ping", "");
+        assertEquals(99, answer().path("id").asInt());
+    }
+
+    @Test
+    void aBatchGetsOneListWithAResponseForEachRequest() throws IOException {
+        agreeOn("2025-03-26");
+
+        writeJson("[" + call(1, "greet") + ", {'jsonrpc': '2.0', 'method': 'notifications/initialized'}, 7, [],"
+                + " {'jsonrpc': '2.0', 'id': 'b', 'method': 'no/such'}, {'jsonrpc': '2.0', 'id': 8, 'result': {}},"
+                + " {'jsonrpc': '2.0', 'id': 3, 'method': 'initialize', 'params': {'protocolVersion': '2025-06-18'}}]");
+
+        JsonNode list = answer();
+        assertEquals("hello", list.at("/0/result/content/0/text").asText());
+        assertEquals(List.of("-32600", "-32600", "-32601", "-32600"), list.findValuesAsText("code"));
+        assertEquals(List.of("1", "null", "null", "b", "3"), list.findValuesAsText("id"));
+        writeJson("[" + call(4, "greet") + "]");
+        assertEquals(4, answer().at("/0/id").asInt());
+    }
+
+    @Test
+    void aBatchOfNotificationsGetsNoAnswer() throws IOException {
+        agreeOn("2025-03-26");
+        writeJson("[{'jsonrpc': '2.0', 'method': 'notifications/initialized'}]");
+        assertTheNextAnswerIsToAPing();
+    }
+
+    @Test
+    void aBatchThatIsEmptyTooLongOrMalformedGetsOneError() throws IOException {
+        agreeOn("2025-03-26");
+        for (String batch : List.of("[ ]", "[" + "1,".repeat(1_000) + "1]")) {
+            write(batch);
+            assertEquals(
+                    "a batch must have 1 to 1000 messages",
+                    answer().at("/error/message").asText());
+        }
+        for (String batch : List.of("[" + call(1, "wait") + ",", "[" + call(1, "wait") + "] 1", "[")) {
+            writeJson(batch);
+            assertEquals(-32_700, answer().at("/error/code").asInt());
+        }
+        assertEquals(0, begun.availablePermits());
+    }
+
+    @Test
+    void theCallsOfABatchRunTogetherAndACancelledOneIsLeftOut() throws Exception {
+        agreeOn("2025-03-26");
+        writeJson("[" + call(1, "wait") + "," + call(2, "wait") + "," + call(3, "greet") + "]");
+        begun.acquire(2);
+
+        String cancel = "{'jsonrpc': '2.0', 'method': 'notifications/cancelled', 'params': {'requestId': %d}}";
+        writeJson("[" + cancel.formatted(1) + "," + cancel.formatted(2) + "]");
+
+        assertEquals(List.of("3"), answer().findValuesAsText("id"));
+        cleanedUp.acquire(2);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "2024-11-05", "2025-06-18", "2025-11-25"})
+    void otherVersionsRefuseABatch(String version) throws IOException {
+        if (!version.isEmpty()) {
+            agreeOn(version);
+        }
+        writeJson("[" + call(1, "greet") + "]");
+        JsonNode error = answer().path("error");
+        assertEquals(-32_600, error.path("code").asInt());
+        assertTrue(error.path("message").asText().contains("2025-03-26"), error.toString());
+        assertTheNextAnswerIsToAPing();
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "{'id': 5, 'params': {'id': 6, 'text': '%s'}} | | 5",
+                "{'params': {'id': 6, 'text': '%s'}, 'id': 'last'} | | last",
+                "{'id': 5, 'params': '%s | | 5",
+                "{'id': '%s'} | | null",
+                "[{'id': 4}, 1, {'params': ['%s'], 'id': 5}] | /1 | 5",
+                "%s | | null"
+            })
+    void anOversizedRequestIsRefusedWithTheLimitAndTheServerGoesOn(String form, String place, String id)
+            throws IOException {
+        agreeOn("2025-03-26");
+
+        write(form.replace('\'', '"').replace("%s", "x".repeat(HostLines.CHARACTERS_MAX + 100_000)));
+
+        JsonNode refusal = answer().at(place == null ? "" : place);
+        assertEquals(id, refusal.path("id").asText());
+        assertTrue(refusal.at("/error/message").asText().contains("limit of 16 MiB"), refusal.toString());
+        assertTheNextAnswerIsToAPing();
+    }
+
+    @Test
+    void aRequestOfExactlyTheLimitIsServed() throws IOException {
+        String ping = "{'jsonrpc': '2.0', 'id': 1, 'method': 'ping'}";
+        writeJson(ping + " ".repeat(HostLines.CHARACTERS_MAX - ping.length()));
+        assertTrue(answer().path("result").isObject());
     }
 }

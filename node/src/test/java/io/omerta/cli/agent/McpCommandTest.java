@@ -105,6 +105,30 @@ class McpCommandTest {
     }
 
     @Test
+    void onlySimulationToolsSayThatTheyDestroyNothingAndReachNothing() {
+        for (Tool tool : client.listTools().tools()) {
+            Boolean expected = tool.name().matches("(scenario|result|challenge)_.*") ? Boolean.FALSE : null;
+            assertEquals(expected, tool.annotations().destructiveHint(), tool.name());
+            assertEquals(expected, tool.annotations().openWorldHint(), tool.name());
+        }
+    }
+
+    @Test
+    void withProgramsNoToolSaysSo() throws Exception {
+        List<String> words = server();
+        words.add("--programs");
+        Process server = new ProcessBuilder(words).start();
+        try (Writer host = server.outputWriter(StandardCharsets.UTF_8)) {
+            host.append("{\"jsonrpc\": \"2.0\", \"id\": 1, \"method\": \"tools/list\"}\n")
+                    .flush();
+            String tools = server.inputReader(StandardCharsets.UTF_8).readLine();
+            assertTrue(tools.contains("scenario_run") && tools.contains("readOnlyHint"), tools);
+            assertFalse(tools.contains("destructiveHint") || tools.contains("openWorldHint"), tools);
+        }
+        assertEquals(0, server.waitFor());
+    }
+
+    @Test
     void aScenarioInTheCallIsCheckedRunAndRead() throws IOException {
         Map<String, Object> scenario = Map.of("text", SmallScenario.GOSSIP);
         assertFalse(call("scenario_validate", scenario).isError());
