@@ -17,6 +17,7 @@
   </properties>
 
   <dependencies>
+    <dependency><groupId>io.omerta</groupId><artifactId>omerta-http</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>sim-core</artifactId></dependency>
     <dependency><groupId>io.omerta</groupId><artifactId>sim-network</artifactId></dependency>

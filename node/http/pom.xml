@@ -17,4 +17,8 @@
   <properties>
     <module.name>io.omerta.http</module.name>
   </properties>
+
+  <dependencies>
+    <dependency><groupId>com.fasterxml.jackson.core</groupId><artifactId>jackson-databind</artifactId></dependency>
+  </dependencies>
 </project>

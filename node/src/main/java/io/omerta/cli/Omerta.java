@@ -1,11 +1,11 @@
 package io.omerta.cli;
 
-import io.omerta.cli.options.EnvironmentProxy;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.StandardOutput;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.http.Proxies;
 import io.omerta.scenarios.run.folder.LatestRun;
 import java.io.IOException;
 import java.io.PrintWriter;
@@ -57,7 +57,7 @@ public final class Omerta implements Callable<Integer> {
         int code = CliExit.INTERNAL_ERROR.code();
         try {
             findHome();
-            EnvironmentProxy.install(System.getenv(), System.err::println);
+            Proxies.allowLogins();
             StandardOutput out = new StandardOutput();
             Terminal terminal = Terminal.ofProcess(out);
             System.setOut(System.err); // standard output belongs to results; DSOL's loggers, for one, write to it

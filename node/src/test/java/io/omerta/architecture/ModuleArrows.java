@@ -30,15 +30,16 @@ record ModuleArrows(String root) {
             new Module("protocol", "protocol", List.of()),
             new Module("sim-core", "sim", List.of()),
             new Module("sim-network", "sim.network", List.of("sim", "protocol")),
-            new Module("sim-agents", "sim.agents", List.of("protocol", "sim", "sim.network")),
+            new Module("sim-agents", "sim.agents", List.of("protocol", "sim", "sim.network", "http.rules")),
             new Module("sim-economics", "sim.economics", List.of("protocol", "sim", "sim.agents")),
             new Module("reports", "reports", List.of("sim.record")),
             new Module(
                     "scenarios",
                     "scenarios",
-                    List.of("protocol", "sim", "sim.network", "sim.agents", "sim.economics", "reports")),
+                    List.of("protocol", "sim", "sim.network", "sim.agents", "sim.economics", "reports", "http")),
+            new Module("HTTP client", "http", List.of()),
             new Module("mesh library", "mesh", List.of("protocol", "node")),
-            new Module("node", "node", List.of("protocol")),
+            new Module("node", "node", List.of("protocol", "http")),
             new Module(
                     "command line",
                     "cli",
@@ -50,6 +51,7 @@ record ModuleArrows(String root) {
                             "sim.economics",
                             "reports",
                             "scenarios",
+                            "http",
                             "node")));
 
     /**

@@ -32,13 +32,16 @@ import org.jspecify.annotations.Nullable;
 
 /** Access to language models for the agents of one scenario. */
 public final class ModelAccess implements Conversations.Outside {
+    /** How often a pause checks for cancellation. */
+    private static final long POLL_MILLIS = 100;
+
     private final HttpPort http;
     private final CancellationToken cancellation;
     private final Map<String, String> secrets;
     private final Path cassette;
 
-    private ModelAccess(Map<String, String> secrets, Path cassette, CancellationToken cancellation) {
-        this.http = new WebClient(cancellation);
+    private ModelAccess(Map<String, String> secrets, Path cassette, HttpPort http, CancellationToken cancellation) {
+        this.http = http;
         this.cancellation = cancellation;
         this.secrets = secrets;
         this.cassette = cassette;
@@ -130,7 +133,10 @@ public final class ModelAccess implements Conversations.Outside {
                 secrets.put(variable, key.strip());
             }
         }
-        return new Conversations(rules, new ModelAccess(secrets, Path.of(rules.cassette()), cancellation));
+        return new Conversations(
+                rules,
+                new ModelAccess(
+                        secrets, Path.of(rules.cassette()), new WebClient(environment, cancellation), cancellation));
     }
 
     /** A server that wants a key may send a bill, which a budget of dollars cannot stop while every answer counts as free. */
@@ -164,8 +170,8 @@ public final class ModelAccess implements Conversations.Outside {
     public LongConsumer pause() {
         return millis -> {
             try {
-                for (long left = millis; left > 0 && !cancellation.isCancelled(); left -= WebClient.POLL_MILLIS) {
-                    Thread.sleep(Math.min(left, WebClient.POLL_MILLIS));
+                for (long left = millis; left > 0 && !cancellation.isCancelled(); left -= POLL_MILLIS) {
+                    Thread.sleep(Math.min(left, POLL_MILLIS));
                 }
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();

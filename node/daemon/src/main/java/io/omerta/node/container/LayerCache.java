@@ -1,5 +1,7 @@
 package io.omerta.node.container;
 
+import io.omerta.http.Response;
+import io.omerta.http.Retries;
 import io.omerta.node.file.DurableFile;
 import java.io.IOException;
 import java.io.InputStream;
@@ -24,6 +26,7 @@ import java.util.function.Consumer;
 public final class LayerCache implements AutoCloseable {
     private static final String LIST = ".uses";
     private static final Duration UNUSED_KEPT = Duration.ofDays(7);
+    private static final int PARTIAL_CONTENT = 206;
     private static final int PIECE_BYTES = 64 << 10;
     private static final long REPORT_NANOS = 5_000_000_000L;
 
@@ -37,7 +40,7 @@ public final class LayerCache implements AutoCloseable {
 
     interface Source {
         /** Asks for the content from an offset on. The server may send all of it. */
-        ResponseBody from(long offset) throws IOException;
+        Response from(long offset) throws IOException;
     }
 
     public LayerCache(Path folder, Consumer<String> say) throws IOException {
@@ -51,13 +54,12 @@ public final class LayerCache implements AutoCloseable {
     }
 
     /** Downloads what is missing of a blob, and opens it. */
-    InputStream open(String digest, long bytesMax, Source source) throws IOException {
+    InputStream open(String digest, long bytesMax, Source source, Retries retries) throws IOException {
         String name = digest.replace(':', '-');
         Path file = folder.resolve(name);
         used.add(name);
         if (!isWhole(file, digest)) {
-            Retries retries = new Retries(say);
-            Retries.Request<Boolean> download = () -> download(file, bytesMax, source, retries);
+            Retries.Attempt<Boolean> download = () -> download(file, bytesMax, source, retries);
             if (retries.run(download) && !isWhole(file, digest)) {
                 Files.delete(file); // what was there before may be the damaged part
                 boolean unused = retries.run(download);
@@ -88,10 +90,11 @@ public final class LayerCache implements AutoCloseable {
         if (before >= bytesMax) {
             return true;
         }
-        try (ResponseBody body = source.from(before);
+        try (Response response = source.from(before);
                 OutputStream out = Files.newOutputStream(file, StandardOpenOption.CREATE, StandardOpenOption.APPEND)) {
+            InputStream body = response.body();
             // Without support for Range, the start is read again.
-            long position = body.isPartial() ? before : 0;
+            long position = response.status() == PARTIAL_CONTENT ? before : 0;
             long room = folder.toFile().getUsableSpace() - RESERVE_BYTES;
             long reportedNanos = System.nanoTime();
             byte[] piece = new byte[PIECE_BYTES];

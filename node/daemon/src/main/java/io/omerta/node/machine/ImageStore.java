@@ -224,6 +224,11 @@ public final class ImageStore {
         return folder.resolve("layers");
     }
 
+    /** The folder for the downloaded packages of the small image. */
+    Path packages(Architecture architecture) {
+        return folder.resolve("packages").resolve(architecture.word());
+    }
+
     /** Deletes one of the {@link #names}, and the parts that no other name leads to; returns the bytes that were freed. */
     public long remove(String name) throws IOException {
         Image image = all().get(name);

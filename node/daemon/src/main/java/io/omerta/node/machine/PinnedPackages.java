@@ -1,18 +1,26 @@
 package io.omerta.node.machine;
 
+import io.omerta.http.Http;
+import io.omerta.http.HttpException;
+import io.omerta.http.Request;
+import io.omerta.http.Response;
+import io.omerta.http.Retries;
+import io.omerta.node.file.DurableFile;
+import io.omerta.node.file.FileTrouble;
 import io.omerta.node.platform.Architecture;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InterruptedIOException;
 import java.io.OutputStream;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.DigestInputStream;
 import java.security.MessageDigest;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Objects;
@@ -25,24 +33,19 @@ record PinnedPackages(URI mirror, List<Pin> pins) {
     /** Unlike a mirror, it keeps packages that were replaced. */
     private static final String SNAPSHOTS = "https://snapshot.debian.org/archive/debian/";
 
-    private static final int TIMEOUT_MILLIS = 60_000;
+    private static final int GRACE_MILLIS = 60_000;
     private static final int BYTES_PER_SECOND_MIN = 8 << 10;
     private static final int PROGRESS_BYTES = 8 << 20;
-    private static final int ATTEMPTS = 3;
+    private static final int OK = 200;
+    private static final int NOT_FOUND = 404;
+
+    /** A younger file may be another process's download. */
+    private static final Duration STRAY_KEPT = Duration.ofDays(1);
 
     /** @param path below the root of a mirror */
     record Pin(String sha256, long bytes, String path) {
         String name() {
             return path.substring(path.lastIndexOf('/') + 1);
-        }
-    }
-
-    /** Trying again would not help. */
-    private static final class LastingException extends IOException {
-        private static final long serialVersionUID = 1;
-
-        LastingException(String message) {
-            super(message);
         }
     }
 
@@ -85,91 +88,112 @@ record PinnedPackages(URI mirror, List<Pin> pins) {
                 + (pins.stream().mapToLong(Pin::bytes).sum() >> 20) + " MiB) from " + mirror.getAuthority();
     }
 
-    /** @param work an empty folder */
-    PackageTree fetch(Path work, Consumer<String> say) throws IOException {
+    /**
+     * @param kept holds each verified package under its SHA-256, so that a new start downloads only what is missing
+     * @param work an empty folder
+     */
+    PackageTree fetch(Http http, Retries.Pause pause, Path kept, Path work, Consumer<String> say) throws IOException {
         say.accept("fetching " + summary());
-        Path file = work.resolve("package.deb");
+        deleteStrays(Files.createDirectories(kept));
         Path tree = work.resolve("tree");
         for (Pin pin : pins) {
-            say.accept("  " + pin.name());
-            downloadWithRetries(pin, file, say);
+            Path file = kept.resolve(pin.sha256());
+            if (isWhole(pin, file)) {
+                say.accept("  " + pin.name() + " (already downloaded)");
+            } else {
+                say.accept("  " + pin.name());
+                obtain(http, pause, pin, file, line -> say.accept("    " + line));
+            }
             DebianArchive.unpack(file, tree);
         }
         return new PackageTree(tree);
     }
 
-    private void downloadWithRetries(Pin pin, Path file, Consumer<String> say) throws IOException {
-        for (int attempt = 1; ; attempt++) {
-            try {
-                download(pin, file, say);
-                return;
-            } catch (IOException e) {
-                String reason = e instanceof UnknownHostException ? "the host name is not found" : e.getMessage();
-                if (attempt == ATTEMPTS
-                        || e instanceof LastingException
-                        || Thread.currentThread().isInterrupted()) {
-                    throw new IOException(
-                            "cannot fetch " + pin.name() + " from " + mirror + ": " + reason
-                                    + "; try another source with \"omerta machine image make --mirror URL\", or "
-                                    + DebianPackages.ELSEWHERE,
-                            e);
+    /** Deletes the packages of other releases, and what a killed process has left. */
+    private void deleteStrays(Path kept) throws IOException {
+        long oldMillis = Instant.now().minus(STRAY_KEPT).toEpochMilli();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(kept)) {
+            for (Path file : files) {
+                if (pins.stream().noneMatch(pin -> file.endsWith(pin.sha256()))
+                        && file.toFile().lastModified() < oldMillis) {
+                    Files.deleteIfExists(file);
                 }
-                say.accept("    " + reason + "; trying again");
             }
         }
     }
 
-    private void download(Pin pin, Path file, Consumer<String> say) throws IOException {
-        // Some mirrors read a plus sign as a space.
-        HttpURLConnection request = (HttpURLConnection)
-                mirror.resolve(pin.path().replace("+", "%2B")).toURL().openConnection();
-        request.setConnectTimeout(TIMEOUT_MILLIS);
-        request.setReadTimeout(TIMEOUT_MILLIS);
-        request.setRequestProperty("User-Agent", "omerta");
-        try (OutputStream out = Files.newOutputStream(file)) {
-            int status = request.getResponseCode();
-            if (status >= HttpURLConnection.HTTP_INTERNAL_ERROR) {
-                throw new IOException("HTTP " + status);
-            } else if (status == HttpURLConnection.HTTP_NOT_FOUND) {
-                throw new LastingException("HTTP 404: the URL is wrong, or the mirror has dropped this version");
-            } else if (status != HttpURLConnection.HTTP_OK) {
-                throw new LastingException(
-                        "HTTP " + status + (status / 100 == 3 ? ", a redirect between http and https" : ""));
-            }
-            copy(pin, request.getInputStream(), out, say);
+    private static boolean isWhole(Pin pin, Path file) {
+        MessageDigest digest = ImageStore.sha256();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+            in.transferTo(OutputStream.nullOutputStream());
+            return HexFormat.of().formatHex(digest.digest()).equals(pin.sha256());
+        } catch (IOException missing) {
+            return false;
+        }
+    }
+
+    private void obtain(Http http, Retries.Pause pause, Pin pin, Path file, Consumer<String> say) throws IOException {
+        Path draft = Files.createTempFile(file.resolveSibling(""), "package", ".draft");
+        try {
+            DurableFile.commit(new Retries(say, pause).run(() -> download(http, pin, draft, say)), file);
+        } catch (IOException e) {
+            throw new IOException(
+                    "cannot fetch " + pin.name() + " from " + mirror + ": " + FileTrouble.describe(e)
+                            + "; try another source with \"omerta machine image make --mirror URL\", or "
+                            + DebianPackages.ELSEWHERE,
+                    e);
         } finally {
-            request.disconnect();
+            Files.deleteIfExists(draft);
         }
     }
 
-    private static void copy(Pin pin, InputStream in, OutputStream out, Consumer<String> say) throws IOException {
+    private Path download(Http http, Pin pin, Path file, Consumer<String> say) throws IOException {
+        // Some mirrors read a plus sign as a space.
+        Request request = Request.get(mirror.resolve(pin.path().replace("+", "%2B")));
+        try (Response response = http.follow(request, Http::next);
+                OutputStream out = Files.newOutputStream(file)) {
+            if (response.status() != OK) {
+                throw response.refusal(
+                        response.status() == NOT_FOUND
+                                ? "the URL is wrong, or the mirror has dropped this version"
+                                : response.retryAfterMillis() > 0 ? response.tryAgain() : "");
+            }
+            copy(pin, response, out, say);
+        }
+        return file;
+    }
+
+    private static void copy(Pin pin, Response response, OutputStream out, Consumer<String> say) throws IOException {
+        InputStream in = response.body();
         MessageDigest digest = ImageStore.sha256();
         byte[] buffer = new byte[64 << 10];
         long began = System.nanoTime();
         long bytes = 0;
         for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
             bytes += length;
-            if (Thread.currentThread().isInterrupted()) {
-                throw new InterruptedIOException("interrupted");
-            }
             if (bytes > pin.bytes()) {
-                throw new LastingException("it is longer than the pinned " + pin.bytes() + " bytes");
+                throw new IOException("it is longer than the pinned " + pin.bytes() + " bytes");
             }
-            if ((System.nanoTime() - began) / 1_000_000 > TIMEOUT_MILLIS + 1_000 * bytes / BYTES_PER_SECOND_MIN) {
-                throw new LastingException("it arrives at less than " + (BYTES_PER_SECOND_MIN >> 10) + " KiB/s");
+            if ((System.nanoTime() - began) / 1_000_000 > GRACE_MILLIS + 1_000 * bytes / BYTES_PER_SECOND_MIN) {
+                throw new IOException("it arrives at less than " + (BYTES_PER_SECOND_MIN >> 10) + " KiB/s");
             }
             if (bytes % PROGRESS_BYTES < length) {
-                say.accept("    " + (bytes >> 20) + " of " + (pin.bytes() >> 20) + " MiB");
+                say.accept((bytes >> 20) + " of " + (pin.bytes() >> 20) + " MiB");
             }
             digest.update(buffer, 0, length);
             out.write(buffer, 0, length);
         }
         if (bytes < pin.bytes()) {
-            throw new IOException("it ends after " + bytes + " of " + pin.bytes() + " bytes");
+            throw new HttpException(
+                    HttpException.Kind.TRANSIENT,
+                    response.address(),
+                    "broke off after " + bytes + " of " + pin.bytes() + " bytes",
+                    "",
+                    null);
         }
         String actual = HexFormat.of().formatHex(digest.digest());
         if (!actual.equals(pin.sha256())) {
-            throw new LastingException("its SHA-256 is " + actual + ", not the pinned " + pin.sha256());
+            throw new IOException("its SHA-256 is " + actual + ", not the pinned " + pin.sha256());
         }
     }
 }

@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import io.omerta.http.Http;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.file.TemporaryFiles;
 import io.omerta.node.platform.Architecture;
@@ -73,7 +74,12 @@ public final class SmallImage {
     public static Image makePinned(ImageStore store, Architecture architecture, String mirror, Consumer<String> say)
             throws IOException {
         PinnedPackages packages = PinnedPackages.of(architecture, mirror.isEmpty() ? configuredMirror() : mirror);
-        return make(store, architecture, work -> packages.fetch(work, say), say);
+        Http http = new Http(System::getenv, List.of(), say, () -> false);
+        return make(
+                store,
+                architecture,
+                work -> packages.fetch(http, Thread::sleep, store.packages(architecture), work, say),
+                say);
     }
 
     /** What may keep a node without the image from building it, with the remedy. Contacts no server. */

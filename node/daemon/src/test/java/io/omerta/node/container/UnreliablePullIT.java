@@ -38,6 +38,7 @@ class UnreliablePullIT {
     Path folder;
 
     private final byte[] base = TestImage.tar("a=first");
+    private final List<Long> waitsMillis = new CopyOnWriteArrayList<>();
     private final List<String> baseRanges = new CopyOnWriteArrayList<>();
 
     /** What the next requests for the base layer get: a status, or 0 for a connection that breaks. */
@@ -91,7 +92,11 @@ class UnreliablePullIT {
     private String pull(String name) throws IOException {
         try (LayerCache cache = new LayerCache(folder, line -> {})) {
             String files = TestImage.files(new Registry(
-                            ImageReference.parse(host() + "/app"), Map.of("HOME", folder.toString()), cache, line -> {})
+                            ImageReference.parse(host() + "/app"),
+                            Map.of("HOME", folder.toString()),
+                            cache,
+                            line -> {},
+                            waitsMillis::add)
                     .resolve(Architecture.AMD64)
                     .image());
             cache.assignTo(name);
@@ -114,6 +119,7 @@ class UnreliablePullIT {
         faults.addAll(List.of(0, 503, 429));
         assertEquals("a=first", pull("one"));
         assertEquals(List.of("0", "700", "700", "700"), baseRanges);
+        assertEquals(List.of(1_000L, 2_000L, 4_000L), waitsMillis);
     }
 
     @Test
@@ -182,6 +188,7 @@ class UnreliablePullIT {
                 .resolve("ca.crt");
         String refusal = refusal();
         assertTrue(refusal.endsWith(file.toString()), refusal);
+        assertEquals(List.of(), waitsMillis);
         Files.writeString(
                 file,
                 "-----BEGIN CERTIFICATE-----\n"

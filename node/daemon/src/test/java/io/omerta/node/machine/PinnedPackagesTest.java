@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.sun.net.httpserver.HttpServer;
+import io.omerta.http.Http;
 import io.omerta.node.container.TestImage;
 import io.omerta.node.machine.PinnedPackages.Pin;
 import io.omerta.node.platform.Architecture;
@@ -14,12 +15,16 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import org.apache.commons.compress.archivers.ar.ArArchiveEntry;
 import org.apache.commons.compress.archivers.ar.ArArchiveOutputStream;
 import org.apache.commons.compress.compressors.xz.XZCompressorOutputStream;
@@ -33,6 +38,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class PinnedPackagesTest {
     @TempDir
     Path work;
+
+    @TempDir
+    Path kept;
+
+    private final List<Long> waitsMillis = new ArrayList<>();
+
+    /** The statuses that the next requests get, each with a reason and a Retry-After of three seconds. */
+    private final Queue<Integer> refusals = new ConcurrentLinkedQueue<>();
 
     private static byte[] deb(String... entries) throws IOException {
         ByteArrayOutputStream data = new ByteArrayOutputStream();
@@ -53,6 +66,13 @@ class PinnedPackagesTest {
         Iterator<byte[]> next = List.of(answers).iterator();
         HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         server.createContext("/debian/pool/a+b.deb", exchange -> {
+            if (!refusals.isEmpty()) {
+                exchange.getResponseHeaders().add("Retry-After", "3");
+                exchange.sendResponseHeaders(refusals.remove(), 0);
+                exchange.getResponseBody().write("<h1>Slow down</h1>".getBytes(StandardCharsets.UTF_8));
+                exchange.close();
+                return;
+            }
             exchange.getResponseHeaders().add("Location", "/file");
             exchange.sendResponseHeaders(next.hasNext() ? 302 : 404, -1);
             exchange.close();
@@ -67,7 +87,13 @@ class PinnedPackagesTest {
             Pin pin = new Pin(
                     HexFormat.of().formatHex(ImageStore.sha256().digest(pinned)), pinned.length, "pool/a+b.deb");
             URI mirror = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/debian/");
-            return new PinnedPackages(mirror, List.of(pin)).fetch(work, line -> {});
+            return new PinnedPackages(mirror, List.of(pin))
+                    .fetch(
+                            new Http(variable -> null, List.of(), line -> {}, () -> false),
+                            waitsMillis::add,
+                            kept,
+                            work,
+                            line -> {});
         } finally {
             server.stop(0);
         }
@@ -91,6 +117,41 @@ class PinnedPackagesTest {
                 assertThrows(IOException.class, () -> fetch(deb, wrong)).getMessage();
         assertTrue(message.matches("cannot fetch a\\+b.deb from .*" + reason + ".*--mirror.*"), message);
         assertFalse(Files.exists(work.resolve("tree")));
+        assertEquals(0, kept.toFile().list().length);
+    }
+
+    @Test
+    void aBusyMirrorIsGivenTheTimeThatItAsksFor() throws IOException {
+        byte[] deb = deb("./a=b");
+        refusals.addAll(List.of(429, 503, 503));
+        assertEquals("b", Files.readString(fetch(deb, deb).file("a")));
+        assertEquals(List.of(3_000L, 3_000L, 4_000L), waitsMillis);
+    }
+
+    @Test
+    void aMirrorThatRefusesIsQuotedAndNotAskedAgain() throws IOException {
+        byte[] deb = deb("./a=b");
+        refusals.add(403);
+        String message = assertThrows(IOException.class, () -> fetch(deb, deb)).getMessage();
+        assertTrue(message.contains("HTTP 403 (\"Slow down\")"), message);
+    }
+
+    @Test
+    void aNewStartDownloadsOnlyWhatIsMissingOrDamaged(@TempDir Path second, @TempDir Path third) throws IOException {
+        byte[] deb = deb("./a=b");
+        fetch(deb, deb);
+        Path file = kept.toFile().listFiles()[0].toPath();
+        Path ofAnotherRelease = Files.createFile(kept.resolve("0".repeat(64)));
+        Path ofAnotherProcess = Files.createFile(kept.resolve("package1.draft"));
+        assertTrue(ofAnotherRelease.toFile().setLastModified(0) && file.toFile().setLastModified(0));
+
+        work = second;
+        assertEquals("b", Files.readString(fetch(deb).file("a")));
+        assertTrue(Files.notExists(ofAnotherRelease) && Files.exists(ofAnotherProcess));
+
+        work = third;
+        Files.write(file, deb("./a=c"));
+        assertEquals("b", Files.readString(fetch(deb, deb).file("a")));
     }
 
     @Test

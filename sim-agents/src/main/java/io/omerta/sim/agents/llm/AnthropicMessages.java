@@ -70,13 +70,8 @@ final class AnthropicMessages implements WireFormat {
     @Override
     public ChatReply reply(JsonNode body) {
         JsonNode usage = WireFormat.part(body, "usage");
-        StringBuilder text = new StringBuilder();
-        for (JsonNode block : WireFormat.part(body, "content")) {
-            if (block.path("type").asText().equals("text")) { // and not what the model thought before
-                text.append(block.path("text").asText());
-            }
-        }
-        StructuredChoice choice = StructuredChoice.of(isVoid(body) ? "" : text.toString());
+        String text = WireFormat.text(WireFormat.part(body, "content"));
+        StructuredChoice choice = StructuredChoice.of(isVoid(body) ? "" : text);
         Ending ending =
                 switch (WireFormat.part(body, "stop_reason").asText()) {
                     case "refusal" -> Ending.REFUSED;
@@ -90,7 +85,7 @@ final class AnthropicMessages implements WireFormat {
                 ending,
                 choice.action(),
                 choice.arguments(),
-                ending == Ending.CHOSE ? "" : text.toString(),
+                ending == Ending.CHOSE ? "" : text,
                 WireFormat.part(usage, "input_tokens").asLong() + cached.read() + cached.written(),
                 WireFormat.part(usage, "output_tokens").asLong(),
                 cached);

@@ -2,7 +2,12 @@ package io.omerta.sim.agents.llm;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.http.rules.RetryAfter;
+import io.omerta.http.rules.RetryRule;
+import io.omerta.http.rules.ServerReason;
 import java.net.URI;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.function.Consumer;
@@ -10,12 +15,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Asks the server of a model. */
 final class LiveChat implements ChatPort {
-    private static final int TOO_MANY_REQUESTS = 429;
     private static final int BAD_REQUEST = 400;
-    private static final int REQUEST_TIMEOUT = 408;
-    private static final int CONFLICT = 409;
-    private static final int SERVER_ERRORS = 500;
-    private static final int LONGEST_REASON = 200;
+    private static final int UNPROCESSABLE = 422;
 
     private final HttpPort http;
     private final String key;
@@ -49,8 +50,8 @@ final class LiveChat implements ChatPort {
             // Keys stay in the order of the schema: a grammar makes the model write its fields in that order.
             HttpPort.Answer answer = http.post(new HttpPort.Call(
                     address, format.headers(key), format.body(request).toString(), settings.timeoutMillis()));
-            JsonNode body = answer.status() == 200 ? json(answer.body()) : null;
-            ChatReply reply = body == null ? null : reply(format, body);
+            JsonNode body = answer.status() == 200 ? json(answer.body(), address) : null;
+            ChatReply reply = body == null ? null : reply(format, body, address);
             if (reply != null) {
                 ContextWindow.truncation(request, reply).ifPresent(warn);
                 reply = discarded == null ? reply : reply.plusTokensOf(discarded);
@@ -65,8 +66,8 @@ final class LiveChat implements ChatPort {
                     && !reply.text().isBlank()) {
                 // llama.cpp lets a model without tools talk until its limit.
                 formats.put(model, Objects.requireNonNullElse(format.afterTalk(), format));
-            } else if (answer.status() == BAD_REQUEST) {
-                other = afterRefusal(format, settings, reason(answer.body()));
+            } else if (answer.status() == BAD_REQUEST || answer.status() == UNPROCESSABLE) {
+                other = afterRefusal(format, settings, reason(answer.body(), address));
             }
             if (other != null) {
                 requests.another(caller);
@@ -92,14 +93,10 @@ final class LiveChat implements ChatPort {
         return other;
     }
 
-    private static RuntimeException failure(
-            Caller caller, ModelSettings settings, URI address, HttpPort.Answer answer) {
-        String said = "said " + answer.status() + reason(answer.body());
-        if (answer.status() == TOO_MANY_REQUESTS
-                || answer.status() == REQUEST_TIMEOUT
-                || answer.status() == CONFLICT
-                || answer.status() >= SERVER_ERRORS) {
-            return new TransientChatException(said, retryAfterMillis(answer.retryAfter()));
+    private RuntimeException failure(Caller caller, ModelSettings settings, URI address, HttpPort.Answer answer) {
+        String said = "said " + answer.status() + reason(answer.body(), address);
+        if (RetryRule.isTransient(answer.status())) {
+            return new TransientChatException(said, RetryAfter.millisOfSeconds(answer.retryAfter()));
         }
         boolean unauthorised = answer.status() == 401 || answer.status() == 403;
         return new UnusableModelException("agent " + caller + ": the server " + said + "; "
@@ -115,38 +112,41 @@ final class LiveChat implements ChatPort {
     /** Without the query, in which some servers take a key. */
     private static String remedyForAddress(ModelSettings settings, URI address) {
         return "check the model \"" + settings.model() + "\", api and base_url: the request went to "
-                + address.getScheme() + "://" + address.getRawAuthority() + address.getRawPath();
+                + ServerReason.shown(address);
     }
 
-    private static JsonNode json(String body) {
+    private JsonNode json(String body, URI address) {
         try {
             return Json.read(body);
         } catch (JsonProcessingException e) {
-            throw new TransientChatException("sent JSON that breaks off or is none: " + e.getOriginalMessage(), 0);
+            throw new TransientChatException(
+                    "sent JSON that breaks off or is none: "
+                            + ServerReason.line(e.getOriginalMessage(), secrets(address)),
+                    0);
         }
     }
 
-    private static ChatReply reply(WireFormat format, JsonNode body) {
+    /** Some gateways report an error with status 200. */
+    private ChatReply reply(WireFormat format, JsonNode body, URI address) {
         try {
             return format.reply(body);
         } catch (WireFormat.MalformedAnswerException e) {
-            throw new TransientChatException("sent an answer of another form: " + e.getMessage(), 0);
+            throw new TransientChatException(
+                    "sent an answer of another form: " + e.getMessage()
+                            + (body.hasNonNull("error") ? reason(body.toString(), address) : ""),
+                    0);
         }
     }
 
-    /** What an error says of itself, in both formats: never more than a line, and never the request. */
-    private static String reason(String body) {
-        try {
-            JsonNode message = Json.read(body).path("error").path("message");
-            String line = PeerText.plain(message.asText(), LONGEST_REASON);
-            return line.isEmpty() ? "" : " (" + line + ")";
-        } catch (JsonProcessingException e) {
-            return "";
-        }
+    /** The server's reason for an error in parentheses, or "". */
+    private String reason(String body, URI address) {
+        String line = ServerReason.of(body, secrets(address));
+        return line.isEmpty() ? "" : " (" + line + ")";
     }
 
-    /** Seconds, as servers of models send them; a date is not understood and counts as nothing. */
-    private static long retryAfterMillis(String seconds) {
-        return seconds.matches("[0-9]{1,6}(\\.[0-9]{1,6})?") ? (long) (Double.parseDouble(seconds) * 1000) : 0;
+    private List<String> secrets(URI address) {
+        List<String> secrets = new ArrayList<>(ServerReason.secretsIn(address));
+        secrets.add(key);
+        return secrets;
     }
 }

@@ -98,7 +98,7 @@ record OpenAiChat(OpenAiServer server, boolean structured, boolean newerName) im
         JsonNode message = WireFormat.part(choice, "message");
         JsonNode usage = WireFormat.part(body, "usage");
         JsonNode function = message.path("tool_calls").path(0).path("function");
-        String text = message.path("content").asText("");
+        String text = WireFormat.text(message.path("content"));
         StructuredChoice answer = StructuredChoice.of(text);
         boolean usesTool = !function.isMissingNode();
         Ending ending = ending(choice.path("finish_reason").asText(), message, usesTool || answer.isMade());

@@ -1,13 +1,16 @@
 package io.omerta.sim.agents.llm;
 
+import io.omerta.http.rules.RetryRule;
+import io.omerta.http.rules.ServerReason;
 import io.omerta.sim.agents.decision.UndecidedException;
+import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 
-/** Asks again after failures that may pass, and waits longer each time, or as long as the server says. */
+/**
+ * Asks again after failures that may pass. It is the only layer that repeats a model's requests, because each attempt counts against
+ * the budgets and a malformed answer is repeated too.
+ */
 final class Retry {
-    private static final long FIRST_WAIT_MILLIS = 500;
-    private static final long LONGEST_WAIT_MILLIS = 60_000;
-
     /** Whoever is to wait longer than this is better told. */
     private static final long LONGEST_WISH_MILLIS = 3_600_000;
 
@@ -20,15 +23,16 @@ final class Retry {
     static ChatPort before(ChatPort model, LongConsumer pause, Requests requests) {
         return (caller, request) -> {
             int attempts = request.settings().attempts();
-            long waitMillis = FIRST_WAIT_MILLIS;
+            RetryRule rule = new RetryRule(attempts, LONGEST_WISH_MILLIS);
             for (int attempt = 1; ; attempt++) {
                 try {
                     return model.ask(caller, request);
                 } catch (TransientChatException failure) {
-                    if (attempt == attempts || failure.retryAfterMillis() > LONGEST_WISH_MILLIS) {
+                    OptionalLong waitMillis = rule.waitMillis(attempt, failure.retryAfterMillis());
+                    if (waitMillis.isEmpty()) {
                         throw new UndecidedException(
                                 "agent " + caller + ": no answer from "
-                                        + request.settings().baseUrl() + " after " + attempt
+                                        + ServerReason.shown(request.settings().baseUrl()) + " after " + attempt
                                         + (attempt == 1 ? " attempt" : " attempts") + "; the server "
                                         + failure.getMessage()
                                         + (attempt == attempts
@@ -44,8 +48,7 @@ final class Retry {
                                 spent.getMessage() + "; to the last request, the server " + failure.getMessage(),
                                 spent);
                     }
-                    pause.accept(Math.max(Math.min(LONGEST_WAIT_MILLIS, waitMillis), failure.retryAfterMillis()));
-                    waitMillis *= 2;
+                    pause.accept(waitMillis.getAsLong());
                 }
             }
         };

@@ -89,4 +89,20 @@ interface WireFormat {
         }
         return part;
     }
+
+    /** The text of a message, which is a string or a list of parts. Other parts, such as the model's reasoning, are left out. */
+    static String text(JsonNode content) {
+        if (!content.isArray()) {
+            return content.asText("");
+        }
+        StringBuilder text = new StringBuilder();
+        for (JsonNode part : content) {
+            if (part.isTextual()) {
+                text.append(part.asText());
+            } else if (part.path("type").asText().equals("text")) {
+                text.append(part.path("text").asText(""));
+            }
+        }
+        return text.toString();
+    }
 }

@@ -86,6 +86,68 @@ class LiveChatTest {
         assertEquals(2, sent.size());
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {
+                "400 | [{'error': {'code': 400, 'message': 'no %s here'}}]",
+                "400 | {'error': 'no %s here'}",
+                "422 | {'object': 'error', 'message': 'no %s here'}",
+                "422 | {'detail': [{'loc': ['body', '%s'], 'msg': 'not permitted'}]}",
+                "400 | no %s here"
+            })
+    void anErrorOfAnyShapeIsShownAndMayStartAFallback(int status, String shape) {
+        String body = shape.replace('\'', '"');
+        HttpPort.Answer good = answer(CHOICE, "end_turn", 7);
+        HttpPort.Answer noTools = new HttpPort.Answer(status, "", body.formatted("tool_choice"));
+        ModelSettings withTools = new ModelSettings(
+                Api.OPENAI,
+                URI.create("http://127.0.0.1"),
+                "m",
+                null,
+                100,
+                null,
+                1000,
+                3,
+                new ModelSettings.Prices(0, 0));
+        assertEquals("go", ask(withTools, "", noTools, good).tool());
+        assertTrue(sent.get(0).contains("tool_choice") && !sent.get(1).contains("tool_choice"));
+
+        for (Api api : Api.values()) {
+            HttpPort.Answer noSchema = new HttpPort.Answer(status, "", body.formatted("grammar"));
+            assertEquals("go", ask(settings(api, 0), "", noSchema, good).tool());
+
+            HttpPort.Answer other = new HttpPort.Answer(status, "", body.formatted("unicorn"));
+            String message = assertThrows(UnusableModelException.class, () -> ask(settings(api, 0), "", other))
+                    .getMessage();
+            assertTrue(message.contains("unicorn"), message);
+            assertEquals(1, sent.size());
+        }
+    }
+
+    @Test
+    void anErrorWithStatus200IsShown() {
+        HttpPort.Answer error = new HttpPort.Answer(200, "", "{\"error\": {\"message\": \"upstream is down\"}}");
+        String message = assertThrows(TransientChatException.class, () -> ask(settings(Api.OPENAI, 0), "", error))
+                .getMessage();
+        assertTrue(message.endsWith("(upstream is down)"), message);
+    }
+
+    @Test
+    void theTextPartsOfAnAnswerAreJoinedWithoutItsReasoning() {
+        String body =
+                """
+                {"choices": [{"message": {"content": [{"type": "thinking", "text": "{}"}, {"type": "text", "text": %s},
+                 {"type": "text", "text": %s}]}}], "usage": {"prompt_tokens": 9, "completion_tokens": 1}}"""
+                        .formatted(Json.tree(CHOICE.substring(0, 5)), Json.tree(CHOICE.substring(5)));
+        assertEquals(
+                "go",
+                ask(settings(Api.OPENAI, 0), "", new HttpPort.Answer(200, "", body))
+                        .tool());
+        assertEquals(1, sent.size());
+    }
+
     @Test
     void anAnswerWhoseSchemaWasNotEnforcedIsPaidForButNeverUsed() {
         HttpPort.Answer failed = answer(CHOICE.replace("go", "stop"), "schema_enforcement_failed", 7);

@@ -1,4 +1,4 @@
-package io.omerta.cli.options;
+package io.omerta.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -16,12 +16,14 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only the choice is tested here; nothing is contacted. */
-class EnvironmentProxyTest {
+class ProxiesTest {
     private final List<String> warnings = new ArrayList<>();
 
     private Proxy choose(String proxy, String exceptions, String target) {
-        return new EnvironmentProxy(
-                        Map.of("HTTPS_PROXY", proxy, "no_proxy", exceptions), ProxySelector.of(null), warnings::add)
+        return new Proxies(
+                        Map.of("HTTPS_PROXY", proxy, "no_proxy", exceptions)::get,
+                        ProxySelector.of(null),
+                        warnings::add)
                 .select(URI.create(target))
                 .get(0);
     }
@@ -38,7 +40,11 @@ class EnvironmentProxyTest {
         "a.test:443,https://a.test,false",
         "a.test:5,https://a.test,true",
         "192.0.2.0/25,https://192.0.2.127,false",
-        "192.0.2.0/25,https://192.0.2.128,true"
+        "192.0.2.0/25,https://192.0.2.128,true",
+        "192.0.2.0/25,https://a.test,true",
+        "2001:db8::/32,https://[2001:db8::1],false",
+        "2001:db8::/32,https://[2001:db9::1],true",
+        "no:such/8,https://192.0.2.1,true"
     })
     void exceptionsGoDirectly(String exceptions, String target, boolean isProxied) {
         assertEquals(isProxied, choose("p.test:3128", exceptions, target).type() == Proxy.Type.HTTP);
@@ -50,6 +56,34 @@ class EnvironmentProxyTest {
         assertEquals(
                 InetSocketAddress.createUnresolved("p.test", 3128),
                 choose(proxy, "", "https://a.test").address());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "http_proxy,NO_PROXY,http://a.test,true",
+        "HTTP_PROXY,NO_PROXY,http://a.test,true",
+        "https_proxy,NO_PROXY,https://a.test,true",
+        "http_proxy,NO_PROXY,https://a.test,false",
+        "http_proxy,NO_PROXY,http://b.test,false",
+        "HTTP_PROXY,no_proxy,http://b.test,false",
+        "HTTP_PROXY,no_proxy,http://b.test:81,true",
+        "HTTP_PROXY,no_proxy,http://localhost:8000,false"
+    })
+    void eachSchemeHasItsVariableInEitherCase(String variable, String exceptions, URI target, boolean isProxied) {
+        Proxies proxies = new Proxies(
+                Map.of(variable, "p.test:1", exceptions, "b.test:80")::get, ProxySelector.of(null), warnings::add);
+        assertEquals(isProxied, proxies.choose(target).isPresent());
+    }
+
+    @Test
+    void theLowerCaseVariableWins() {
+        Proxies proxies = new Proxies(
+                Map.of("https_proxy", "lower.test", "HTTPS_PROXY", "upper.test")::get,
+                ProxySelector.of(null),
+                warnings::add);
+        assertEquals(
+                "lower.test",
+                proxies.choose(URI.create("https://a.test")).orElseThrow().host());
     }
 
     @Test

@@ -1,0 +1,150 @@
+package io.omerta.http;
+
+import java.io.IOException;
+import java.math.BigInteger;
+import java.net.InetAddress;
+import java.net.InetSocketAddress;
+import java.net.Proxy;
+import java.net.ProxySelector;
+import java.net.SocketAddress;
+import java.net.URI;
+import java.net.URLDecoder;
+import java.net.UnknownHostException;
+import java.nio.charset.StandardCharsets;
+import java.util.List;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
+
+/** Chooses a request's proxy by {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}. Java's own properties take precedence. */
+public final class Proxies extends ProxySelector {
+    private static final int HTTP_PORT = 80;
+    private static final int HTTPS_PORT = 443;
+    private static final String THIS_COMPUTER = "localhost,127.0.0.0/8,0.0.0.0,::1";
+    private static final String TUNNEL_SCHEMES = "jdk.http.auth.tunneling.disabledSchemes";
+    private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})";
+    private static final Pattern FORM = Pattern.compile(
+            "(?i)(?:http://)?(?:(?<user>[^:/]*):(?!//)(?<password>.*)@)?(?<host>[\\w.-]+|\\[[0-9a-f:]+])(?::(?<port>[0-9]{1,5}))?/?");
+
+    private final Function<String, @Nullable String> environment;
+    private final ProxySelector otherwise;
+    private final Consumer<String> warn;
+    private final Set<String> warned = ConcurrentHashMap.newKeySet();
+
+    /** @param login USER:PASSWORD, or "" */
+    record Choice(String host, int port, String login) {
+        @Override
+        public String toString() {
+            return host + ":" + port;
+        }
+    }
+
+    Proxies(Function<String, @Nullable String> environment, ProxySelector otherwise, Consumer<String> warn) {
+        this.environment = environment;
+        this.otherwise = otherwise;
+        this.warn = warn;
+    }
+
+    /**
+     * By default Java sends no password to open a tunnel. It reads that setting once, so a program calls this before its first use of
+     * {@code java.net.http}.
+     */
+    public static void allowLogins() {
+        System.setProperty(TUNNEL_SCHEMES, System.getProperty(TUNNEL_SCHEMES, ""));
+    }
+
+    /** The name of the variable that applies to an address. */
+    static String variableFor(URI target) {
+        return target.getScheme().toUpperCase(Locale.ROOT) + "_PROXY";
+    }
+
+    private String value(String variable) {
+        String lower = Objects.toString(environment.apply(variable.toLowerCase(Locale.ROOT)), "");
+        return (lower.isBlank() ? Objects.toString(environment.apply(variable), "") : lower).strip();
+    }
+
+    /** The proxy that the variables give for an address. */
+    Optional<Choice> choose(URI target) {
+        String variable = variableFor(target);
+        if (value(variable).isEmpty()
+                || System.getProperty(target.getScheme() + ".proxyHost") != null
+                || Pattern.compile("[,\\s]+")
+                        .splitAsStream(THIS_COMPUTER + "," + value("NO_PROXY").toLowerCase(Locale.ROOT))
+                        .anyMatch(exception -> covers(exception, target))) {
+            return Optional.empty();
+        }
+        Matcher address = FORM.matcher(value(variable));
+        if (address.matches()) {
+            int port = address.group("port") == null ? HTTP_PORT : Integer.parseInt(address.group("port"));
+            String login = address.group("user") == null
+                    ? ""
+                    : decoded(address.group("user") + ":" + address.group("password"));
+            if (port <= 0xFFFF) {
+                return Optional.of(new Choice(address.group("host"), port, login));
+            }
+        }
+        if (warned.add(variable)) {
+            warn.accept("warning: " + variable + " is ignored; write it as http://[USER:PASSWORD@]HOST:PORT");
+        }
+        return Optional.empty();
+    }
+
+    private static String decoded(String text) {
+        return URLDecoder.decode(
+                text.replaceAll("%(?!\\p{XDigit}{2})", "%25").replace("+", "%2B"), StandardCharsets.UTF_8);
+    }
+
+    @Override
+    public List<Proxy> select(URI target) {
+        return choose(target)
+                .map(proxy -> List.of(
+                        new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.host(), proxy.port()))))
+                .orElseGet(() -> otherwise.select(target));
+    }
+
+    private static boolean covers(String exception, URI target) {
+        String host =
+                Objects.toString(target.getHost(), "").toLowerCase(Locale.ROOT).replaceAll("[\\[\\]]", "");
+        if (exception.matches("[^/]+/[0-9]{1,3}")) {
+            String[] parts = exception.split("/", 2);
+            byte[] network = literal(parts[0].replaceAll("[\\[\\]]", ""));
+            byte[] own = literal(host);
+            return own.length > 0
+                    && network.length == own.length
+                    && new BigInteger(1, network).xor(new BigInteger(1, own)).bitLength()
+                            <= 8 * own.length - Integer.parseInt(parts[1]);
+        }
+        int port =
+                target.getPort() >= 0 ? target.getPort() : "http".equals(target.getScheme()) ? HTTP_PORT : HTTPS_PORT;
+        String suffix = "." + exception.replaceAll("^\\*?\\.|[\\[\\]]", "");
+        return exception.equals("*")
+                || (!exception.isEmpty() && ("." + host).endsWith(suffix))
+                || ("." + host + ":" + port).endsWith(suffix);
+    }
+
+    /** The bytes of an IP address, or none for a name. Nothing is looked up: brackets make Java take the text as a literal. */
+    private static byte[] literal(String host) {
+        try {
+            if (host.contains(":")) {
+                return InetAddress.getByName("[" + host + "]").getAddress();
+            }
+            return host.matches(OCTET + "(\\." + OCTET + "){3}")
+                    ? InetAddress.getByName(host).getAddress()
+                    : new byte[0];
+        } catch (UnknownHostException malformed) {
+            return new byte[0];
+        }
+    }
+
+    @Override
+    public void connectFailed(URI target, SocketAddress proxy, IOException cause) {
+        // The request fails and reports it; there is no second proxy to try.
+    }
+}

@@ -1,0 +1,102 @@
+package io.omerta.scenarios.live;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.sun.net.httpserver.HttpServer;
+import io.omerta.sim.agents.decision.DecisionModel;
+import io.omerta.sim.agents.decision.Mind.Evidence;
+import io.omerta.sim.agents.decision.UndecidedException;
+import io.omerta.sim.agents.llm.Budget;
+import io.omerta.sim.agents.llm.Conversations.Mode;
+import io.omerta.sim.agents.llm.LlmMind;
+import io.omerta.sim.agents.llm.ModelSettings;
+import io.omerta.sim.agents.llm.ModelSettings.Api;
+import io.omerta.sim.agents.llm.UnusableModelException;
+import java.io.IOException;
+import java.net.InetSocketAddress;
+import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
+
+/** A server on loopback that is always busy and repeats the key in its error. It also plays the proxy. */
+class WebClientIT {
+    private static final String KEY = "sk-0123456789";
+
+    private final AtomicInteger requests = new AtomicInteger();
+    private final Map<String, String> environment = new TreeMap<>(Map.of("KEY", KEY));
+    private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
+    private final String host = "127.0.0.1:" + server.getAddress().getPort();
+    private volatile String retryAfter = "0";
+
+    WebClientIT() throws IOException {
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                requests.incrementAndGet();
+                exchange.getRequestBody().readAllBytes();
+                exchange.getResponseHeaders().set("Retry-After", retryAfter);
+                exchange.sendResponseHeaders(503, 0);
+                exchange.getResponseBody().write(("no room\nfor " + KEY).getBytes(UTF_8));
+            }
+        });
+        server.start();
+    }
+
+    @AfterEach
+    void stop() {
+        server.stop(0);
+    }
+
+    private String failure(Class<? extends RuntimeException> type, Api api, String address, int attempts) {
+        ModelSettings settings = new ModelSettings(
+                api, URI.create(address), "m", "KEY", 100, null, 60_000, attempts, new ModelSettings.Prices(1, 1));
+        LlmMind mind = new LlmMind("Wait.", settings, Budget.Limits.NONE, Evidence.LIVE);
+        DecisionModel model = ModelAccess.open(Minds.agents(Mode.LIVE, mind, "", List.of()), environment::get)
+                .model(mind, "agent");
+        return assertThrows(type, () -> model.decide(Minds.REQUEST)).getMessage();
+    }
+
+    @Test
+    void theAttemptsOfTheScenarioAreAllThatTheServerSees() {
+        String message = failure(UndecidedException.class, Api.OPENAI, "http://" + host + "/v1?key=hush", 2);
+        assertEquals(2, requests.get());
+        assertFalse(message.contains("hush"), message);
+    }
+
+    @ParameterizedTest
+    @EnumSource
+    void everyApiUsesTheProxyAndQuotesTheServerWithoutTheKey(Api api) {
+        environment.put("http_proxy", host);
+        String message = failure(UndecidedException.class, api, "http://model.test/v1", 1);
+        assertTrue(message.endsWith("said 503 (no room for [hidden])"), message);
+    }
+
+    @Test
+    void aDateBeyondTheBoundEndsTheAttempts() {
+        retryAfter = "Fri, 31 Dec 9999 23:59:59 GMT";
+        String message = failure(UndecidedException.class, Api.ANTHROPIC, "http://" + host, 5);
+        assertTrue(message.contains("wants to be asked again in"), message);
+        assertEquals(1, requests.get());
+    }
+
+    @Test
+    void aWrongSettingOfTlsIsNamedAndNotRetried(@TempDir Path folder) throws IOException {
+        environment.put(
+                "SSL_CERT_FILE",
+                Files.writeString(folder.resolve("ca.pem"), "nothing").toString());
+        String message = failure(UnusableModelException.class, Api.ANTHROPIC, "https://" + host, 5);
+        assertTrue(message.contains("SSL_CERT_FILE"), message);
+    }
+}
