@@ -28,7 +28,7 @@ record Trust(String bundle, List<Path> folders) {
         String state = bundle.isEmpty()
                 ? ""
                 : Files.isRegularFile(Path.of(bundle))
-                        ? " (it is not in " + bundle + ")"
+                        ? " (it now names " + bundle + ")"
                         : " (" + bundle + " is not a file)";
         return "if it or a proxy has a private CA, set " + VARIABLE + " to a PEM file with the CA's certificate" + state
                 + (folders.isEmpty()

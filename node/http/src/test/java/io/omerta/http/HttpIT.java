@@ -29,6 +29,8 @@ import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
 import org.junit.jupiter.api.AfterEach;
@@ -246,6 +248,12 @@ class HttpIT {
         assertEquals("ok", download(get("http://" + server)));
         assertEquals(List.of(3_000L, 20_000L, 4_000L), waitsMillis);
         assertEquals(4, heads.size());
+    }
+
+    @Test
+    void aBodyOfManyPiecesArrivesWhole() throws IOException {
+        String body = IntStream.range(0, 500_000).mapToObj(Integer::toString).collect(Collectors.joining(" "));
+        assertTrue(body.equals(download(get("http://" + serve(says(200, "A: b", body))))));
     }
 
     @Test

@@ -178,9 +178,10 @@ class BlindTaskIT {
             BufferedReader answers = server.inputReader(StandardCharsets.UTF_8);
             asking.append("{\"jsonrpc\": \"2.0\", \"id\": 0, \"method\": \"tools/list\"}\n")
                     .flush();
-            assertEquals(
-                    List.of("challenge_describe", "challenge_attempt"),
-                    Json.read(answers.readLine()).at("/result/tools").findValuesAsText("name"));
+            JsonNode tools = Json.read(answers.readLine()).at("/result/tools");
+            assertEquals(List.of("challenge_describe", "challenge_attempt"), tools.findValuesAsText("name"));
+            assertEquals(List.of("false", "false"), tools.findValuesAsText("destructiveHint"));
+            assertEquals(List.of("false", "false"), tools.findValuesAsText("openWorldHint"));
             List<AgentTool> second = connect(file);
             List<String> seen = new ArrayList<>();
             for (int id = 1; id <= 4; id++) {
