@@ -60,6 +60,8 @@ def test_a_graph_and_a_data_frame_define_the_network(scenario, capsys, monkeypat
     assert result.estimates.set_index("name")["value"]["program.delay"] == 20
     assert result.estimates.set_index("name")["value"]["network.sent"] == 4
     assert "scael has no effect" in str(result.warnings)
+    assert "disconnected" in result.warnings_by_id["disconnected_overlay"][0]
+    assert "scael has no effect" in str(result.warnings_by_id["model"])
     assert "add data.txt" in str(result.warnings)
     assert "add helper.py" in str(result.warnings)
     assert capsys.readouterr().err.count("hello from 3") == 1

@@ -66,6 +66,16 @@ class Result:
         notes = json.loads((self.folder / "result.json").read_bytes())["result"]["notes"]
         return [note.removeprefix("Warning: ") for note in notes if note.startswith("Warning: ")]
 
+    @cached_property
+    def warnings_by_id(self) -> dict[str, list[str]]:
+        """The messages of all warnings by their stable ids, such as `unused_setting`; see scenarios/docs/results.md."""
+        if "warnings" not in self.summary:  # a run of release 0.4 or earlier
+            return {"unclassified": self.warnings} if self.warnings else {}
+        by_id: dict[str, list[str]] = {}
+        for warning in self.summary["warnings"]:
+            by_id.setdefault(warning["id"], []).append(warning["message"])
+        return by_id
+
     def table(self, name: str) -> Any:
         """A table by its file name without extensions, such as `series` or `samples-latency`."""
         files = {file.name.partition(".csv")[0]: file for file in self.folder.glob("*.csv*")}

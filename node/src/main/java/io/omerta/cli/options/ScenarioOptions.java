@@ -1,5 +1,7 @@
 package io.omerta.cli.options;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.LostChanges;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.SuiteLoader;
@@ -60,6 +62,8 @@ public final class ScenarioOptions {
 
     private @Nullable ScenarioFolder folder;
 
+    private final List<Warning> warnings = new ArrayList<>();
+
     /**
      * For a command that passes over a sweep.
      *
@@ -104,7 +108,10 @@ public final class ScenarioOptions {
         return !lost.isLost(key, variant());
     }
 
-    private ScenarioFolder folder() {
+    /** Those that were printed when the scenario was loaded. */
+public List<Warning> warnings() { return List.copyOf(warnings); }
+
+private ScenarioFolder folder() {
         if (folder == null) {
             folder = ScenarioFolder.around(file);
         }
@@ -113,6 +120,7 @@ public final class ScenarioOptions {
 
     private Scenario loadAndWarn(boolean pointsOnDemand, LostChanges lost) {
         folder = null; // a new command begins
+        warnings.clear();
         Scenario scenario = load(List.of(), pointsOnDemand, lost);
         warn(lost.sentences(variant()));
         return scenario;
@@ -120,7 +128,9 @@ public final class ScenarioOptions {
 
     private void warn(List<String> sentences) {
         for (String sentence : sentences) {
-            Objects.requireNonNull(command).commandLine().getErr().println(Warnings.note(sentence));
+            Warning warning = new Warning(WarningId.OVERRIDDEN_CHANGE, sentence);
+warnings.add(warning);
+Objects.requireNonNull(command).commandLine().getErr().println(warning.note());
         }
     }
 

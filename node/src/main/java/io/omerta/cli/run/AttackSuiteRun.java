@@ -176,7 +176,7 @@ final class AttackSuiteRun {
         BaselineComparison comparison = before == null
                 ? BaselineComparison.none()
                 : BaselineComparison.of(String.valueOf(baseline), before, results);
-        RunResult result = AttackSuite.of(
+        RunResult result = series.runOptions().withWarnings(AttackSuite.of(
                 suite,
                 attacks,
                 retired,
@@ -184,7 +184,7 @@ final class AttackSuiteRun {
                 comparison,
                 directory.draft(),
                 series.arguments(),
-                RunCommandLine.ofAttacks(folder.toString(), only, series.overrides(), baseline));
+                RunCommandLine.ofAttacks(folder.toString(), only, series.overrides(), baseline)));
         byte[] record =
                 new AttackRecord(result.manifest().commit(), results).text().getBytes(StandardCharsets.UTF_8);
         List<RunFiles> files = new ArrayList<>();

@@ -1,5 +1,8 @@
 package io.omerta.cli.run;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.RunResult;
 import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
@@ -74,6 +77,7 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
     @Override
     public Integer call() throws Exception {
         Scenario scenario = scenarioOptions.load();
+runOptions.warnings().begin(scenarioOptions.warnings());
         if (showConfig) {
             terminal.out().stream().print(scenario.resolvedYaml());
             return CliExit.HELD.code();
@@ -115,13 +119,16 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
             if (outcome.traces().isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
-            directory.changedInputs().forEach(file -> terminal.err()
-                    .println("warning: " + file + " changed during the run; the run used its earlier content"));
+            for (String file : directory.changedInputs()) {
+ Warning warning = new Warning(WarningId.INPUT_CHANGED, file + " changed during the run; the run used its earlier content");
+ terminal.err().println("warning: " + warning.message());
+ runOptions.warnings().add(warning);
+}
+RunResult result = runOptions.withWarnings(outcome.result());
             Path finished;
             try (ResultWriting writing =
                     new ResultWriting(terminal.err()::println, outcome.traces().size())) {
-                finished = directory.finish(
-                        outcome,
+                finished = directory.finish(outcome.with(result),
                         scenarioOptions.file().toString(),
                         export == null
                                 ? List.of()
@@ -129,7 +136,7 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
                                         EventExport.NAME,
                                         folder -> export.join(outcome.traces(), studyOptions.known()))));
             }
-            CliExit exit = runOptions.finish(terminal, outcome.result(), finished);
+            CliExit exit = runOptions.finish(terminal, result, finished);
             if (view) {
                 new RunView(finished, "", -1).write(finished, new Showing(terminal, null, false));
             }

@@ -41,6 +41,17 @@ final class RunOptions {
             description = "Write no SVG and PNG files, which is faster. The report page still shows its charts.")
     private boolean noPictures;
 
+    private final CommandWarnings warnings = new CommandWarnings();
+
+    CommandWarnings warnings() {
+        return warnings;
+    }
+
+    /** A result as it is written and printed: with the warnings of the command. */
+    RunResult withWarnings(RunResult result) {
+        return warnings.addedTo(result, pictures());
+    }
+
     boolean pictures() {
         return !noPictures;
     }
@@ -96,7 +107,7 @@ final class RunOptions {
                 build.commit(),
                 build.dirty(),
                 Clock.systemDefaultZone(),
-                new ShownProgress(progress, told, 0),
+                new ShownProgress(progress, told, 0, warnings::add),
                 cancellation,
                 traces);
     }

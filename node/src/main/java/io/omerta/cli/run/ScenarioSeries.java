@@ -1,5 +1,7 @@
 package io.omerta.cli.run;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.ProgramIdentity;
 import io.omerta.cli.terminal.CliExit;
@@ -57,7 +59,9 @@ record ScenarioSeries(
                     .map(Variant::name)
                     .toList();
             if (!own.isEmpty()) {
-                terminal.err().println(Warnings.note(scenario.name() + ": " + LostChanges.ofVariants(key, own)));
+                Warning warning = new Warning(WarningId.OVERRIDDEN_CHANGE, scenario.name() + ": " + LostChanges.ofVariants(key, own));
+terminal.err().println(warning.note());
+runOptions.warnings().add(warning);
             }
         }
     }

@@ -93,7 +93,8 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
 
     @Override
     public Integer call() throws IOException {
-        ScenarioSeries series = new ScenarioSeries(
+        runOptions.warnings().begin(List.of());
+ScenarioSeries series = new ScenarioSeries(
                 terminal,
                 runOptions,
                 studyOptions,
@@ -167,13 +168,13 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
             if (members.isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
-            RunResult result = SuiteReport.of(
+            RunResult result = runOptions.withWarnings(SuiteReport.of(
                     suite,
                     members,
                     ended.totals(),
                     series.arguments(),
-                    RunCommandLine.ofSuite(path.toString(), overrides()));
-            Path finished =
+                    RunCommandLine.ofSuite(path.toString(), overrides())));
+Path finished =
                     directory.finish(result, ScenarioSeries.data(members).files());
             return runOptions.finish(terminal, result, finished);
         } finally {

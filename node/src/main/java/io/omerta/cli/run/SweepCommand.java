@@ -66,7 +66,8 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
     @Override
     public Integer call() throws IOException {
         Scenario scenario = scenarioOptions.loadWithSweep(studyOptions.isShared());
-        Sweep sweep = scenario.sweep();
+        runOptions.warnings().begin(scenarioOptions.warnings());
+Sweep sweep = scenario.sweep();
         if (sweep == null) {
             throw new InvalidInputException(scenarioOptions.file()
                     + ": the scenario has no sweep; add one, see: omerta explain sweep; or run it with: omerta run");
@@ -111,7 +112,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                 return RunOptions.nothing(terminal);
             }
             RunResult result =
-                    SweepReport.of(scenario, sweep, points, manifest(scenario, List.copyOf(points.values()), totals));
+                    runOptions.withWarnings(SweepReport.of(scenario, sweep, points, manifest(scenario, List.copyOf(points.values()), totals)));
             Path finished = directory.finish(
                     result, SweepReport.data(scenario, sweep, points).files());
             return runOptions.finish(terminal, result, finished);
@@ -144,10 +145,8 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                     : all(study(scenario, sweep), directory.lasting(".part"), context);
             run = DesignRun.of(scenario, sweep, sensitivity, found, startedMillis, context);
         }
-        return runOptions.finish(
-                terminal,
-                run.result(),
-                directory.finish(run.result(), run.data().files()));
+        RunResult result = runOptions.withWarnings(run.result());
+return runOptions.finish(terminal, result, directory.finish(result, run.data().files()));
     }
 
     /** Runs what is missing of a design in one piece. */

@@ -1,5 +1,7 @@
 package io.omerta.cli.terminal;
 
+import io.omerta.sim.record.Warning;
+import java.util.function.Consumer;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.warning.Warnings;
 import java.util.Locale;
@@ -13,12 +15,19 @@ public final class ShownProgress implements RunContext.RunProgress {
     private final ProgressLine line;
     private final UnaryOperator<String> told;
     private final int leastTotal;
+ private final Consumer<Warning> warned;
 
     /**
      * @param told makes what is shown of what is told
      * @param leastTotal replications that there are known to be
      */
     public ShownProgress(ProgressLine line, UnaryOperator<String> told, int leastTotal) {
+        this(line, told, leastTotal, warning -> {});
+    }
+
+    /** @param warned takes the warnings that are shown on the way */
+    public ShownProgress(ProgressLine line, UnaryOperator<String> told, int leastTotal, Consumer<Warning> warned) {
+        this.warned = warned;
         this.line = line;
         this.told = told;
         this.leastTotal = leastTotal;
@@ -62,7 +71,10 @@ public final class ShownProgress implements RunContext.RunProgress {
         line.println(Warnings.note(sentence));
     }
 
-    private String text(String variant, int completed, int total, long events) {
+    @Override
+public void warned(Warning warning) { warned.accept(warning); }
+
+private String text(String variant, int completed, int total, long events) {
         double seconds = Math.max(1e-3, (System.nanoTime() - startNanos) / 1e9);
         double left = completed == 0 ? 0 : seconds / completed * (total - completed);
         String rest = left < 1 ? "" : ", about " + duration(left) + " left";

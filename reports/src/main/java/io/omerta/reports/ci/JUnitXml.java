@@ -12,6 +12,8 @@ import java.util.Locale;
  * {@code junit.xml}: one test suite for the run, one test case for each verdict. A violated property is a failure, an
  * inconclusive one is skipped with the reason. A run that checks nothing has one test case, that it came to its end: some readers
  * take a file without any for a failure. So has one that was interrupted, whose verdicts are of a part of it.
+ *
+ * <p>Warnings are properties of the suite, which every dialect of the format allows and no reader counts as a test.
  */
 public final class JUnitXml {
     private JUnitXml() {}
@@ -36,7 +38,8 @@ public final class JUnitXml {
         property(xml, "seed", Long.toString(result.manifest().seed()));
         property(xml, "trace_sha256", result.manifest().traceSha256());
         property(xml, "replay", result.manifest().replayCommand());
-        xml.append("  </properties>\n");
+        result.identifiedWarnings().forEach(warning -> property(xml, "warning." + warning.id().text(), warning.message()));
+xml.append("  </properties>\n");
         verdicts.forEach(verdict -> testCase(xml, result.scenario(), verdict));
         return xml.append("</testsuite>\n").toString();
     }

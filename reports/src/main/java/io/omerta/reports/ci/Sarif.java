@@ -1,5 +1,8 @@
 package io.omerta.reports.ci;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
+import java.util.List;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -12,6 +15,7 @@ import java.util.Map;
 /**
  * {@code results.sarif}: SARIF 2.1.0 with a rule for each property and a result for each that did not hold. A violated
  * one is of kind "fail", an inconclusive one of kind "open", whose level can only be "none" (sections 3.27.9 and 3.27.10).
+ * Warnings are notifications of the invocation (section 3.20.21) and not results, which a CI job may count.
  */
 public final class Sarif {
     private static final String SCHEMA =
@@ -52,7 +56,24 @@ public final class Sarif {
                 addResult(results, verdict, ruleIndex, result);
             }
         }
+        addWarnings(result.identifiedWarnings(), driver, invocation);
         return JsonFormat.text(log);
+    }
+
+    private static void addWarnings(List<Warning> warnings, ObjectNode driver, ObjectNode invocation) {
+        if (warnings.isEmpty()) {
+            return;
+        }
+        List<WarningId> ids = warnings.stream().map(Warning::id).distinct().toList();
+        ArrayNode descriptors = driver.putArray("notifications");
+        ids.forEach(id -> descriptors.addObject().put("id", id.text()));
+        ArrayNode notifications = invocation.putArray("toolExecutionNotifications");
+        for (Warning warning : warnings) {
+            ObjectNode notification = notifications.addObject();
+            notification.putObject("descriptor").put("id", warning.id().text()).put("index", ids.indexOf(warning.id()));
+            notification.put("level", "warning");
+            notification.putObject("message").put("text", warning.message());
+        }
     }
 
     /** With all that GitHub asks of a rule: it shows both descriptions and the help beside every result. */

@@ -23,6 +23,7 @@ public final class ResultFile {
     private static final String ANSWER = "answer";
     private static final String UNFINISHED = "unfinished";
     private static final String KIND = "kind";
+    private static final String WARNINGS = "identified_warnings";
 
     private ResultFile() {}
 
@@ -42,7 +43,7 @@ public final class ResultFile {
         return FORMAT.read(file, ResultFile::complete).result();
     }
 
-    /** Earlier results lack highlights or their answer, and the kinds of metrics and what they leave out. */
+    /** Earlier results lack highlights or their answer, the ids of warnings, and the kinds of metrics and what they leave out. */
     private static void complete(JsonNode file) {
         if (!(file.get("result") instanceof ObjectNode result)) {
             return;
@@ -59,7 +60,8 @@ public final class ResultFile {
                                         MetricKind.ofUnit(fields.path("unit").asText())));
             }
         });
-        if (!result.has(HIGHLIGHTS)) {
+        if (!result.has(WARNINGS)) { result.putArray(WARNINGS); }
+if (!result.has(HIGHLIGHTS)) {
             result.set(HIGHLIGHTS, JsonFormat.strictMapper().valueToTree(Highlights.NONE));
         } else if (result.get(HIGHLIGHTS) instanceof ObjectNode highlights && !highlights.has(ANSWER)) {
             highlights.put(ANSWER, Highlights.NONE.answer());

@@ -1,5 +1,6 @@
 package io.omerta.reports.data;
 
+import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
@@ -29,7 +30,7 @@ public final class SummaryJson {
             String commit,
             boolean dirty,
             String replayCommand,
-            List<Verdict> verdicts,
+            List<Verdict> verdicts, List<Warning> warnings,
             List<MetricSummary> metrics) {}
 
     private record MetricSummary(
@@ -59,7 +60,7 @@ public final class SummaryJson {
                 manifest.commit(),
                 manifest.dirty(),
                 manifest.replayCommand(),
-                result.verdicts(),
+                result.verdicts(), result.identifiedWarnings(),
                 result.metrics().stream().map(SummaryJson::summary).toList()));
     }
 

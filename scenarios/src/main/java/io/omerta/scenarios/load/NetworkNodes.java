@@ -1,5 +1,7 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.NetworkModel.Counted;
 import io.omerta.scenarios.model.NetworkModel.Listed;
 import io.omerta.scenarios.model.NetworkModel.Named;
@@ -113,8 +115,8 @@ final class NetworkNodes {
                 .toList();
         if (!shared.isEmpty()) {
             reading.notes()
-                    .warn("nothing gives the delay between nodes at the same host (" + FileNotes.list(shared)
-                            + "), so that to the nearest other host is used; set network.preset.local_delay");
+                    .warn(new Warning(WarningId.ASSUMED_DELAY, "nothing gives the delay between nodes at the same host (" + FileNotes.list(shared)
+                            + "), so that to the nearest other host is used; set network.preset.local_delay"));
         }
     }
 }

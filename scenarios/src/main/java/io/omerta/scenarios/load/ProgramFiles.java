@@ -1,5 +1,7 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.plugin.PluginFolder;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.Scenario.InputFile;
@@ -79,7 +81,7 @@ final class ProgramFiles {
             fields.reading()
                     .notes()
                     .warn(
-                            "no file of the program is recorded, so a replay runs its code as it is then; list the sources in workload.files");
+                            new Warning(WarningId.UNRECORDED_PROGRAM, "no file of the program is recorded, so a replay runs its code as it is then; list the sources in workload.files"));
         }
     }
 

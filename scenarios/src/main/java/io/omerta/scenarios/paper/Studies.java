@@ -145,8 +145,7 @@ public final class Studies {
                 result.metrics(),
                 result.tables(),
                 List.of(),
-                result.notes(),
-                result.highlights());
+                result.notes(), result.highlights(), result.identifiedWarnings());
     }
 
     private RunResult run(Scenario scenario, RunCommandLine command, UnaryOperator<RunResult> kept) {

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.program;
 
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.MetricKind;
 import io.omerta.sim.stats.EmpiricalDistribution;
@@ -106,8 +107,7 @@ final class Samples {
     Stream<Notice> notice() {
         return count <= ROWS_MAX
                 ? Stream.empty()
-                : Stream.of(Notice.warning(
-                        metric(),
+                : Stream.of(Notice.warning(WarningId.TABLE_TRUNCATED, metric(),
                         "samples-" + name
                                 + ".csv.gz has only the first 100,000 samples of a replication; the metrics use all"));
     }

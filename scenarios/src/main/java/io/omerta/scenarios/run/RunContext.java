@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run;
 
+import io.omerta.sim.record.Warning;
 import io.omerta.sim.replication.CancellationToken;
 import java.time.Clock;
 import org.apiguardian.api.API;
@@ -65,6 +66,9 @@ public record RunContext(
 
         /** Says that the run goes on in another way than it was asked to. */
         default void warn(String sentence) {}
+
+        /** Takes a warning that the console shows while the run goes on, and that will not be among the notes of its result. */
+        default void warned(Warning warning) {}
     }
 
     /** Gives the watch for the traces of a variant. */

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.suite;
 
+import io.omerta.sim.record.Warning;
 import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.load.AttackFolder;
 import io.omerta.scenarios.model.Suite;
@@ -81,7 +82,8 @@ public final class AttackSuite {
         }
         List<Chart> charts = new ArrayList<>(defences.charts());
         charts.addAll(AttackMeasures.charts(results));
-        return new RunResult(
+        List<Warning> warnings = members.stream().flatMap(member -> Warnings.named(member.result()).stream()).toList();
+return new RunResult(
                 suite.name(),
                 suite.title(),
                 introduction(claims(members)),
@@ -92,10 +94,8 @@ public final class AttackSuite {
                 List.of(),
                 tables,
                 charts,
-                members.stream()
-                        .flatMap(member -> Warnings.named(member.result()).stream())
-                        .toList(),
-                new Highlights(answer(results), List.of("defences", TABLE), List.of()));
+                Warnings.notes(List.of(), warnings),
+                new Highlights(answer(results), List.of("defences", TABLE), List.of()), warnings);
     }
 
     /** What the runs of all attacks came by, in a line; "" if nothing is known. */

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.suite;
 
+import io.omerta.sim.record.Warning;
 import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.RunOutcome;
@@ -71,6 +72,7 @@ public final class SuiteReport {
                 && members.stream().allMatch(member -> member.result().completion() == Completion.COMPLETE);
         List<Verdict> verdicts = new ArrayList<>();
         List<String> notes = new ArrayList<>();
+List<Warning> warnings = new ArrayList<>();
         for (Member member : members) {
             member.result()
                     .verdicts()
@@ -78,7 +80,7 @@ public final class SuiteReport {
             member.idleAttacker()
                     .ifPresent(verdict -> verdicts.add(named(member.result().scenario(), verdict)));
             notes.add(member.result().scenario() + ": full report in " + member.directory());
-            notes.addAll(Warnings.named(member.result()));
+            for (Warning warning : Warnings.named(member.result())) { notes.add(warning.note()); warnings.add(warning); }
         }
         List<Table> tables = new ArrayList<>(List.of(scenarios(members)));
         List<List<String>> figures =
@@ -105,7 +107,7 @@ public final class SuiteReport {
                 tables,
                 List.of(),
                 notes,
-                new Highlights(answer(members, figures), List.of(SCENARIOS_TABLE), List.of()));
+                new Highlights(answer(members, figures), List.of(SCENARIOS_TABLE), List.of()), warnings);
     }
 
     /** How many published figures came out as expected, or, if there are none, how many scenarios held. */

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.sweep;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.stats.ChanceShare;
@@ -13,9 +15,9 @@ final class DesignChance {
     private DesignChance() {}
 
     /** @param runs all replications of all points, in the order of their points */
-    static List<String> warnings(List<String> metrics, List<PointRun> runs, int replications) {
+    static List<Warning> warnings(List<String> metrics, List<PointRun> runs, int replications) {
         if (replications == 1) {
-            return List.of(Warnings.note(
+            return List.of(new Warning(WarningId.SAMPLING_NOISE, 
                     "sampling noise is attributed to the factors, and one replication cannot estimate it; use"
                             + " --replications 2 or more"));
         }
@@ -35,7 +37,7 @@ final class DesignChance {
                 .toArray(double[][]::new);
     }
 
-    private static List<String> warning(String metric, double[][] values) {
+    private static List<Warning> warning(String metric, double[][] values) {
         if (values.length < 2) {
             return List.of();
         }
@@ -44,11 +46,11 @@ final class DesignChance {
             return List.of();
         }
         if (chance.share() == 1) {
-            return List.of(Warnings.note("all the variance of " + metric
+            return List.of(new Warning(WarningId.SAMPLING_NOISE, "all the variance of " + metric
                     + " may be sampling noise, which is attributed to the factors; run more replications"));
         }
         return List.of(
-                Warnings.note("about " + NumberText.fixed(100 * chance.share(), 0) + " % of the variance of " + metric
+                new Warning(WarningId.SAMPLING_NOISE, "about " + NumberText.fixed(100 * chance.share(), 0) + " % of the variance of " + metric
                         + " is sampling noise, which is attributed to the factors; about "
                         + NumberText.significant(chance.replicationsFor(HARMLESS), 2)
                         + " replications reduce it to " + NumberText.percentWritten(HARMLESS)));

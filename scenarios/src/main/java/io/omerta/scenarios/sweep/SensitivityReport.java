@@ -1,5 +1,8 @@
 package io.omerta.scenarios.sweep;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.Highlights;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sensitivity;
@@ -53,7 +56,8 @@ final class SensitivityReport {
         if (complete) {
             sweep.metrics().forEach(this::add);
         }
-        return new RunResult(
+        List<Warning> warnings = warnings(complete);
+return new RunResult(
                 scenario.name() + "-sweep",
                 scenario.title(),
                 scenario.description(),
@@ -64,48 +68,46 @@ final class SensitivityReport {
                 List.of(),
                 tables,
                 charts,
-                notes(complete));
+                Warnings.notes(scenario.report().notes(), warnings), Highlights.NONE, warnings);
     }
 
-    private List<String> notes(boolean complete) {
-        List<String> notes = new ArrayList<>(scenario.report().notes());
+    private List<Warning> warnings(boolean complete) { List<Warning> warnings = new ArrayList<>();
         // Every point sets every key, but maybe to its default. After as many points as there are keys, each has moved.
         IntStream.of(0, sensitivity.factors().size())
-                .mapToObj(point -> UnusedSettings.of(sweep.points().get(point).scenario()))
+                .mapToObj(point -> UnusedSettings.warnings(sweep.points().get(point).scenario()))
                 .flatMap(List::stream)
                 .distinct()
-                .forEach(notes::add);
+                .forEach(warnings::add);
         runs.stream()
                 .filter(run -> !run.undone().isEmpty())
                 .findFirst()
                 .map(first -> EarlyEnds.of(
                         sweep.points().get(first.point()).scenario(),
                         runs.stream().map(PointRun::undone).toList()))
-                .ifPresent(sentences -> sentences.forEach(sentence -> notes.add(Warnings.note(sentence))));
+                .ifPresent(warnings::addAll);
         if (!scenario.expectations().isEmpty() || !scenario.figures().isEmpty() || scenario.attack() != null) {
-            notes.add(Warnings.note(
-                    "a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does"));
+            warnings.add(new Warning(WarningId.NOT_CHECKED, "a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does"));
         }
         if (scenario.precision() != null) {
-            notes.add(Warnings.note(
+            warnings.add(new Warning(WarningId.UNUSED_SETTING, 
                     "a sensitivity analysis ignores the precision target: every point runs replications.at_most"));
         }
         if (complete) {
-            sweep.metrics().forEach(metric -> notes.addAll(gaps(metric)));
-            sweep.metrics().forEach(metric -> notes.addAll(unfinished(metric)));
-            notes.addAll(DesignChance.warnings(sweep.metrics(), runs, scenario.replications()));
+            sweep.metrics().forEach(metric -> warnings.addAll(gaps(metric)));
+            sweep.metrics().forEach(metric -> warnings.addAll(unfinished(metric)));
+            warnings.addAll(DesignChance.warnings(sweep.metrics(), runs, scenario.replications()));
         }
-        return notes;
+        return warnings;
     }
 
     /** A warning if a metric has no value at some points: where it has none, the factors may matter most. */
-    private List<String> gaps(String metric) {
+    private List<Warning> gaps(String metric) {
         double[] outputs = outputs(metric);
         long missing = Arrays.stream(outputs).filter(Double::isNaN).count();
         return missing == 0
                 ? List.of()
                 : List.of(
-                        Warnings.note(metric + " has no value at " + missing + " of " + outputs.length + " points, so "
+                        new Warning(WarningId.MISSING_VALUES, metric + " has no value at " + missing + " of " + outputs.length + " points, so "
                                 + (sensitivity.method() instanceof Sensitivity.Morris
                                         ? "the effects use only the other points"
                                         : "it has no indices")
@@ -113,7 +115,7 @@ final class SensitivityReport {
     }
 
     /** A warning if a time leaves out many cases: a factor that keeps them from ending may seem to shorten it. */
-    private List<String> unfinished(String metric) {
+    private List<Warning> unfinished(String metric) {
         long partial = runs.stream()
                 .map(run -> run.observations().get(metric))
                 .filter(seen ->
@@ -122,7 +124,7 @@ final class SensitivityReport {
         return partial == 0
                 ? List.of()
                 : List.of(
-                        Warnings.note(metric + " excludes over " + NumberText.percentWritten(Metric.HARMLESS_UNFINISHED)
+                        new Warning(WarningId.MISSING_VALUES, metric + " excludes over " + NumberText.percentWritten(Metric.HARMLESS_UNFINISHED)
                                 + " of its cases as unfinished in " + partial + " of " + runs.size()
                                 + " runs; the effects describe the finished cases"));
     }

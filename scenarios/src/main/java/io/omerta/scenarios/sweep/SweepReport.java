@@ -1,5 +1,7 @@
 package io.omerta.scenarios.sweep;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.reports.data.MetricsCsv.Group;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.data.RunData;
@@ -52,6 +54,10 @@ public final class SweepReport {
         boolean complete = points.size() == sweep.points().size()
                 && points.values().stream().allMatch(point -> point.completion() == Completion.COMPLETE);
         List<String> metrics = report.metrics();
+        List<Warning> warnings = new ArrayList<>(Warnings.ofPoints(report.byName()));
+        if (complete) {
+            warnings.addAll(report.idleAxes());
+        }
         return new RunResult(
                 scenario.name() + "-sweep",
                 scenario.title(),
@@ -67,13 +73,7 @@ public final class SweepReport {
                         ? new SweepCharts(sweep, List.copyOf(points.values()))
                                 .of(report.known(metrics).values())
                         : List.of(),
-                Stream.of(
-                                scenario.report().notes(),
-                                Warnings.ofPoints(report.byName()),
-                                complete ? report.idleAxes() : List.<String>of())
-                        .flatMap(List::stream)
-                        .toList(),
-                report.highlights(scenario.report().lead()));
+                Warnings.notes(scenario.report().notes(), warnings), report.highlights(scenario.report().lead()), warnings);
     }
 
     /** The headline is about the metric that the scenario names first, or else the first one that varies. */
@@ -124,10 +124,10 @@ public final class SweepReport {
     }
 
     /** Of a sweep that has all its points. */
-    private List<String> idleAxes() {
+    private List<Warning> idleAxes() {
         return IntStream.range(0, sweep.axes().size())
                 .filter(this::isIdle)
-                .mapToObj(axis -> Warnings.note(sweep.axes().get(axis).key()
+                .mapToObj(axis -> new Warning(WarningId.SAME_RESULTS, sweep.axes().get(axis).key()
                         + " has no effect: all its values give the same traces and metrics"))
                 .toList();
     }

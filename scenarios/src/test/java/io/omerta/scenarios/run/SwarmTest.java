@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -195,7 +196,7 @@ class SwarmTest {
 
         assertEquals(
                 List.of("the run ended without 5 rumours; the results cover only the time until then"),
-                EarlyEnds.of(scenario, List.of("5 rumours")));
+                EarlyEnds.of(scenario, List.of("5 rumours")).stream().map(Warning::message).toList());
     }
 
     /** A new option leaves alone what was drawn before. */

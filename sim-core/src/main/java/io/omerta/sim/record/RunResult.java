@@ -20,6 +20,8 @@ import java.util.Map;
  * @param charts charts in reading order
  * @param notes remarks for the reader, such as what a preset cannot show
  * @param highlights what the reader should see first
+ * @param identifiedWarnings every warning with its id: those among the notes, then those that only the console showed. A note that
+ *     warns and is not given here, as in a run of an earlier release, is added as {@link WarningId#UNCLASSIFIED}
  */
 public record RunResult(
         String scenario,
@@ -33,7 +35,8 @@ public record RunResult(
         List<Table> tables,
         List<Chart> charts,
         List<String> notes,
-        Highlights highlights) {
+        Highlights highlights,
+ List<Warning> identifiedWarnings) {
     /** What a note begins with that says what the results do not cover. */
     public static final String WARNING = "Warning: ";
 
@@ -43,6 +46,13 @@ public record RunResult(
         tables = List.copyOf(tables);
         charts = List.copyOf(charts);
         notes = List.copyOf(notes);
+        identifiedWarnings = Warning.ofNotes(notes, identifiedWarnings);
+    }
+
+    /** A run whose warnings, if it has any, have no ids. */
+    public RunResult(String scenario, String title, String description, Completion completion, Manifest manifest, String resolvedScenario,
+            List<Verdict> verdicts, List<Metric> metrics, List<Table> tables, List<Chart> charts, List<String> notes, Highlights highlights) {
+        this(scenario, title, description, completion, manifest, resolvedScenario, verdicts, metrics, tables, charts, notes, highlights, List.of());
     }
 
     /** A run of which nobody said what matters most. */
@@ -140,8 +150,14 @@ public record RunResult(
                 metrics,
                 tables,
                 charts,
-                all,
-                highlights);
+                all, highlights, identifiedWarnings);
+    }
+
+    /** The same with further warnings that are not among its notes, because the console has shown them already. */
+    public RunResult withUnnoted(List<Warning> further) {
+        List<Warning> all = new ArrayList<>(identifiedWarnings);
+        all.addAll(further);
+        return new RunResult(scenario, title, description, completion, manifest, resolvedScenario, verdicts, metrics, tables, charts, notes, highlights, all);
     }
 
     /** The outcome of the whole run: violated if any is, else inconclusive if any is, else held. */

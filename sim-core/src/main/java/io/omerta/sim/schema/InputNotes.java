@@ -1,5 +1,7 @@
 package io.omerta.sim.schema;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -15,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class InputNotes {
     private final Map<String, String> facts = new LinkedHashMap<>();
-    private final Set<String> warnings = new LinkedHashSet<>();
+    private final Set<Warning> warnings = new LinkedHashSet<>();
     private final Map<String, BooleanSupplier> watched = new LinkedHashMap<>();
     private final Set<Integer> usedPlugins = new LinkedHashSet<>();
 
@@ -24,14 +26,18 @@ public final class InputNotes {
         facts.put(label, text);
     }
 
-    /** Adds a warning, in lower case and without a full stop. */
-    public synchronized void warn(String sentence) {
-        warnings.add(sentence);
+    /** Adds a warning, in lower case and without a full stop. Programs know it as {@link WarningId#MODEL}. */
+    public void warn(String sentence) {
+        warn(new Warning(WarningId.MODEL, sentence));
+    }
+
+    public synchronized void warn(Warning warning) {
+        warnings.add(warning);
     }
 
     /** Warns that a setting is not used. */
     public void unused(String key, String reason) {
-        warn(key + " has no effect: " + reason);
+        warn(Warning.unused(key, reason));
     }
 
     /** Remembers a key that has not been read yet: a model may still read it while it runs. */
@@ -53,7 +59,12 @@ public final class InputNotes {
         return new LinkedHashMap<>(facts);
     }
 
-    public synchronized List<String> warnings() {
+    /** The messages of {@link #identifiedWarnings}. */
+    public List<String> warnings() {
+        return identifiedWarnings().stream().map(Warning::message).toList();
+    }
+
+    public synchronized List<Warning> identifiedWarnings() {
         return List.copyOf(warnings);
     }
 

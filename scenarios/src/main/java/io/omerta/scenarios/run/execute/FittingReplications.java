@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.execute;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.replication.CancellationToken;
@@ -64,9 +66,10 @@ final class FittingReplications {
                 }
             }
             threads = atOnce / 2;
-            run.progress()
-                    .warn("not enough memory for " + atOnce + " replications at once: restarting the running ones, "
+            Warning warning = new Warning(WarningId.LOW_MEMORY, "not enough memory for " + atOnce + " replications at once: restarting the running ones, "
                             + threads + " at a time; --threads " + threads + " avoids this");
+run.progress().warn(warning.message());
+run.progress().warned(warning);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run.execute;
 
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.data.RunData;
 import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.model.Attack.Control;
@@ -91,9 +92,7 @@ public final class OutcomeAssembly {
         return new OutcomeAssembly(scenario, context, startedMillis, parts, complete).outcome();
     }
 
-    private List<String> warnings() {
-        List<String> warnings = new ArrayList<>(UnusedSettings.of(scenario));
-        Map<String, List<String>> sentences = new LinkedHashMap<>();
+    private List<Warning> warnings() { List<Warning> warnings = new ArrayList<>(UnusedSettings.warnings(scenario)); Map<String, List<Warning>> byVariant = new LinkedHashMap<>();
         Map<String, List<ReplicationFindings>> findings = new LinkedHashMap<>();
         for (Part part : parts) {
             findings.put(part.variant(), part.findings());
@@ -101,13 +100,13 @@ public final class OutcomeAssembly {
             warnings.addAll(UnusedFaults.of(part.variant(), part.scenario(), study));
             List<String> undone =
                     part.findings().stream().map(ReplicationFindings::undone).toList();
-            List<String> own = new ArrayList<>(EarlyEnds.of(part.scenario(), undone));
+            List<Warning> own = new ArrayList<>(EarlyEnds.of(part.scenario(), undone));
             own.addAll(UnheardModels.of(part.scenario(), study));
             own.addAll(MissedPrecision.of(part.scenario(), part.findings()));
-            own.addAll(new RunNotices(part.scenario(), part.findings()).sentences(warnings));
-            sentences.put(part.variant(), own);
+            own.addAll(new RunNotices(part.scenario(), part.findings()).warnings(warnings));
+            byVariant.put(part.variant(), own);
         }
-        warnings.addAll(Warnings.once(sentences, "variants"));
+        warnings.addAll(Warnings.once(byVariant, "variants"));
         if (scenario.attack() == null) { // attacks are meant to fail alike, and their controls must differ
             warnings.addAll(EqualVariants.warnings(findings));
         }
@@ -175,9 +174,9 @@ public final class OutcomeAssembly {
                 .filter(note -> !scenario.report().notes().contains(note))
                 .forEach(note -> notes.add(part.variant() + ": " + note)));
         notes.addAll(charts.notes());
-        notes.addAll(warnings());
+        List<Warning> warnings = warnings();
         List<Chart> drawn = charts.all();
-        notes.addAll(unknownLeads(byVariant, drawn, tables));
+        warnings.addAll(unknownLeads(byVariant, drawn, tables));
         return new RunOutcome(
                 new RunResult(
                         scenario.name(),
@@ -189,9 +188,7 @@ public final class OutcomeAssembly {
                         verdicts,
                         metrics,
                         tables,
-                        drawn,
-                        notes,
-                        ModelHighlights.added(highlights(verdicts), findingsByVariant(), metrics, verdicts)),
+                        drawn, Warnings.notes(notes, warnings), ModelHighlights.added(highlights(verdicts), findingsByVariant(), metrics, verdicts), warnings),
                 traces,
                 attacks,
                 decisionsByVariant(),
@@ -214,16 +211,14 @@ public final class OutcomeAssembly {
         return byVariant;
     }
 
-    private List<String> unknownLeads(
+    private List<Warning> unknownLeads(
             Map<String, Map<String, Metric>> byVariant, List<Chart> charts, List<Table> tables) {
         Set<String> measured = new LinkedHashSet<>();
         byVariant.values().forEach(own -> measured.addAll(own.keySet()));
         List<String> shown = Stream.concat(
                         charts.stream().map(Chart::id), tables.stream().map(Table::id))
                 .toList();
-        return UnknownLeads.of(scenario.report().lead(), measured, shown).stream()
-                .map(Warnings::note)
-                .toList();
+        return UnknownLeads.of(scenario.report().lead(), measured, shown);
     }
 
     /** What the reader should see first, and when something was different from the rest of the run. */

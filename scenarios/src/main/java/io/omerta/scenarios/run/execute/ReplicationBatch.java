@@ -92,7 +92,7 @@ public final class ReplicationBatch {
                             0,
                             0,
                             count,
-                            each -> batch.run(each, tasks.apply(each.index()), context.traces()),
+                            each -> batch.run(each, tasks.apply(each.index()), context),
                             () -> batch.repeatable,
                             (completed, all, events) -> context.progress().progress("", completed, all, events))
                     .complete();
@@ -101,7 +101,7 @@ public final class ReplicationBatch {
         }
     }
 
-    private Boolean run(ReplicationContext context, Task task, RunContext.TraceSinks traces) {
+    private Boolean run(ReplicationContext context, Task task, RunContext whole) {
         Scenario scenario = task.scenario();
         long seed = RandomStreams.replicationSeed(scenario.seed(), task.replication());
         List<RecordedDecision> decisions = Collections.synchronizedList(new ArrayList<>());
@@ -113,9 +113,10 @@ public final class ReplicationBatch {
             }
             findings = new ScenarioReplication(
                             scenario,
-                            traces.of(task.variant()),
+                            whole.traces().of(task.variant()),
                             new AgentServices(shared.conversations(), decisions::add))
                     .run(context, task.replication(), seed);
+AgentServices.warnings(shared.conversations()).forEach(whole.progress()::warned);
         } catch (CancellationException | EventLog.UnwritableException unwanted) {
             throw unwanted;
         } catch (Throwable failure) {

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run.execute;
 
+import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.scenarios.live.ModelAccess;
 import io.omerta.scenarios.model.Precision;
 import io.omerta.scenarios.model.Scenario;
@@ -34,6 +35,7 @@ public final class VariantRun {
     private final SortedMap<Integer, ReplicationFindings> findings = new TreeMap<>();
     private final Queue<RecordedDecision> decisions = new ConcurrentLinkedQueue<>();
     private @Nullable ScenarioReplication replication;
+    private @Nullable Conversations conversations;
     private @Nullable String key;
     private int found;
     private int wanted;
@@ -90,11 +92,11 @@ public final class VariantRun {
      */
     synchronized ScenarioReplication open() {
         if (replication == null) {
+conversations = ModelAccess.open(agents, System::getenv, context.cancellation());
             replication = new ScenarioReplication(
                     scenario,
                     context.traces().of(name),
-                    new AgentServices(
-                            ModelAccess.open(agents, System::getenv, context.cancellation()), decisions::add));
+                    new AgentServices(conversations, decisions::add));
         }
         return replication;
     }
@@ -107,12 +109,19 @@ public final class VariantRun {
                     : context.known().find(key(), index);
             if (known == null) {
                 add(open().run(within, index, seed(index)));
+passOnWarnings();
             } else {
                 within.executed(known.findings().trace().events());
                 take(known);
             }
         }
         count();
+    }
+
+    private synchronized void passOnWarnings() {
+        if (conversations != null) {
+            AgentServices.warnings(conversations).forEach(context.progress()::warned);
+        }
     }
 
     /** Takes what a replication has found that was run by others. */

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.model;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.agents.llm.Conversations;
@@ -29,6 +31,13 @@ public record AgentServices(Conversations conversations, Consumer<RecordedDecisi
                 .values()
                 .forEach(option -> all.addAll(agentsOf(option).members()));
         return new AgentsSpec(all, own.conversations(), own.search());
+    }
+
+    /** What may have made the live answers of a language model worse so far. */
+    public static List<Warning> warnings(Conversations conversations) {
+        return conversations.warnings().stream()
+                .map(message -> new Warning(WarningId.LANGUAGE_MODEL, message))
+                .toList();
     }
 
     /** Recorded answers only, and nobody listens. */

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run.model;
 
+import io.omerta.sim.record.WarningId;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.DropReason;
@@ -117,8 +118,7 @@ final class NetworkUse {
     private void addUnstoppedUpload(List<Notice> notices) {
         long nanos = network.longestUnstoppedUploadNanos();
         if (nanos > VirtualTime.SECOND) {
-            notices.add(Notice.warning(
-                    "unstopped upload",
+            notices.add(Notice.warning(WarningId.QUEUEING_IGNORED, "unstopped upload",
                     "a node crashed or was cut off with about " + RunSetup.rounded(nanos / 1e9)
                             + " s of uploading left, but its messages still arrive; set network.contention: queues"));
         }
@@ -131,8 +131,7 @@ final class NetworkUse {
                 .sum();
         if (mesh.network().bufferNanos() != null && 20 * dropped > sent) {
             notices.add(
-                    Notice.warning(
-                            "overflow",
+                    Notice.warning(WarningId.MESSAGES_LOST, "overflow",
                             "full queues dropped " + 100 * dropped / sent
                                     + " % of the datagrams, which a node's own burst can cause; if that is not intended, raise network.buffer or set network.transport: reliable"));
         }
@@ -142,8 +141,7 @@ final class NetworkUse {
         long waitNanos = network.longestLinkWaitNanos();
         if (network.transport() != null && mesh.network().bufferNanos() == null && waitNanos > VirtualTime.SECOND) {
             notices.add(
-                    Notice.warning(
-                            "network.buffer",
+                    Notice.warning(WarningId.LONG_QUEUE, "network.buffer",
                             "a packet waited " + RunSetup.rounded(waitNanos / 1e9)
                                     + " s for a link: queues hold an hour of traffic by default, so senders do not slow down; set network.buffer, such as 100 ms"));
         }
@@ -159,8 +157,7 @@ final class NetworkUse {
                     && nanos > 0
                     && churn.excessOnline(nanos) > DECISIVE_EXCESS) {
                 notices.add(
-                        Notice.warning(
-                                "churn start",
+                        Notice.warning(WarningId.CHURN_START, "churn start",
                                 "churn begins with all its nodes online, but only "
                                         + Math.round(100 * churn.onlineShare())
                                         + " % are online in the long run; give the fault start: stationary, or confirm start: online"));
@@ -192,8 +189,7 @@ final class NetworkUse {
                 && !preset.degreeDistribution().isEmpty()
                 && network.nodes() > preset.degreeDistribution().size()) {
             notices.add(
-                    Notice.warning(
-                            "degrees",
+                    Notice.warning(WarningId.COMPLETE_OVERLAY, "degrees",
                             "the degree distribution of preset " + preset.name()
                                     + " is not used: every node is linked to all others; set network.overlay: {type: random-degree}"));
         }
@@ -202,8 +198,7 @@ final class NetworkUse {
                 && overlay.isComplete()
                 && network.nodes() - 1 > spec.degree()) {
             notices.add(
-                    Notice.warning(
-                            "mesh",
+                    Notice.warning(WarningId.COMPLETE_OVERLAY, "mesh",
                             "the GossipSub mesh is bypassed: in a complete overlay a publisher floods every node directly; set network.overlay, such as {type: random-regular, degree: 12}, or workload.flood_publish: false"));
         }
     }
@@ -212,8 +207,7 @@ final class NetworkUse {
         SkippedQueueing skipped = network.skippedQueueing();
         double waitMillis = skipped.meanNanos() / VirtualTime.MILLISECOND;
         if (waitMillis > DECISIVE_WAIT * meanDelayMillis) {
-            notices.add(Notice.warning(
-                    "network.contention",
+            notices.add(Notice.warning(WarningId.QUEUEING_IGNORED, "network.contention",
                     "traffic exceeds the capacity of links, most from "
                             + network.population().id(skipped.from()) + " to "
                             + network.population().id(skipped.to()) + ", but nothing waits: queueing would add about "

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.model;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.PresetLoader;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.NetworkModel;
@@ -51,31 +53,35 @@ public final class RunNotices {
     }
 
     /** @param said warnings from before the run, which know better why a key is unused */
-    public List<String> sentences(List<String> said) {
+    public List<Warning> warnings(List<Warning> said) {
         if (endedEarly && isUnused(NetworkUse.NETWORK)) {
             return List.of(); // it ended before its first message, and is warned of for that
         }
-        List<String> sentences = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         for (Notice notice : bySubject.values().stream()
                 .sorted(Comparator.comparing(Notice::unanimous))
                 .toList()) {
             if (!notice.unanimous()) {
-                sentences.add(notice.sentence());
+                warnings.add(warning(notice));
             } else if (notice.subject().equals(NetworkUse.NETWORK)) {
                 keysOfMessages()
                         .forEach(key ->
-                                sentences.add(key + " has no effect on delay or loss: the workload sent no message"));
+                                warnings.add(new Warning(WarningId.UNUSED_SETTING, key + " has no effect on delay or loss: the workload sent no message")));
             } else if (!isDefaultOverlay(notice)
-                    && said.stream().noneMatch(other -> other.contains(notice.subject() + " has no effect"))) {
-                sentences.add(notice.sentence());
+                    && said.stream().noneMatch(other -> other.message().contains(notice.subject() + " has no effect"))) {
+                warnings.add(warning(notice));
             }
         }
-        return sentences.size() <= MOST_SHOWN
-                ? sentences
+        return warnings.size() <= MOST_SHOWN
+                ? warnings
                 : Stream.concat(
-                                sentences.stream().limit(MOST_SHOWN),
-                                Stream.of((sentences.size() - MOST_SHOWN) + " similar warnings omitted"))
+                                warnings.stream().limit(MOST_SHOWN),
+                                Stream.of(new Warning(WarningId.MORE_WARNINGS, (warnings.size() - MOST_SHOWN) + " similar warnings omitted")))
                         .toList();
+    }
+
+    private Warning warning(Notice notice) {
+        return new Warning(WorkloadWarningIds.of(notice, scenario), notice.sentence());
     }
 
     private boolean isDefaultOverlay(Notice notice) {

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.verdict;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Precision;
 import io.omerta.scenarios.model.Scenario;
@@ -36,8 +38,8 @@ public final class MissedPrecision {
                 .orElse(MetricKind.AMOUNT);
     }
 
-    /** The sentence to warn with, or none. */
-    public static List<String> of(Scenario scenario, List<ReplicationFindings> findings) {
+    /** The warning, or none. */
+    public static List<Warning> of(Scenario scenario, List<ReplicationFindings> findings) {
         Precision precision = scenario.precision();
         if (precision == null || findings.size() < precision.rule().atMost()) {
             return List.of();
@@ -47,11 +49,11 @@ public final class MissedPrecision {
         if (precision.rule().isPrecise(values, scenario.confidence(), kind)) {
             return List.of();
         }
-        return List.of(precision.metric() + " is not known to within "
+        return List.of(new Warning(WarningId.PRECISION_MISSED, precision.metric() + " is not known to within "
                 + NumberText.percentWritten(precision.rule().relativeHalfWidth()) + " after "
                 + MeasuredText.replications(values.length) + ": "
                 + state(ReplicationSummary.estimate(values, scenario.confidence(), kind))
-                + "; replications.at_most allows more");
+                + "; replications.at_most allows more"));
     }
 
     private static String state(Estimate mean) {

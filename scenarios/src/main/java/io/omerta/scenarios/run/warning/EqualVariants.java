@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.warning;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -14,13 +16,13 @@ public final class EqualVariants {
     private EqualVariants() {}
 
     /** @param findings of the variants, by name */
-    public static List<String> warnings(Map<String, List<ReplicationFindings>> findings) {
+    public static List<Warning> warnings(Map<String, List<ReplicationFindings>> findings) {
         Map<List<?>, List<String>> alike = new LinkedHashMap<>();
         findings.forEach((variant, own) ->
                 alike.computeIfAbsent(results(own), any -> new ArrayList<>()).add(variant));
         return alike.values().stream()
                 .filter(names -> names.size() > 1)
-                .map(names -> Warnings.note("the variants " + String.join(", ", names)
+                .map(names -> new Warning(WarningId.SAME_RESULTS, "the variants " + String.join(", ", names)
                         + " have the same traces and metrics: their differences had no effect"))
                 .toList();
     }

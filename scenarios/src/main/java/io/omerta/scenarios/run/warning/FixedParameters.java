@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.warning;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Value;
 import io.omerta.sim.network.workload.SessionProtocol;
@@ -27,9 +29,8 @@ final class FixedParameters {
                     && !transaction.parameter(name).equals(new Value.Int(value));
         }
 
-        String warning() {
-            return "the parameter " + name + (isRead ? " changes only the sessions' state machines" : " has no effect")
-                    + ": the ledgers use " + text;
+        Warning warning() { return new Warning(WarningId.UNUSED_SETTING, "the parameter " + name + (isRead ? " changes only the sessions' state machines" : " has no effect")
+                    + ": the ledgers use " + text);
         }
     }
 
@@ -47,8 +48,8 @@ final class FixedParameters {
 
     private FixedParameters() {}
 
-    /** A sentence for each that a protocol of version 2 has changed. */
-    static List<String> warnings(SessionProtocol protocol) {
+    /** A warning for each that a protocol of version 2 has changed. */
+    static List<Warning> warnings(SessionProtocol protocol) {
         List<TransactionSpec> transactions = protocol.transactions();
         return ALL.stream()
                 .filter(fixed -> transactions.stream().anyMatch(fixed::isChangedIn))

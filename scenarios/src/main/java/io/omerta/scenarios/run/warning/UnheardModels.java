@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.warning;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.model.AgentServices;
@@ -15,8 +17,8 @@ import java.util.Locale;
 public final class UnheardModels {
     private UnheardModels() {}
 
-    /** A sentence for each such agent. */
-    public static List<String> of(Scenario scenario, Study study) {
+    /** A warning for each such agent. */
+    public static List<Warning> of(Scenario scenario, Study study) {
         if (!(scenario.subject() instanceof Subject.Mesh mesh)) {
             return List.of();
         }
@@ -25,21 +27,21 @@ public final class UnheardModels {
                 .map(AgentSpec::name)
                 .distinct()
                 .toList();
-        List<String> sentences = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         for (String name : asking) {
             String metrics = mesh.agents().members().size() > 1 ? "agents." + name : "agents";
             long unusable = sum(study, metrics + ".invalid");
             if (unusable > 0) {
-                sentences.add(String.format(
+                warnings.add(new Warning(WarningId.AGENT_FALLBACK, String.format(
                         Locale.ROOT,
                         "the language model of agent %s returned no valid action in %,d of %,d decisions, and the"
                                 + " fallback decided instead; with \"fallback: fail\" the run says why",
                         name,
                         unusable,
-                        sum(study, metrics + ".decisions")));
+                        sum(study, metrics + ".decisions"))));
             }
         }
-        return sentences;
+        return warnings;
     }
 
     private static long sum(Study study, String metric) {

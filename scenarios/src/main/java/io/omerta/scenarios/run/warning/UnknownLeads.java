@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.warning;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.util.Collection;
@@ -11,20 +13,20 @@ public final class UnknownLeads {
     private UnknownLeads() {}
 
     /**
-     * A sentence for each name that the run has not, and that is near one that it has. Any other may be that of a chart which only
+     * A warning for each name that the run has not, and that is near one that it has. Any other may be that of a chart which only
      * another variant or the whole sweep has.
      *
      * @param metrics names, without those of variants
      * @param shown identifiers of charts and tables
      */
-    public static List<String> of(List<String> lead, Collection<String> metrics, Collection<String> shown) {
+    public static List<Warning> of(List<String> lead, Collection<String> metrics, Collection<String> shown) {
         TreeSet<String> known = new TreeSet<>(metrics);
         known.addAll(shown);
         return lead.stream()
                 .filter(name -> !metrics.contains(name) && shown.stream().noneMatch(id -> Highlights.names(name, id)))
                 .flatMap(name -> NearestMatch.of(name, known).stream()
-                        .map(near -> "report.lead names " + name + ", which this run does not have; did you mean \""
-                                + near + "\"?"))
+                        .map(near -> new Warning(WarningId.UNKNOWN_LEAD, "report.lead names " + name + ", which this run does not have; did you mean \""
+                                + near + "\"?")))
                 .toList();
     }
 }

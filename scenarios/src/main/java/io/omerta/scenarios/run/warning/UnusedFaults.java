@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.warning;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.kernel.VirtualTime;
@@ -14,9 +16,9 @@ import java.util.Locale;
 public final class UnusedFaults {
     private UnusedFaults() {}
 
-    /** A note for each. */
-    public static List<String> of(String variant, Scenario scenario, Study study) {
-        List<String> notes = new ArrayList<>();
+    /** A warning for each. */
+    public static List<Warning> of(String variant, Scenario scenario, Study study) {
+        List<Warning> warnings = new ArrayList<>();
         double endSeconds = study.observations("run.virtual_time").stream()
                 .mapToDouble(Observation::value)
                 .max()
@@ -25,7 +27,7 @@ public final class UnusedFaults {
             for (int i = 0; i < mesh.faults().size(); i++) {
                 Fault fault = mesh.faults().get(i);
                 if (fault.at() > endSeconds * VirtualTime.SECOND) {
-                    notes.add(Warnings.note("faults[" + i + "], a "
+                    warnings.add(new Warning(WarningId.FAULT_NOT_INJECTED, "faults[" + i + "], a "
                             + fault.getClass().getSimpleName().toLowerCase(Locale.ROOT) + " at "
                             + VirtualTime.format(fault.at())
                             + (variant.isEmpty() ? "" : " in variant " + variant)
@@ -34,6 +36,6 @@ public final class UnusedFaults {
                 }
             }
         }
-        return notes;
+        return warnings;
     }
 }

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.warning;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.fault.Fault;
@@ -39,10 +41,10 @@ final class UnusedSessionKeys {
 
     private UnusedSessionKeys() {}
 
-    /** Adds a sentence for each. */
-    static void add(Scenario scenario, SessionsSpec spec, List<String> idle) {
+    /** Adds a warning for each. */
+    static void add(Scenario scenario, SessionsSpec spec, List<Warning> idle) {
         for (String name : spec.protocol().unusedParameters()) {
-            idle.add(sentence("parameters." + name, "only " + otherVersion(spec) + " has it"));
+            idle.add(unused("parameters." + name, "only " + otherVersion(spec) + " has it"));
         }
         addChanges("changes", spec.protocol(), spec, idle);
         for (int i = 0; i < spec.faulty().size(); i++) {
@@ -56,55 +58,55 @@ final class UnusedSessionKeys {
             addMeters(scenario, spec, idle);
             int companions = spec.metered().companions();
             if (companions > 1 && companions != Metered.USUAL.companions()) {
-                idle.add("with workload.metered.companions " + companions
-                        + " a node needs that many known neighbours to be online; with the default of 3 it needs one");
+                idle.add(new Warning(WarningId.CONFLICTING_SETTINGS, "with workload.metered.companions " + companions
+                        + " a node needs that many known neighbours to be online; with the default of 3 it needs one"));
             }
         }
         addLostDisks(scenario.mesh().faults(), idle);
         Long duration = scenario.durationNanos();
         for (int i = 0; i < spec.locks().size(); i++) {
             if (duration != null && spec.locks().get(i).atNanos() > duration) {
-                idle.add(sentence("locks[" + i + "]", "the run ends before it"));
+                idle.add(unused("locks[" + i + "]", "the run ends before it"));
             }
         }
         if (spec.isMetered() && spec.reach() == SessionsSpec.Reach.ATTESTATION) {
-            idle.add(sentence("until attestation", "in protocol v2, consumers pay for what they use"));
+            idle.add(unused("until attestation", "in protocol v2, consumers pay for what they use"));
         }
         if (!spec.isMetered() && spec.metered().job() != null) {
-            idle.add("no task of workload.metered.job gets done: it needs " + otherVersion(spec));
+            idle.add(new Warning(WarningId.UNUSED_SETTING, "no task of workload.metered.job gets done: it needs " + otherVersion(spec)));
         }
         for (Part part : OF_VERSION_2) {
             if (Objects.equals(part.value.apply(spec.metered()), part.value.apply(Metered.USUAL))) {
                 continue;
             }
             if (!spec.isMetered()) {
-                idle.add(sentence("metered." + part.key, "only " + otherVersion(spec) + " has it"));
+                idle.add(unused("metered." + part.key, "only " + otherVersion(spec) + " has it"));
             } else if (spec.metered().members().founders() != null && part.key.equals("dealt")) {
-                idle.add(sentence("metered." + part.key, "with founders, nodes start without earlier trades"));
+                idle.add(unused("metered." + part.key, "with founders, nodes start without earlier trades"));
             }
         }
     }
 
     /** Nobody takes a lock with another number of them, and a run without locks violates nothing. */
-    private static void addMeters(Scenario scenario, SessionsSpec spec, List<String> idle) {
+    private static void addMeters(Scenario scenario, SessionsSpec spec, List<Warning> idle) {
         SessionsSpec.Absence absence = spec.metered().absence();
         int meters = absence == null ? MoneyLock.CABAL : UnusedSettings.count(absence.meters(), scenario);
         if (meters != MoneyLock.CABAL) {
-            idle.add((meters == 0 ? "nobody signs for a consumer that is away" : "no lock can be made")
-                    + ": workload.metered.away.meters has " + meters + " nodes, and needs " + MoneyLock.CABAL);
+            idle.add(new Warning(WarningId.CONFLICTING_SETTINGS, (meters == 0 ? "nobody signs for a consumer that is away" : "no lock can be made")
+                    + ": workload.metered.away.meters has " + meters + " nodes, and needs " + MoneyLock.CABAL));
         }
     }
 
-    private static void addChanges(String key, SessionProtocol protocol, SessionsSpec spec, List<String> idle) {
+    private static void addChanges(String key, SessionProtocol protocol, SessionsSpec spec, List<Warning> idle) {
         int other = spec.isMetered() ? 1 : 2;
         if (!spec.runsVersion(other)) {
             for (String file : protocol.changes().filesOfVersion(other)) {
-                idle.add(sentence(key + " of " + file, "only " + otherVersion(spec) + " runs that file"));
+                idle.add(unused(key + " of " + file, "only " + otherVersion(spec) + " runs that file"));
             }
         }
     }
 
-    private static void addFaulty(String key, SessionsSpec.Faulty faulty, SessionsSpec spec, List<String> idle) {
+    private static void addFaulty(String key, SessionsSpec.Faulty faulty, SessionsSpec spec, List<Warning> idle) {
         Behaviour behaviour = faulty.behaviour();
         String lack =
                 switch (behaviour.needs()) {
@@ -114,31 +116,31 @@ final class UnusedSessionKeys {
                     case WHOLE_PEERS -> spec.isOfWholePeers() ? "" : "full nodes (\"knowledge: gossip\")";
                 };
         if (!lack.isEmpty()) {
-            idle.add(sentence(key + ".behaviour " + ChoiceSchema.word(behaviour), "it needs " + lack));
+            idle.add(unused(key + ".behaviour " + ChoiceSchema.word(behaviour), "it needs " + lack));
         }
         if (faulty.protocol() != null) {
             addChanges(key + ".changes", faulty.protocol(), spec, idle);
         }
     }
 
-    private static void addKnowledge(SessionsSpec spec, List<String> idle) {
+    private static void addKnowledge(SessionsSpec spec, List<Warning> idle) {
         if (spec.isMetered() && spec.knowledge() == Knowledge.OWN) {
-            idle.add(sentence("knowledge own", "protocol v2 nodes always gossip"));
+            idle.add(unused("knowledge own", "protocol v2 nodes always gossip"));
         }
         if (spec.isMetered() && spec.runsVersion(1) && spec.metered().gossip() == NodeGossip.LIVE) {
-            idle.add(sentence("metered.gossip live", "a network that starts with protocol v1 uses legacy gossip"));
+            idle.add(unused("metered.gossip live", "a network that starts with protocol v1 uses legacy gossip"));
         }
         if (spec.eclipse() != null && !spec.isMetered() && spec.knowledge() != Knowledge.GOSSIP) {
-            idle.add(sentence("eclipse", "nodes have neighbours only with \"knowledge: gossip\""));
+            idle.add(unused("eclipse", "nodes have neighbours only with \"knowledge: gossip\""));
         }
     }
 
-    private static void addLostDisks(List<Fault> faults, List<String> idle) {
+    private static void addLostDisks(List<Fault> faults, List<Warning> idle) {
         for (int i = 0; i < faults.size(); i++) {
             if (faults.get(i).loseDurableState()) {
-                idle.add("no property is checked for the nodes of faults[" + i
+                idle.add(new Warning(WarningId.NOT_CHECKED, "no property is checked for the nodes of faults[" + i
                         + "] once they have lost their disks: such a node may contradict its earlier signatures, so it"
-                        + " does not count as honest");
+                        + " does not count as honest"));
             }
         }
     }
@@ -148,7 +150,6 @@ final class UnusedSessionKeys {
         return "protocol v" + other + " (\"version: " + other + "\")";
     }
 
-    private static String sentence(String key, String reason) {
-        return "workload." + key + " has no effect: " + reason;
+    private static Warning unused(String key, String reason) { return Warning.unused("workload." + key, reason);
     }
 }

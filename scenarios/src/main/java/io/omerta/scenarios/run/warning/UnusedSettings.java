@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.warning;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Swarm;
@@ -32,11 +34,16 @@ import java.util.concurrent.TimeUnit;
 public final class UnusedSettings {
     private UnusedSettings() {}
 
-    /** A warning for each, once for all variants that have it. */
+    /** The {@link #warnings} as lines for the console. */
     public static List<String> of(Scenario scenario) {
-        Map<String, List<String>> idle = new LinkedHashMap<>();
+        return warnings(scenario).stream().map(Warning::note).toList();
+    }
+
+    /** A warning for each, once for all variants that have it. */
+    public static List<Warning> warnings(Scenario scenario) {
+        Map<String, List<Warning>> idle = new LinkedHashMap<>();
         for (Variant variant : scenario.variants()) {
-            List<String> own = in(variant.scenario());
+            List<Warning> own = in(variant.scenario());
             own.addAll(UnusedVariantKeys.of(variant, scenario));
             idle.put(variant.name(), own);
         }
@@ -46,8 +53,8 @@ public final class UnusedSettings {
         return Warnings.once(idle, "variants");
     }
 
-    private static List<String> in(Scenario scenario) {
-        List<String> idle = new ArrayList<>(scenario.notes().warnings());
+    private static List<Warning> in(Scenario scenario) {
+        List<Warning> idle = new ArrayList<>(scenario.notes().identifiedWarnings());
         if (scenario.warmUpNanos() > 0) {
             addWarmUp(UnmeasuredMetric.model(scenario).model(), idle);
         }
@@ -60,7 +67,7 @@ public final class UnusedSettings {
                 addLocksWithoutStamp(payments, idle);
             }
         } else if (scenario.subject() instanceof Subject.Economy economy) {
-            idle.addAll(economy.study().idleSettings());
+            addUnused(economy.study().idleSettings(), idle);
         }
         if (scenario.swarm() != null) {
             addDrawn(scenario.swarm(), idle);
@@ -69,32 +76,33 @@ public final class UnusedSettings {
     }
 
     /** What holds of the scenario as it stands has been said; the rest is said of the first value that it holds of. */
-    private static void addDrawn(Swarm swarm, List<String> idle) {
-        List<String> said = new ArrayList<>(idle);
-        idle.addAll(swarm.idleSettings());
+    private static void addDrawn(Swarm swarm, List<Warning> idle) {
+        List<Warning> said = new ArrayList<>(idle);
+        addUnused(swarm.idleSettings(), idle);
         swarm.options("").forEach((drawn, option) -> {
-            for (String sentence : in(option)) {
-                if (!said.contains(sentence)) {
-                    said.add(sentence);
-                    idle.add("where swarm testing draws " + drawn + ", " + sentence);
+            for (Warning warning : in(option)) { if (!said.contains(warning)) { said.add(warning); idle.add(warning.prefixed("where swarm testing draws " + drawn + ", "));
                 }
             }
         });
     }
 
-    private static void addLateMoves(PaymentsSpec spec, List<String> idle) {
+    private static void addUnused(List<String> sentences, List<Warning> idle) {
+        sentences.forEach(sentence -> idle.add(new Warning(WarningId.UNUSED_SETTING, sentence)));
+    }
+
+    private static void addLateMoves(PaymentsSpec spec, List<Warning> idle) {
         long late = spec.attack().moves().stream()
                 .filter(move -> move.atSeconds() >= spec.auditSeconds())
                 .count();
         if (late > 0) {
-            idle.add(late + " of workload.attack.moves " + (late == 1 ? "comes" : "come")
+            idle.add(new Warning(WarningId.UNUSED_SETTING, late + " of workload.attack.moves " + (late == 1 ? "comes" : "come")
                     + " too late: the ledgers are audited after " + TimeUnit.SECONDS.toDays(spec.auditSeconds())
-                    + " d; raise workload.days");
+                    + " d; raise workload.days"));
         }
     }
 
     /** Who means a lock to be uncovered makes it so by more than a stamp. */
-    private static void addLocksWithoutStamp(PaymentsSpec spec, List<String> idle) {
+    private static void addLocksWithoutStamp(PaymentsSpec spec, List<Warning> idle) {
         Map<String, Long> most = new LinkedHashMap<>();
         spec.attack().accounts().forEach(account -> most.put(account.name(), account.moneyMicros()));
         List<AttackSpec.Lock> locks = spec.attack().moves().stream()
@@ -110,16 +118,16 @@ public final class UnusedSettings {
                 .map(AttackSpec.Lock::label)
                 .toList();
         if (!labels.isEmpty()) {
-            idle.add("the lock " + labels.get(0) + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more")
+            idle.add(new Warning(WarningId.CONFLICTING_SETTINGS, "the lock " + labels.get(0) + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more")
                     + " of workload.attack.moves cannot be confirmed in full: nothing is left for the deposit;"
-                    + " lock less than the account has, or set workload.stamp to 0 cr");
+                    + " lock less than the account has, or set workload.stamp to 0 cr"));
         }
     }
 
-    private static void addFaults(Scenario scenario, Subject.Mesh mesh, List<String> idle) {
+    private static void addFaults(Scenario scenario, Subject.Mesh mesh, List<Warning> idle) {
         if (mesh.workload() instanceof PaymentsSpec && !mesh.faults().isEmpty()) {
-            idle.add("faults have no effect: the payments workload does not use the network; see workload.news"
-                    + " and workload.dozing");
+            idle.add(new Warning(WarningId.UNUSED_SETTING, "faults have no effect: the payments workload does not use the network; see workload.news"
+                    + " and workload.dozing"));
         }
         for (int i = 0; i < mesh.faults().size(); i++) {
             Fault fault = mesh.faults().get(i);
@@ -143,15 +151,15 @@ public final class UnusedSettings {
     }
 
     /** Of a fraction that is rounded to no node, though one of 0 is meant so, and of a place where nobody is. */
-    static void addIfNobody(String key, NodeSelector selector, Scenario scenario, List<String> idle) {
+    static void addIfNobody(String key, NodeSelector selector, Scenario scenario, List<Warning> idle) {
         int nodes = scenario.mesh().network().nodes().count();
         if (selector instanceof NodeSelector.Fraction part && part.fraction() > 0 && part.of(nodes) == 0) {
-            idle.add(key + " has no node: its fraction of " + nodes
-                    + " is less than half a node; give {count: 1} or more nodes");
+            idle.add(new Warning(WarningId.NO_NODE_SELECTED, key + " has no node: its fraction of " + nodes
+                    + " is less than half a node; give {count: 1} or more nodes"));
         } else if ((selector instanceof NodeSelector.InRegion || selector instanceof NodeSelector.WithAccess)
                 && count(selector, scenario) == 0) {
-            idle.add(key + " has no node in the first replication: none of the " + nodes
-                    + " has that region or connection");
+            idle.add(new Warning(WarningId.NO_NODE_SELECTED, key + " has no node in the first replication: none of the " + nodes
+                    + " has that region or connection"));
         }
     }
 
@@ -164,11 +172,11 @@ public final class UnusedSettings {
                 .cardinality();
     }
 
-    private static void addWarmUp(ReplicationModel model, List<String> idle) {
+    private static void addWarmUp(ReplicationModel model, List<Warning> idle) {
         if (model instanceof MeshModel mesh && !heedsWarmUp(mesh.workload())) {
-            idle.add("warm_up applies only to network metrics: this workload measures from the start");
+            idle.add(new Warning(WarningId.UNUSED_SETTING, "warm_up applies only to network metrics: this workload measures from the start"));
         } else if (!heedsWarmUp(model)) {
-            idle.add("warm_up has no effect: this study measures from the start");
+            idle.add(new Warning(WarningId.UNUSED_SETTING, "warm_up has no effect: this study measures from the start"));
         }
     }
 

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.warning;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.MeshNetwork;
 import io.omerta.sim.kernel.VirtualTime;
@@ -19,7 +21,7 @@ final class UnusedTraceHosts {
     private UnusedTraceHosts() {}
 
     /** @param number of the fault in the scenario; nodes are those of the first replication */
-    static void add(int number, RecordedChurn declared, Scenario scenario, List<String> idle) {
+    static void add(int number, RecordedChurn declared, Scenario scenario, List<Warning> idle) {
         RandomStreams streams = new RandomStreams(scenario.seed());
         NodePopulation population = MeshNetwork.population(scenario.mesh().network(), streams);
         RecordedChurn churn = declared.on(population);
@@ -43,14 +45,14 @@ final class UnusedTraceHosts {
                 .mapToObj(host -> hosts.get(host).host())
                 .toList();
         if (!leftOut.isEmpty()) {
-            idle.add(trace + "has hosts that no node follows: " + FileNotes.list(leftOut));
+            idle.add(new Warning(WarningId.CHURN_TRACE, trace + "has hosts that no node follows: " + FileNotes.list(leftOut)));
         }
         if (!steady.isEmpty()) {
-            idle.add(trace + "has no host for these nodes, which stay up: " + FileNotes.list(steady));
+            idle.add(new Warning(WarningId.CHURN_TRACE, trace + "has no host for these nodes, which stay up: " + FileNotes.list(steady)));
         }
         if (nodes.length - steady.size() > followed.cardinality()) {
-            idle.add(trace + "is reused: " + (nodes.length - steady.size()) + " nodes follow "
-                    + FileNotes.count(followed.cardinality(), "host") + ", so some leave at the same instant");
+            idle.add(new Warning(WarningId.CHURN_TRACE, trace + "is reused: " + (nodes.length - steady.size()) + " nodes follow "
+                    + FileNotes.count(followed.cardinality(), "host") + ", so some leave at the same instant"));
         }
         long end = churn.hosts().stream()
                 .flatMap(List::stream)
@@ -59,8 +61,8 @@ final class UnusedTraceHosts {
                 .orElse(0);
         Long duration = scenario.durationNanos();
         if (duration != null && end < Math.min(churn.duration(), duration - churn.at())) {
-            idle.add(trace + "ends after " + VirtualTime.format(end)
-                    + ", and all its nodes are down from then on; shorten the fault or the run, or check unit");
+            idle.add(new Warning(WarningId.CHURN_TRACE, trace + "ends after " + VirtualTime.format(end)
+                    + ", and all its nodes are down from then on; shorten the fault or the run, or check unit"));
         }
     }
 }

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.warning;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.DottedKeys;
 import io.omerta.scenarios.model.Scenario;
@@ -12,11 +14,11 @@ import java.util.stream.IntStream;
 final class UnusedVariantKeys {
     private UnusedVariantKeys() {}
 
-    /** A sentence for each. */
-    static List<String> of(Variant variant, Scenario whole) {
-        List<String> idle = new ArrayList<>();
+    /** A warning for each. */
+    static List<Warning> of(Variant variant, Scenario whole) {
+        List<Warning> idle = new ArrayList<>();
         if (changes(variant, "compare")) {
-            idle.add("compare has no effect where a variant sets it: it applies to all variants together");
+            idle.add(new Warning(WarningId.UNUSED_SETTING, "compare has no effect where a variant sets it: it applies to all variants together"));
         }
         for (String list : List.of("expect", "figures")) {
             if (changes(variant, list)) {
@@ -30,7 +32,7 @@ final class UnusedVariantKeys {
         return variant.changes().keySet().stream().anyMatch(key -> DottedKeys.isWithin(key, root));
     }
 
-    private static void addUnjudged(String list, Variant variant, Scenario whole, List<String> idle) {
+    private static void addUnjudged(String list, Variant variant, Scenario whole, List<Warning> idle) {
         ScenarioDraft common = ScenarioDraft.of(whole);
         List<String> judged = IntStream.range(0, common.length(list))
                 .mapToObj(i -> String.valueOf(common.yaml(list + "[" + i + "]")))
@@ -41,9 +43,9 @@ final class UnusedVariantKeys {
             String about = own.value(place + ".variant");
             boolean isOfOthers = own.has(place + ".less") || about != null && !about.equals(variant.name());
             if (isOfOthers && !judged.contains(own.yaml(place))) {
-                idle.add(place
+                idle.add(new Warning(WarningId.NOT_CHECKED, place
                         + " is not checked: it is set by one variant and refers to another; move it to the scenario's "
-                        + list);
+                        + list));
             }
         }
     }

@@ -1,12 +1,15 @@
 package io.omerta.scenarios.run.warning;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
+import java.util.stream.Stream;
 import io.omerta.sim.record.RunResult;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 
-/** The notes of a result that say what its verdicts do not cover. Summaries print them, and sweeps and suites pass them on. */
+/** Passes on the warnings of variants, points and the scenarios of a suite, and says where each holds. */
 public final class Warnings {
     /** More places are counted, not named. */
     private static final int NAMES_MAX = 3;
@@ -16,51 +19,50 @@ public final class Warnings {
 
     private Warnings() {}
 
-    /** The note that warns of something. */
+    /** A line that warns and has no id, for commands other than run, sweep and suite. */
     public static String note(String sentence) {
         return RunResult.WARNING + sentence;
     }
 
+    /** Other notes, followed by those of warnings. */
+    public static List<String> notes(List<String> others, List<Warning> warnings) {
+        return Stream.concat(others.stream(), warnings.stream().map(Warning::note)).toList();
+    }
+
     /** Those of a result that is one of several, each with the name of its scenario. */
-    public static List<String> named(RunResult result) {
-        return sentences(result).stream()
-                .map(sentence -> note(result.scenario() + ": " + sentence))
+    public static List<Warning> named(RunResult result) {
+        return result.identifiedWarnings().stream()
+                .map(warning -> warning.prefixed(result.scenario() + ": "))
                 .toList();
     }
 
     /** @param points results of a sweep, by the names of their points */
-    public static List<String> ofPoints(Map<String, RunResult> points) {
-        Map<String, List<String>> sentences = new LinkedHashMap<>();
-        points.forEach((name, result) -> sentences.put(name, sentences(result)));
-        List<String> all = once(sentences, "points");
-        List<String> said = new ArrayList<>(all.subList(0, Math.min(all.size(), OF_POINTS_MAX)));
+    public static List<Warning> ofPoints(Map<String, RunResult> points) {
+        Map<String, List<Warning>> byPoint = new LinkedHashMap<>();
+        points.forEach((name, result) -> byPoint.put(name, result.identifiedWarnings()));
+        List<Warning> all = once(byPoint, "points");
+        List<Warning> said = new ArrayList<>(all.subList(0, Math.min(all.size(), OF_POINTS_MAX)));
         if (said.size() < all.size()) {
-            said.add(note(all.size() - said.size() + " more; the reports of the points have them all"));
+            said.add(new Warning(WarningId.MORE_WARNINGS, all.size() - said.size() + " more; the reports of the points have them all"));
         }
         return said;
     }
 
     /**
-     * One note for each sentence, which says where it holds unless that is everywhere.
+     * Each warning once, with where it holds unless that is everywhere.
      *
-     * @param sentences by the name of a place
+     * @param byPlace by the name of a place
      * @param places what they are, in the plural
      */
-    public static List<String> once(Map<String, List<String>> sentences, String places) {
-        Map<String, List<String>> where = new LinkedHashMap<>();
-        sentences.forEach((name, own) -> own.forEach(sentence ->
-                where.computeIfAbsent(sentence, any -> new ArrayList<>()).add(name)));
-        List<String> notes = new ArrayList<>();
-        where.forEach((sentence, names) -> {
+    public static List<Warning> once(Map<String, List<Warning>> byPlace, String places) {
+        Map<Warning, List<String>> where = new LinkedHashMap<>();
+        byPlace.forEach((name, own) -> own.forEach(warning ->
+                where.computeIfAbsent(warning, any -> new ArrayList<>()).add(name)));
+        List<Warning> warnings = new ArrayList<>();
+        where.forEach((warning, names) -> {
             String among = names.size() > NAMES_MAX ? names.size() + " " + places : String.join(", ", names);
-            notes.add(note(names.size() == sentences.size() ? sentence : "in " + among + ", " + sentence));
+            warnings.add(names.size() == byPlace.size() ? warning : warning.prefixed("in " + among + ", "));
         });
-        return notes;
-    }
-
-    private static List<String> sentences(RunResult result) {
-        return result.warnings().stream()
-                .map(note -> note.substring(RunResult.WARNING.length()))
-                .toList();
+        return warnings;
     }
 }

@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.Runs;
@@ -244,8 +246,8 @@ class UnusedSettingsTest {
     void aSweepSaysOnceWhatItsPointsWarnOf() {
         RunResult idle = run(1, "workload.metered.dealt=1 cr");
         String warning = "workload.metered.dealt has no effect: only protocol v2 (\"version: 2\") has it";
-        assertEquals(List.of("Warning: " + warning), Warnings.ofPoints(Map.of("a", idle, "b", idle)));
-        assertEquals(List.of("Warning: in a, " + warning), Warnings.ofPoints(Map.of("a", idle, "b", run(1))));
-        assertEquals(List.of("Warning: idle: " + warning), Warnings.named(idle));
+        assertEquals(List.of(new Warning(WarningId.UNUSED_SETTING, warning)), Warnings.ofPoints(Map.of("a", idle, "b", idle)));
+        assertEquals(List.of(new Warning(WarningId.UNUSED_SETTING, "in a, " + warning)), Warnings.ofPoints(Map.of("a", idle, "b", run(1))));
+        assertEquals(List.of(new Warning(WarningId.UNUSED_SETTING, "idle: " + warning)), Warnings.named(idle));
     }
 }

@@ -1,5 +1,6 @@
 package io.omerta.sim.economics.nodes;
 
+import io.omerta.sim.record.WarningId;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.sim.economics.study.StepLoop;
@@ -326,7 +327,7 @@ final class NodeEconomy implements ReplicationModel {
                 && study.groups().stream()
                         .allMatch(
                                 group -> group.sells() == null || group.sells().machines() < sizeMax)) {
-            notices.add(Notice.warning("buys.size", "some VMs fit no seller; lower buys.size or raise sells.machines"));
+            notices.add(Notice.warning(WarningId.MARKET_SHORTAGE, "buys.size", "some VMs fit no seller; lower buys.size or raise sells.machines"));
         }
         return notices;
     }

@@ -1,5 +1,6 @@
 package io.omerta.sim.economics.nodes.supply;
 
+import io.omerta.sim.record.WarningId;
 import io.omerta.protocol.supply.Admitted;
 import io.omerta.protocol.supply.Grant;
 import io.omerta.sim.economics.nodes.api.Account;
@@ -89,8 +90,7 @@ final class Grants implements Supply {
                         && owed.stream()
                                 .anyMatch(entry ->
                                         entry.member.isAdmitted() && grant.owedMicros(entry.receivedMicros) > 0)
-                ? List.of(Notice.warning(
-                        "economy.supply.reserve",
+                ? List.of(Notice.warning(WarningId.MARKET_SHORTAGE, "economy.supply.reserve",
                         "the reserve ran out before every admitted member had its grant; raise economy.supply.reserve"))
                 : List.of();
     }

@@ -1,5 +1,7 @@
 package io.omerta.sim.network.measured;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.sim.schema.Reading;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -14,15 +16,20 @@ public final class FileNotes {
     private static final int LONGEST_QUOTE = 60;
 
     private final List<String> facts = new ArrayList<>();
-    private final List<String> warnings = new ArrayList<>();
+    private final List<Warning> warnings = new ArrayList<>();
 
     /** Adds a clause to the file's line in "What was run". */
     public void say(String clause) {
         facts.add(clause);
     }
 
+    /** Warns of something in the file that was dropped, guessed or not used. */
     public void warn(String sentence) {
-        warnings.add(sentence);
+        warn(new Warning(WarningId.DATA_FILE, sentence));
+    }
+
+    public void warn(Warning warning) {
+        warnings.add(warning);
     }
 
     /** Adds what another step of the reading has noted. */
@@ -50,7 +57,7 @@ public final class FileNotes {
     public void report(String label, String path, Reading reading) {
         String name = path.substring(path.lastIndexOf('/') + 1);
         reading.notes().describe(label, name + ": " + String.join("; ", facts));
-        warnings.forEach(sentence -> reading.notes().warn(name + ": " + sentence));
+        warnings.forEach(warning -> reading.notes().warn(warning.prefixed(name + ": ")));
     }
 
     /** Text from a file, in quotes, on one line and shortened. */

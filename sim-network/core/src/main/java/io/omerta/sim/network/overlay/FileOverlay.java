@@ -1,5 +1,7 @@
 package io.omerta.sim.network.overlay;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.Heading;
@@ -124,8 +126,8 @@ final class FileOverlay implements OverlayRule {
             }
             int components = ExplicitGraph.build(links, nodes).components();
             if (components > 1) {
-                notes.warn("the overlay is disconnected: its " + FileNotes.count(nodes, "node") + " form " + components
-                        + " components");
+                notes.warn(new Warning(WarningId.DISCONNECTED_OVERLAY, "the overlay is disconnected: its " + FileNotes.count(nodes, "node") + " form " + components
+                        + " components"));
             }
             notes.report("Links", fields.get(PATH), fields.reading());
             return links;

@@ -1,5 +1,7 @@
 package io.omerta.sim.network.topology;
 
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.record.Warning;
 import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.TableOptions;
 import io.omerta.sim.schema.ChoiceSchema;
@@ -55,7 +57,7 @@ public enum GraphFormat {
         notes.say(format.title);
         if (format != EDGES
                 && (options.decimal() != null || Stream.of("from", "to").anyMatch(options.columns()::containsKey))) {
-            notes.warn("the keys decimal, columns.from and columns.to have no effect on " + format.title);
+            notes.warn(new Warning(WarningId.UNUSED_SETTING, "the keys decimal, columns.from and columns.to have no effect on " + format.title));
         }
         GraphBuilder graph = new GraphBuilder(notes, mostVertices);
         switch (format) {

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.mining;
 
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.network.DropReason;
 import io.omerta.sim.network.MessageHandler;
 import io.omerta.sim.network.Network;
@@ -184,8 +185,7 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
         Traffic blocks = network.traffic().get(block);
         if (network.transport() == null && blocks.dropped(DropReason.LOSS) > 0) {
             notices.add(
-                    Notice.warning(
-                            "network.transport",
+                    Notice.warning(WarningId.MESSAGES_LOST, "network.transport",
                             "blocks were lost and never sent again, which can raise mining.stale; set network.transport: reliable to retransmit them, or network.loss: off"));
         }
         if (!Double.isNaN(spec.gamma()) && Arrays.stream(selfish).allMatch(Objects::isNull)) {
