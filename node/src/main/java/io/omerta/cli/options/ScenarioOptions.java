@@ -1,7 +1,5 @@
 package io.omerta.cli.options;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.LostChanges;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.SuiteLoader;
@@ -10,7 +8,8 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.RunCommandLine;
-import io.omerta.scenarios.run.warning.Warnings;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -109,9 +108,11 @@ public final class ScenarioOptions {
     }
 
     /** Those that were printed when the scenario was loaded. */
-public List<Warning> warnings() { return List.copyOf(warnings); }
+    public List<Warning> warnings() {
+        return List.copyOf(warnings);
+    }
 
-private ScenarioFolder folder() {
+    private ScenarioFolder folder() {
         if (folder == null) {
             folder = ScenarioFolder.around(file);
         }
@@ -129,8 +130,8 @@ private ScenarioFolder folder() {
     private void warn(List<String> sentences) {
         for (String sentence : sentences) {
             Warning warning = new Warning(WarningId.OVERRIDDEN_CHANGE, sentence);
-warnings.add(warning);
-Objects.requireNonNull(command).commandLine().getErr().println(warning.note());
+            warnings.add(warning);
+            Objects.requireNonNull(command).commandLine().getErr().println(warning.note());
         }
     }
 

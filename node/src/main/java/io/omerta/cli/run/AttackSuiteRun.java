@@ -176,15 +176,16 @@ final class AttackSuiteRun {
         BaselineComparison comparison = before == null
                 ? BaselineComparison.none()
                 : BaselineComparison.of(String.valueOf(baseline), before, results);
-        RunResult result = series.runOptions().withWarnings(AttackSuite.of(
-                suite,
-                attacks,
-                retired,
-                totals,
-                comparison,
-                directory.draft(),
-                series.arguments(),
-                RunCommandLine.ofAttacks(folder.toString(), only, series.overrides(), baseline)));
+        RunResult result = series.runOptions()
+                .withWarnings(AttackSuite.of(
+                        suite,
+                        attacks,
+                        retired,
+                        totals,
+                        comparison,
+                        directory.draft(),
+                        series.arguments(),
+                        RunCommandLine.ofAttacks(folder.toString(), only, series.overrides(), baseline)));
         byte[] record =
                 new AttackRecord(result.manifest().commit(), results).text().getBytes(StandardCharsets.UTF_8);
         List<RunFiles> files = new ArrayList<>();

@@ -1,8 +1,5 @@
 package io.omerta.cli.run;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
-import io.omerta.sim.record.RunResult;
 import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
@@ -23,6 +20,9 @@ import io.omerta.scenarios.run.execute.EarlyRefusal;
 import io.omerta.scenarios.run.folder.EventExport;
 import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.shard.StudyPlan;
+import io.omerta.sim.record.RunResult;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
 import java.util.List;
@@ -77,7 +77,7 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
     @Override
     public Integer call() throws Exception {
         Scenario scenario = scenarioOptions.load();
-runOptions.warnings().begin(scenarioOptions.warnings());
+        runOptions.warnings().begin(scenarioOptions.warnings());
         if (showConfig) {
             terminal.out().stream().print(scenario.resolvedYaml());
             return CliExit.HELD.code();
@@ -120,15 +120,17 @@ runOptions.warnings().begin(scenarioOptions.warnings());
                 return RunOptions.nothing(terminal);
             }
             for (String file : directory.changedInputs()) {
- Warning warning = new Warning(WarningId.INPUT_CHANGED, file + " changed during the run; the run used its earlier content");
- terminal.err().println("warning: " + warning.message());
- runOptions.warnings().add(warning);
-}
-RunResult result = runOptions.withWarnings(outcome.result());
+                Warning warning = new Warning(
+                        WarningId.INPUT_CHANGED, file + " changed during the run; the run used its earlier content");
+                terminal.err().println("warning: " + warning.message());
+                runOptions.warnings().add(warning);
+            }
+            RunResult result = runOptions.withWarnings(outcome.result());
             Path finished;
             try (ResultWriting writing =
                     new ResultWriting(terminal.err()::println, outcome.traces().size())) {
-                finished = directory.finish(outcome.with(result),
+                finished = directory.finish(
+                        outcome.with(result),
                         scenarioOptions.file().toString(),
                         export == null
                                 ? List.of()

@@ -1,7 +1,5 @@
 package io.omerta.cli.run;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.ProgramIdentity;
 import io.omerta.cli.terminal.CliExit;
@@ -16,8 +14,9 @@ import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.execute.EarlyRefusal;
 import io.omerta.scenarios.run.execute.RunSeries.Totals;
 import io.omerta.scenarios.run.folder.RunDirectory;
-import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.scenarios.suite.SuiteReport.Member;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -59,9 +58,10 @@ record ScenarioSeries(
                     .map(Variant::name)
                     .toList();
             if (!own.isEmpty()) {
-                Warning warning = new Warning(WarningId.OVERRIDDEN_CHANGE, scenario.name() + ": " + LostChanges.ofVariants(key, own));
-terminal.err().println(warning.note());
-runOptions.warnings().add(warning);
+                Warning warning = new Warning(
+                        WarningId.OVERRIDDEN_CHANGE, scenario.name() + ": " + LostChanges.ofVariants(key, own));
+                terminal.err().println(warning.note());
+                runOptions.warnings().add(warning);
             }
         }
     }

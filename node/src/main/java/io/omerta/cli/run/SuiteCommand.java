@@ -94,7 +94,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
     @Override
     public Integer call() throws IOException {
         runOptions.warnings().begin(List.of());
-ScenarioSeries series = new ScenarioSeries(
+        ScenarioSeries series = new ScenarioSeries(
                 terminal,
                 runOptions,
                 studyOptions,
@@ -174,7 +174,7 @@ ScenarioSeries series = new ScenarioSeries(
                     ended.totals(),
                     series.arguments(),
                     RunCommandLine.ofSuite(path.toString(), overrides())));
-Path finished =
+            Path finished =
                     directory.finish(result, ScenarioSeries.data(members).files());
             return runOptions.finish(terminal, result, finished);
         } finally {

@@ -67,7 +67,7 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
     public Integer call() throws IOException {
         Scenario scenario = scenarioOptions.loadWithSweep(studyOptions.isShared());
         runOptions.warnings().begin(scenarioOptions.warnings());
-Sweep sweep = scenario.sweep();
+        Sweep sweep = scenario.sweep();
         if (sweep == null) {
             throw new InvalidInputException(scenarioOptions.file()
                     + ": the scenario has no sweep; add one, see: omerta explain sweep; or run it with: omerta run");
@@ -111,8 +111,8 @@ Sweep sweep = scenario.sweep();
             if (points.isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
-            RunResult result =
-                    runOptions.withWarnings(SweepReport.of(scenario, sweep, points, manifest(scenario, List.copyOf(points.values()), totals)));
+            RunResult result = runOptions.withWarnings(
+                    SweepReport.of(scenario, sweep, points, manifest(scenario, List.copyOf(points.values()), totals)));
             Path finished = directory.finish(
                     result, SweepReport.data(scenario, sweep, points).files());
             return runOptions.finish(terminal, result, finished);
@@ -146,7 +146,8 @@ Sweep sweep = scenario.sweep();
             run = DesignRun.of(scenario, sweep, sensitivity, found, startedMillis, context);
         }
         RunResult result = runOptions.withWarnings(run.result());
-return runOptions.finish(terminal, result, directory.finish(result, run.data().files()));
+        return runOptions.finish(
+                terminal, result, directory.finish(result, run.data().files()));
     }
 
     /** Runs what is missing of a design in one piece. */

@@ -1,11 +1,11 @@
 package io.omerta.cli.terminal;
 
-import io.omerta.sim.record.Warning;
-import java.util.function.Consumer;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.warning.Warnings;
+import io.omerta.sim.record.Warning;
 import java.util.Locale;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.UnaryOperator;
 
@@ -15,7 +15,7 @@ public final class ShownProgress implements RunContext.RunProgress {
     private final ProgressLine line;
     private final UnaryOperator<String> told;
     private final int leastTotal;
- private final Consumer<Warning> warned;
+    private final Consumer<Warning> warned;
 
     /**
      * @param told makes what is shown of what is told
@@ -72,9 +72,11 @@ public final class ShownProgress implements RunContext.RunProgress {
     }
 
     @Override
-public void warned(Warning warning) { warned.accept(warning); }
+    public void warned(Warning warning) {
+        warned.accept(warning);
+    }
 
-private String text(String variant, int completed, int total, long events) {
+    private String text(String variant, int completed, int total, long events) {
         double seconds = Math.max(1e-3, (System.nanoTime() - startNanos) / 1e9);
         double left = completed == 0 ? 0 : seconds / completed * (total - completed);
         String rest = left < 1 ? "" : ", about " + duration(left) + " left";

@@ -38,8 +38,9 @@ public final class JUnitXml {
         property(xml, "seed", Long.toString(result.manifest().seed()));
         property(xml, "trace_sha256", result.manifest().traceSha256());
         property(xml, "replay", result.manifest().replayCommand());
-        result.identifiedWarnings().forEach(warning -> property(xml, "warning." + warning.id().text(), warning.message()));
-xml.append("  </properties>\n");
+        result.identifiedWarnings()
+                .forEach(warning -> property(xml, "warning." + warning.id().text(), warning.message()));
+        xml.append("  </properties>\n");
         verdicts.forEach(verdict -> testCase(xml, result.scenario(), verdict));
         return xml.append("</testsuite>\n").toString();
     }

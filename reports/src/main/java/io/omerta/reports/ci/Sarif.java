@@ -1,8 +1,5 @@
 package io.omerta.reports.ci;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
-import java.util.List;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +7,9 @@ import io.omerta.reports.data.JsonFormat;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Verdict;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
+import java.util.List;
 import java.util.Map;
 
 /**

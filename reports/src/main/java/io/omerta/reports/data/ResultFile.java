@@ -60,8 +60,10 @@ public final class ResultFile {
                                         MetricKind.ofUnit(fields.path("unit").asText())));
             }
         });
-        if (!result.has(WARNINGS)) { result.putArray(WARNINGS); }
-if (!result.has(HIGHLIGHTS)) {
+        if (!result.has(WARNINGS)) {
+            result.putArray(WARNINGS);
+        }
+        if (!result.has(HIGHLIGHTS)) {
             result.set(HIGHLIGHTS, JsonFormat.strictMapper().valueToTree(Highlights.NONE));
         } else if (result.get(HIGHLIGHTS) instanceof ObjectNode highlights && !highlights.has(ANSWER)) {
             highlights.put(ANSWER, Highlights.NONE.answer());

@@ -1,11 +1,11 @@
 package io.omerta.reports.data;
 
-import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Verdict;
+import io.omerta.sim.record.Warning;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -30,7 +30,8 @@ public final class SummaryJson {
             String commit,
             boolean dirty,
             String replayCommand,
-            List<Verdict> verdicts, List<Warning> warnings,
+            List<Verdict> verdicts,
+            List<Warning> warnings,
             List<MetricSummary> metrics) {}
 
     private record MetricSummary(
@@ -60,7 +61,8 @@ public final class SummaryJson {
                 manifest.commit(),
                 manifest.dirty(),
                 manifest.replayCommand(),
-                result.verdicts(), result.identifiedWarnings(),
+                result.verdicts(),
+                result.identifiedWarnings(),
                 result.metrics().stream().map(SummaryJson::summary).toList()));
     }
 

@@ -1,7 +1,5 @@
 package io.omerta.scenarios.load;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.NetworkModel.Counted;
 import io.omerta.scenarios.model.NetworkModel.Listed;
 import io.omerta.scenarios.model.NetworkModel.Named;
@@ -13,6 +11,8 @@ import io.omerta.sim.network.measured.MeasuredNetwork;
 import io.omerta.sim.network.overlay.OverlayRule;
 import io.omerta.sim.network.region.NetworkPreset;
 import io.omerta.sim.network.region.NodePlacement;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.Reading;
 import io.omerta.sim.schema.text.NearestMatch;
 import io.omerta.sim.schema.text.Span;
@@ -115,8 +115,10 @@ final class NetworkNodes {
                 .toList();
         if (!shared.isEmpty()) {
             reading.notes()
-                    .warn(new Warning(WarningId.ASSUMED_DELAY, "nothing gives the delay between nodes at the same host (" + FileNotes.list(shared)
-                            + "), so that to the nearest other host is used; set network.preset.local_delay"));
+                    .warn(new Warning(
+                            WarningId.ASSUMED_DELAY,
+                            "nothing gives the delay between nodes at the same host (" + FileNotes.list(shared)
+                                    + "), so that to the nearest other host is used; set network.preset.local_delay"));
         }
     }
 }

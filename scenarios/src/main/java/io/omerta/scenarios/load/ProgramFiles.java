@@ -1,13 +1,13 @@
 package io.omerta.scenarios.load;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.plugin.PluginFolder;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.Scenario.InputFile;
 import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.program.Launch;
 import io.omerta.sim.network.measured.FileNotes;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.Fields;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
@@ -81,7 +81,9 @@ final class ProgramFiles {
             fields.reading()
                     .notes()
                     .warn(
-                            new Warning(WarningId.UNRECORDED_PROGRAM, "no file of the program is recorded, so a replay runs its code as it is then; list the sources in workload.files"));
+                            new Warning(
+                                    WarningId.UNRECORDED_PROGRAM,
+                                    "no file of the program is recorded, so a replay runs its code as it is then; list the sources in workload.files"));
         }
     }
 

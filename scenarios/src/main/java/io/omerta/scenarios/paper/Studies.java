@@ -145,7 +145,9 @@ public final class Studies {
                 result.metrics(),
                 result.tables(),
                 List.of(),
-                result.notes(), result.highlights(), result.identifiedWarnings());
+                result.notes(),
+                result.highlights(),
+                result.identifiedWarnings());
     }
 
     private RunResult run(Scenario scenario, RunCommandLine command, UnaryOperator<RunResult> kept) {

@@ -1,8 +1,8 @@
 package io.omerta.scenarios.program;
 
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.MetricKind;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.EmpiricalDistribution;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.CurvePanel;
@@ -107,7 +107,9 @@ final class Samples {
     Stream<Notice> notice() {
         return count <= ROWS_MAX
                 ? Stream.empty()
-                : Stream.of(Notice.warning(WarningId.TABLE_TRUNCATED, metric(),
+                : Stream.of(Notice.warning(
+                        WarningId.TABLE_TRUNCATED,
+                        metric(),
                         "samples-" + name
                                 + ".csv.gz has only the first 100,000 samples of a replication; the metrics use all"));
     }

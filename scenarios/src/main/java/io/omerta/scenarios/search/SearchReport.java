@@ -64,7 +64,8 @@ public final class SearchReport {
                 new Highlights(
                         answer(spec.objectives().get(0), found, again),
                         List.of(PROGRESS),
-                        shown.highlights().stretches()), shown.identifiedWarnings());
+                        shown.highlights().stretches()),
+                shown.identifiedWarnings());
     }
 
     /** What the first objective came to, and by which changes. */

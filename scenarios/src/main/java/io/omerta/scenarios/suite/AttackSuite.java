@@ -1,6 +1,5 @@
 package io.omerta.scenarios.suite;
 
-import io.omerta.sim.record.Warning;
 import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.load.AttackFolder;
 import io.omerta.scenarios.model.Suite;
@@ -16,6 +15,7 @@ import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
+import io.omerta.sim.record.Warning;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -82,8 +82,10 @@ public final class AttackSuite {
         }
         List<Chart> charts = new ArrayList<>(defences.charts());
         charts.addAll(AttackMeasures.charts(results));
-        List<Warning> warnings = members.stream().flatMap(member -> Warnings.named(member.result()).stream()).toList();
-return new RunResult(
+        List<Warning> warnings = members.stream()
+                .flatMap(member -> Warnings.named(member.result()).stream())
+                .toList();
+        return new RunResult(
                 suite.name(),
                 suite.title(),
                 introduction(claims(members)),
@@ -95,7 +97,8 @@ return new RunResult(
                 tables,
                 charts,
                 Warnings.notes(List.of(), warnings),
-                new Highlights(answer(results), List.of("defences", TABLE), List.of()), warnings);
+                new Highlights(answer(results), List.of("defences", TABLE), List.of()),
+                warnings);
     }
 
     /** What the runs of all attacks came by, in a line; "" if nothing is known. */

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.suite;
 
-import io.omerta.sim.record.Warning;
 import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.RunOutcome;
@@ -17,6 +16,7 @@ import io.omerta.sim.record.RunResult.Completion;
 import io.omerta.sim.record.RunResult.ReplicationTrace;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
+import io.omerta.sim.record.Warning;
 import io.omerta.sim.study.Coverage;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -72,7 +72,7 @@ public final class SuiteReport {
                 && members.stream().allMatch(member -> member.result().completion() == Completion.COMPLETE);
         List<Verdict> verdicts = new ArrayList<>();
         List<String> notes = new ArrayList<>();
-List<Warning> warnings = new ArrayList<>();
+        List<Warning> warnings = new ArrayList<>();
         for (Member member : members) {
             member.result()
                     .verdicts()
@@ -80,7 +80,10 @@ List<Warning> warnings = new ArrayList<>();
             member.idleAttacker()
                     .ifPresent(verdict -> verdicts.add(named(member.result().scenario(), verdict)));
             notes.add(member.result().scenario() + ": full report in " + member.directory());
-            for (Warning warning : Warnings.named(member.result())) { notes.add(warning.note()); warnings.add(warning); }
+            for (Warning warning : Warnings.named(member.result())) {
+                notes.add(warning.note());
+                warnings.add(warning);
+            }
         }
         List<Table> tables = new ArrayList<>(List.of(scenarios(members)));
         List<List<String>> figures =
@@ -107,7 +110,8 @@ List<Warning> warnings = new ArrayList<>();
                 tables,
                 List.of(),
                 notes,
-                new Highlights(answer(members, figures), List.of(SCENARIOS_TABLE), List.of()), warnings);
+                new Highlights(answer(members, figures), List.of(SCENARIOS_TABLE), List.of()),
+                warnings);
     }
 
     /** How many published figures came out as expected, or, if there are none, how many scenarios held. */

@@ -1,9 +1,8 @@
 package io.omerta.scenarios.sweep;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.reports.text.NumberText;
-import io.omerta.scenarios.run.warning.Warnings;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.ChanceShare;
 import java.util.Arrays;
 import java.util.List;
@@ -17,7 +16,8 @@ final class DesignChance {
     /** @param runs all replications of all points, in the order of their points */
     static List<Warning> warnings(List<String> metrics, List<PointRun> runs, int replications) {
         if (replications == 1) {
-            return List.of(new Warning(WarningId.SAMPLING_NOISE, 
+            return List.of(new Warning(
+                    WarningId.SAMPLING_NOISE,
                     "sampling noise is attributed to the factors, and one replication cannot estimate it; use"
                             + " --replications 2 or more"));
         }
@@ -46,11 +46,14 @@ final class DesignChance {
             return List.of();
         }
         if (chance.share() == 1) {
-            return List.of(new Warning(WarningId.SAMPLING_NOISE, "all the variance of " + metric
-                    + " may be sampling noise, which is attributed to the factors; run more replications"));
+            return List.of(new Warning(
+                    WarningId.SAMPLING_NOISE,
+                    "all the variance of " + metric
+                            + " may be sampling noise, which is attributed to the factors; run more replications"));
         }
-        return List.of(
-                new Warning(WarningId.SAMPLING_NOISE, "about " + NumberText.fixed(100 * chance.share(), 0) + " % of the variance of " + metric
+        return List.of(new Warning(
+                WarningId.SAMPLING_NOISE,
+                "about " + NumberText.fixed(100 * chance.share(), 0) + " % of the variance of " + metric
                         + " is sampling noise, which is attributed to the factors; about "
                         + NumberText.significant(chance.replicationsFor(HARMLESS), 2)
                         + " replications reduce it to " + NumberText.percentWritten(HARMLESS)));

@@ -1,8 +1,5 @@
 package io.omerta.scenarios.sweep;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
-import io.omerta.sim.record.Highlights;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sensitivity;
@@ -14,12 +11,15 @@ import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
+import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.MorrisScreening;
 import io.omerta.sim.stats.SobolIndices;
 import io.omerta.sim.study.ReplicationFindings.Check;
@@ -57,7 +57,7 @@ final class SensitivityReport {
             sweep.metrics().forEach(this::add);
         }
         List<Warning> warnings = warnings(complete);
-return new RunResult(
+        return new RunResult(
                 scenario.name() + "-sweep",
                 scenario.title(),
                 scenario.description(),
@@ -68,13 +68,17 @@ return new RunResult(
                 List.of(),
                 tables,
                 charts,
-                Warnings.notes(scenario.report().notes(), warnings), Highlights.NONE, warnings);
+                Warnings.notes(scenario.report().notes(), warnings),
+                Highlights.NONE,
+                warnings);
     }
 
-    private List<Warning> warnings(boolean complete) { List<Warning> warnings = new ArrayList<>();
+    private List<Warning> warnings(boolean complete) {
+        List<Warning> warnings = new ArrayList<>();
         // Every point sets every key, but maybe to its default. After as many points as there are keys, each has moved.
         IntStream.of(0, sensitivity.factors().size())
-                .mapToObj(point -> UnusedSettings.warnings(sweep.points().get(point).scenario()))
+                .mapToObj(point ->
+                        UnusedSettings.warnings(sweep.points().get(point).scenario()))
                 .flatMap(List::stream)
                 .distinct()
                 .forEach(warnings::add);
@@ -86,10 +90,13 @@ return new RunResult(
                         runs.stream().map(PointRun::undone).toList()))
                 .ifPresent(warnings::addAll);
         if (!scenario.expectations().isEmpty() || !scenario.figures().isEmpty() || scenario.attack() != null) {
-            warnings.add(new Warning(WarningId.NOT_CHECKED, "a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does"));
+            warnings.add(new Warning(
+                    WarningId.NOT_CHECKED,
+                    "a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does"));
         }
         if (scenario.precision() != null) {
-            warnings.add(new Warning(WarningId.UNUSED_SETTING, 
+            warnings.add(new Warning(
+                    WarningId.UNUSED_SETTING,
                     "a sensitivity analysis ignores the precision target: every point runs replications.at_most"));
         }
         if (complete) {
@@ -106,8 +113,9 @@ return new RunResult(
         long missing = Arrays.stream(outputs).filter(Double::isNaN).count();
         return missing == 0
                 ? List.of()
-                : List.of(
-                        new Warning(WarningId.MISSING_VALUES, metric + " has no value at " + missing + " of " + outputs.length + " points, so "
+                : List.of(new Warning(
+                        WarningId.MISSING_VALUES,
+                        metric + " has no value at " + missing + " of " + outputs.length + " points, so "
                                 + (sensitivity.method() instanceof Sensitivity.Morris
                                         ? "the effects use only the other points"
                                         : "it has no indices")
@@ -123,8 +131,9 @@ return new RunResult(
                 .count();
         return partial == 0
                 ? List.of()
-                : List.of(
-                        new Warning(WarningId.MISSING_VALUES, metric + " excludes over " + NumberText.percentWritten(Metric.HARMLESS_UNFINISHED)
+                : List.of(new Warning(
+                        WarningId.MISSING_VALUES,
+                        metric + " excludes over " + NumberText.percentWritten(Metric.HARMLESS_UNFINISHED)
                                 + " of its cases as unfinished in " + partial + " of " + runs.size()
                                 + " runs; the effects describe the finished cases"));
     }

@@ -1,7 +1,5 @@
 package io.omerta.scenarios.sweep;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.reports.data.MetricsCsv.Group;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.data.RunData;
@@ -17,6 +15,8 @@ import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -73,7 +73,9 @@ public final class SweepReport {
                         ? new SweepCharts(sweep, List.copyOf(points.values()))
                                 .of(report.known(metrics).values())
                         : List.of(),
-                Warnings.notes(scenario.report().notes(), warnings), report.highlights(scenario.report().lead()), warnings);
+                Warnings.notes(scenario.report().notes(), warnings),
+                report.highlights(scenario.report().lead()),
+                warnings);
     }
 
     /** The headline is about the metric that the scenario names first, or else the first one that varies. */
@@ -127,8 +129,10 @@ public final class SweepReport {
     private List<Warning> idleAxes() {
         return IntStream.range(0, sweep.axes().size())
                 .filter(this::isIdle)
-                .mapToObj(axis -> new Warning(WarningId.SAME_RESULTS, sweep.axes().get(axis).key()
-                        + " has no effect: all its values give the same traces and metrics"))
+                .mapToObj(axis -> new Warning(
+                        WarningId.SAME_RESULTS,
+                        sweep.axes().get(axis).key()
+                                + " has no effect: all its values give the same traces and metrics"))
                 .toList();
     }
 

@@ -5,7 +5,6 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -18,6 +17,7 @@ import io.omerta.scenarios.run.warning.EarlyEnds;
 import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.sim.agents.decision.Mind.Evidence;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.record.Warning;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -196,7 +196,9 @@ class SwarmTest {
 
         assertEquals(
                 List.of("the run ended without 5 rumours; the results cover only the time until then"),
-                EarlyEnds.of(scenario, List.of("5 rumours")).stream().map(Warning::message).toList());
+                EarlyEnds.of(scenario, List.of("5 rumours")).stream()
+                        .map(Warning::message)
+                        .toList());
     }
 
     /** A new option leaves alone what was drawn before. */

@@ -36,7 +36,7 @@ public record RunResult(
         List<Chart> charts,
         List<String> notes,
         Highlights highlights,
- List<Warning> identifiedWarnings) {
+        List<Warning> identifiedWarnings) {
     /** What a note begins with that says what the results do not cover. */
     public static final String WARNING = "Warning: ";
 
@@ -50,9 +50,33 @@ public record RunResult(
     }
 
     /** A run whose warnings, if it has any, have no ids. */
-    public RunResult(String scenario, String title, String description, Completion completion, Manifest manifest, String resolvedScenario,
-            List<Verdict> verdicts, List<Metric> metrics, List<Table> tables, List<Chart> charts, List<String> notes, Highlights highlights) {
-        this(scenario, title, description, completion, manifest, resolvedScenario, verdicts, metrics, tables, charts, notes, highlights, List.of());
+    public RunResult(
+            String scenario,
+            String title,
+            String description,
+            Completion completion,
+            Manifest manifest,
+            String resolvedScenario,
+            List<Verdict> verdicts,
+            List<Metric> metrics,
+            List<Table> tables,
+            List<Chart> charts,
+            List<String> notes,
+            Highlights highlights) {
+        this(
+                scenario,
+                title,
+                description,
+                completion,
+                manifest,
+                resolvedScenario,
+                verdicts,
+                metrics,
+                tables,
+                charts,
+                notes,
+                highlights,
+                List.of());
     }
 
     /** A run of which nobody said what matters most. */
@@ -150,14 +174,29 @@ public record RunResult(
                 metrics,
                 tables,
                 charts,
-                all, highlights, identifiedWarnings);
+                all,
+                highlights,
+                identifiedWarnings);
     }
 
     /** The same with further warnings that are not among its notes, because the console has shown them already. */
     public RunResult withUnnoted(List<Warning> further) {
         List<Warning> all = new ArrayList<>(identifiedWarnings);
         all.addAll(further);
-        return new RunResult(scenario, title, description, completion, manifest, resolvedScenario, verdicts, metrics, tables, charts, notes, highlights, all);
+        return new RunResult(
+                scenario,
+                title,
+                description,
+                completion,
+                manifest,
+                resolvedScenario,
+                verdicts,
+                metrics,
+                tables,
+                charts,
+                notes,
+                highlights,
+                all);
     }
 
     /** The outcome of the whole run: violated if any is, else inconclusive if any is, else held. */

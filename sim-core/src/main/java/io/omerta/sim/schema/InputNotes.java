@@ -1,7 +1,7 @@
 package io.omerta.sim.schema;
 
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

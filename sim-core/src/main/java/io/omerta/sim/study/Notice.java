@@ -1,9 +1,9 @@
 package io.omerta.sim.study;
 
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.record.Warning;
-import java.util.Objects;
+import io.omerta.sim.record.WarningId;
 import java.io.Serializable;
+import java.util.Objects;
 
 /**
  * A warning from one replication. The console and the report show each subject once.

@@ -47,6 +47,9 @@ public record TextFile(String text, String sha256) {
     /** Longest text that is parsed, in bytes. */
     public static final int LONGEST_YAML = 1 << 20;
 
+    /** The heap holds a file as bytes, as text, and at least once more when it is parsed. */
+    private static final int COPIES_HELD = 3;
+
     /**
      * Reads a file.
      *
@@ -88,13 +91,21 @@ public record TextFile(String text, String sha256) {
         }
         byte[] bytes;
         try {
-            bytes = InputBytes.of(file, longest + 1);
-            if (bytes.length > longest) {
-                long size = Math.max(Files.size(file), bytes.length);
+            int most = (int) Math.min(longest, Runtime.getRuntime().maxMemory() / COPIES_HELD);
+            // The size of a pipe is known only when it has been read.
+            bytes = Files.size(file) > most ? new byte[0] : InputBytes.of(file, most + 1);
+            long size = Math.max(Files.size(file), bytes.length);
+            if (size > longest) {
                 throw new Unreadable(
                         file,
                         "",
                         "the file has " + size + " bytes; a " + kind + " may have at most " + longest + remedy);
+            }
+            if (size > most) {
+                throw new Unreadable(
+                        file,
+                        "",
+                        "the file has " + size + " bytes; a " + kind + " may have at most " + most + inThisHeap());
             }
         } catch (NoSuchFileException e) {
             throw new Unreadable(file, "", "no such file" + nearest(file));
@@ -104,6 +115,11 @@ public record TextFile(String text, String sha256) {
             throw new Unreadable(file, "", "cannot be read: " + e.getMessage());
         }
         return bytes;
+    }
+
+    private static String inThisHeap() {
+        return " in a heap of " + (Runtime.getRuntime().maxMemory() >> 20)
+                + " MiB; set OMERTA_JAVA_OPTS=-Xmx... for more";
     }
 
     /** Reads what comes with the program, from beside a class. */
@@ -139,7 +155,16 @@ public record TextFile(String text, String sha256) {
         do {
             result = decoder.decode(in, out.clear(), true);
         } while (result.isOverflow());
-        String text = new String(bytes, 0, in.position(), StandardCharsets.UTF_8);
+        String text;
+        try {
+            text = new String(bytes, 0, in.position(), StandardCharsets.UTF_8);
+        } catch (OutOfMemoryError full) {
+            // Text beyond Latin-1 takes up to six times its size while it is decoded. A small file is not the cause.
+            if (bytes.length < Runtime.getRuntime().maxMemory() / 16) {
+                throw full;
+            }
+            throw new Unreadable(file, "", "the text does not fit" + inThisHeap());
+        }
         if (result.isError()) {
             int lineStart = text.lastIndexOf('\n') + 1;
             long line = text.chars().filter(c -> c == '\n').count() + 1;

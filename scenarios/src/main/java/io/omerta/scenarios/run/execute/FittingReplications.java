@@ -1,9 +1,9 @@
 package io.omerta.scenarios.run.execute;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.replication.ProgressListener;
 import io.omerta.sim.replication.Replication;
@@ -66,10 +66,12 @@ final class FittingReplications {
                 }
             }
             threads = atOnce / 2;
-            Warning warning = new Warning(WarningId.LOW_MEMORY, "not enough memory for " + atOnce + " replications at once: restarting the running ones, "
-                            + threads + " at a time; --threads " + threads + " avoids this");
-run.progress().warn(warning.message());
-run.progress().warned(warning);
+            Warning warning = new Warning(
+                    WarningId.LOW_MEMORY,
+                    "not enough memory for " + atOnce + " replications at once: restarting the running ones, " + threads
+                            + " at a time; --threads " + threads + " avoids this");
+            run.progress().warn(warning.message());
+            run.progress().warned(warning);
         }
     }
 

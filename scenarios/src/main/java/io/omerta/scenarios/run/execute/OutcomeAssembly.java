@@ -1,6 +1,5 @@
 package io.omerta.scenarios.run.execute;
 
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.data.RunData;
 import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.model.Attack.Control;
@@ -47,6 +46,7 @@ import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
+import io.omerta.sim.record.Warning;
 import io.omerta.sim.study.Coverage;
 import io.omerta.sim.study.ReplicationFindings;
 import io.omerta.sim.study.Study;
@@ -92,7 +92,9 @@ public final class OutcomeAssembly {
         return new OutcomeAssembly(scenario, context, startedMillis, parts, complete).outcome();
     }
 
-    private List<Warning> warnings() { List<Warning> warnings = new ArrayList<>(UnusedSettings.warnings(scenario)); Map<String, List<Warning>> byVariant = new LinkedHashMap<>();
+    private List<Warning> warnings() {
+        List<Warning> warnings = new ArrayList<>(UnusedSettings.warnings(scenario));
+        Map<String, List<Warning>> byVariant = new LinkedHashMap<>();
         Map<String, List<ReplicationFindings>> findings = new LinkedHashMap<>();
         for (Part part : parts) {
             findings.put(part.variant(), part.findings());
@@ -188,7 +190,10 @@ public final class OutcomeAssembly {
                         verdicts,
                         metrics,
                         tables,
-                        drawn, Warnings.notes(notes, warnings), ModelHighlights.added(highlights(verdicts), findingsByVariant(), metrics, verdicts), warnings),
+                        drawn,
+                        Warnings.notes(notes, warnings),
+                        ModelHighlights.added(highlights(verdicts), findingsByVariant(), metrics, verdicts),
+                        warnings),
                 traces,
                 attacks,
                 decisionsByVariant(),

@@ -116,7 +116,7 @@ public final class ReplicationBatch {
                             whole.traces().of(task.variant()),
                             new AgentServices(shared.conversations(), decisions::add))
                     .run(context, task.replication(), seed);
-AgentServices.warnings(shared.conversations()).forEach(whole.progress()::warned);
+            AgentServices.warnings(shared.conversations()).forEach(whole.progress()::warned);
         } catch (CancellationException | EventLog.UnwritableException unwanted) {
             throw unwanted;
         } catch (Throwable failure) {

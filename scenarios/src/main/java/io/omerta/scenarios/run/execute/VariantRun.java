@@ -1,6 +1,5 @@
 package io.omerta.scenarios.run.execute;
 
-import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.scenarios.live.ModelAccess;
 import io.omerta.scenarios.model.Precision;
 import io.omerta.scenarios.model.Scenario;
@@ -11,6 +10,7 @@ import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.folder.EventLog;
 import io.omerta.scenarios.run.model.AgentServices;
 import io.omerta.scenarios.run.verdict.MissedPrecision;
+import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.random.RandomStreams;
@@ -92,11 +92,9 @@ public final class VariantRun {
      */
     synchronized ScenarioReplication open() {
         if (replication == null) {
-conversations = ModelAccess.open(agents, System::getenv, context.cancellation());
+            conversations = ModelAccess.open(agents, System::getenv, context.cancellation());
             replication = new ScenarioReplication(
-                    scenario,
-                    context.traces().of(name),
-                    new AgentServices(conversations, decisions::add));
+                    scenario, context.traces().of(name), new AgentServices(conversations, decisions::add));
         }
         return replication;
     }
@@ -109,7 +107,7 @@ conversations = ModelAccess.open(agents, System::getenv, context.cancellation())
                     : context.known().find(key(), index);
             if (known == null) {
                 add(open().run(within, index, seed(index)));
-passOnWarnings();
+                passOnWarnings();
             } else {
                 within.executed(known.findings().trace().events());
                 take(known);

@@ -1,13 +1,13 @@
 package io.omerta.scenarios.run.model;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.agents.policy.RecordedDecision;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.run.model;
 
-import io.omerta.sim.record.WarningId;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.DropReason;
@@ -17,6 +16,7 @@ import io.omerta.sim.network.region.NetworkPreset;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.region.PairLaws;
 import io.omerta.sim.network.workload.WorkloadSpec;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Notice;
 import java.util.ArrayList;
@@ -118,7 +118,9 @@ final class NetworkUse {
     private void addUnstoppedUpload(List<Notice> notices) {
         long nanos = network.longestUnstoppedUploadNanos();
         if (nanos > VirtualTime.SECOND) {
-            notices.add(Notice.warning(WarningId.QUEUEING_IGNORED, "unstopped upload",
+            notices.add(Notice.warning(
+                    WarningId.QUEUEING_IGNORED,
+                    "unstopped upload",
                     "a node crashed or was cut off with about " + RunSetup.rounded(nanos / 1e9)
                             + " s of uploading left, but its messages still arrive; set network.contention: queues"));
         }
@@ -131,7 +133,9 @@ final class NetworkUse {
                 .sum();
         if (mesh.network().bufferNanos() != null && 20 * dropped > sent) {
             notices.add(
-                    Notice.warning(WarningId.MESSAGES_LOST, "overflow",
+                    Notice.warning(
+                            WarningId.MESSAGES_LOST,
+                            "overflow",
                             "full queues dropped " + 100 * dropped / sent
                                     + " % of the datagrams, which a node's own burst can cause; if that is not intended, raise network.buffer or set network.transport: reliable"));
         }
@@ -141,7 +145,9 @@ final class NetworkUse {
         long waitNanos = network.longestLinkWaitNanos();
         if (network.transport() != null && mesh.network().bufferNanos() == null && waitNanos > VirtualTime.SECOND) {
             notices.add(
-                    Notice.warning(WarningId.LONG_QUEUE, "network.buffer",
+                    Notice.warning(
+                            WarningId.LONG_QUEUE,
+                            "network.buffer",
                             "a packet waited " + RunSetup.rounded(waitNanos / 1e9)
                                     + " s for a link: queues hold an hour of traffic by default, so senders do not slow down; set network.buffer, such as 100 ms"));
         }
@@ -157,7 +163,9 @@ final class NetworkUse {
                     && nanos > 0
                     && churn.excessOnline(nanos) > DECISIVE_EXCESS) {
                 notices.add(
-                        Notice.warning(WarningId.CHURN_START, "churn start",
+                        Notice.warning(
+                                WarningId.CHURN_START,
+                                "churn start",
                                 "churn begins with all its nodes online, but only "
                                         + Math.round(100 * churn.onlineShare())
                                         + " % are online in the long run; give the fault start: stationary, or confirm start: online"));
@@ -189,7 +197,9 @@ final class NetworkUse {
                 && !preset.degreeDistribution().isEmpty()
                 && network.nodes() > preset.degreeDistribution().size()) {
             notices.add(
-                    Notice.warning(WarningId.COMPLETE_OVERLAY, "degrees",
+                    Notice.warning(
+                            WarningId.COMPLETE_OVERLAY,
+                            "degrees",
                             "the degree distribution of preset " + preset.name()
                                     + " is not used: every node is linked to all others; set network.overlay: {type: random-degree}"));
         }
@@ -198,7 +208,9 @@ final class NetworkUse {
                 && overlay.isComplete()
                 && network.nodes() - 1 > spec.degree()) {
             notices.add(
-                    Notice.warning(WarningId.COMPLETE_OVERLAY, "mesh",
+                    Notice.warning(
+                            WarningId.COMPLETE_OVERLAY,
+                            "mesh",
                             "the GossipSub mesh is bypassed: in a complete overlay a publisher floods every node directly; set network.overlay, such as {type: random-regular, degree: 12}, or workload.flood_publish: false"));
         }
     }
@@ -207,7 +219,9 @@ final class NetworkUse {
         SkippedQueueing skipped = network.skippedQueueing();
         double waitMillis = skipped.meanNanos() / VirtualTime.MILLISECOND;
         if (waitMillis > DECISIVE_WAIT * meanDelayMillis) {
-            notices.add(Notice.warning(WarningId.QUEUEING_IGNORED, "network.contention",
+            notices.add(Notice.warning(
+                    WarningId.QUEUEING_IGNORED,
+                    "network.contention",
                     "traffic exceeds the capacity of links, most from "
                             + network.population().id(skipped.from()) + " to "
                             + network.population().id(skipped.to()) + ", but nothing waits: queueing would add about "

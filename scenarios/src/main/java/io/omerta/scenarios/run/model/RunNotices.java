@@ -1,13 +1,13 @@
 package io.omerta.scenarios.run.model;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.PresetLoader;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.NetworkModel;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.Contention;
 import io.omerta.sim.network.overlay.OverlaySpec;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.ArrayList;
@@ -65,10 +65,12 @@ public final class RunNotices {
                 warnings.add(warning(notice));
             } else if (notice.subject().equals(NetworkUse.NETWORK)) {
                 keysOfMessages()
-                        .forEach(key ->
-                                warnings.add(new Warning(WarningId.UNUSED_SETTING, key + " has no effect on delay or loss: the workload sent no message")));
+                        .forEach(key -> warnings.add(new Warning(
+                                WarningId.UNUSED_SETTING,
+                                key + " has no effect on delay or loss: the workload sent no message")));
             } else if (!isDefaultOverlay(notice)
-                    && said.stream().noneMatch(other -> other.message().contains(notice.subject() + " has no effect"))) {
+                    && said.stream()
+                            .noneMatch(other -> other.message().contains(notice.subject() + " has no effect"))) {
                 warnings.add(warning(notice));
             }
         }
@@ -76,7 +78,9 @@ public final class RunNotices {
                 ? warnings
                 : Stream.concat(
                                 warnings.stream().limit(MOST_SHOWN),
-                                Stream.of(new Warning(WarningId.MORE_WARNINGS, (warnings.size() - MOST_SHOWN) + " similar warnings omitted")))
+                                Stream.of(new Warning(
+                                        WarningId.MORE_WARNINGS,
+                                        (warnings.size() - MOST_SHOWN) + " similar warnings omitted")))
                         .toList();
     }
 

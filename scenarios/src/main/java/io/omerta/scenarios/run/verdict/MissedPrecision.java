@@ -1,12 +1,12 @@
 package io.omerta.scenarios.run.verdict;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Precision;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.MetricKind;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.EqualObservations;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.stats.ReplicationSummary;
@@ -49,11 +49,13 @@ public final class MissedPrecision {
         if (precision.rule().isPrecise(values, scenario.confidence(), kind)) {
             return List.of();
         }
-        return List.of(new Warning(WarningId.PRECISION_MISSED, precision.metric() + " is not known to within "
-                + NumberText.percentWritten(precision.rule().relativeHalfWidth()) + " after "
-                + MeasuredText.replications(values.length) + ": "
-                + state(ReplicationSummary.estimate(values, scenario.confidence(), kind))
-                + "; replications.at_most allows more"));
+        return List.of(new Warning(
+                WarningId.PRECISION_MISSED,
+                precision.metric() + " is not known to within "
+                        + NumberText.percentWritten(precision.rule().relativeHalfWidth()) + " after "
+                        + MeasuredText.replications(values.length) + ": "
+                        + state(ReplicationSummary.estimate(values, scenario.confidence(), kind))
+                        + "; replications.at_most allows more"));
     }
 
     private static String state(Estimate mean) {

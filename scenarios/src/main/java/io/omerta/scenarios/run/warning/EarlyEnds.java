@@ -1,9 +1,9 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.List;
 
@@ -23,9 +23,11 @@ public final class EarlyEnds {
         }
         boolean isDrawn = scenario.swarm() != null && scenario.swarm().varies("duration");
         Long duration = isDrawn ? null : scenario.durationNanos();
-        return List.of(new Warning(WarningId.ENDED_EARLY, (undone.size() == 1 ? "the run" : cut.size() + " of " + undone.size() + " replications")
-                + (cut.size() == 1 ? " ended without " : " ended early, the first without ") + cut.get(0)
-                + "; the results cover only the time until then"
-                + (duration == null ? "" : " (the duration is " + VirtualTime.format(duration) + ")")));
+        return List.of(new Warning(
+                WarningId.ENDED_EARLY,
+                (undone.size() == 1 ? "the run" : cut.size() + " of " + undone.size() + " replications")
+                        + (cut.size() == 1 ? " ended without " : " ended early, the first without ") + cut.get(0)
+                        + "; the results cover only the time until then"
+                        + (duration == null ? "" : " (the duration is " + VirtualTime.format(duration) + ")")));
     }
 }

@@ -1,7 +1,7 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -22,8 +22,10 @@ public final class EqualVariants {
                 alike.computeIfAbsent(results(own), any -> new ArrayList<>()).add(variant));
         return alike.values().stream()
                 .filter(names -> names.size() > 1)
-                .map(names -> new Warning(WarningId.SAME_RESULTS, "the variants " + String.join(", ", names)
-                        + " have the same traces and metrics: their differences had no effect"))
+                .map(names -> new Warning(
+                        WarningId.SAME_RESULTS,
+                        "the variants " + String.join(", ", names)
+                                + " have the same traces and metrics: their differences had no effect"))
                 .toList();
     }
 

@@ -1,10 +1,10 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Value;
 import io.omerta.sim.network.workload.SessionProtocol;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
@@ -29,8 +29,11 @@ final class FixedParameters {
                     && !transaction.parameter(name).equals(new Value.Int(value));
         }
 
-        Warning warning() { return new Warning(WarningId.UNUSED_SETTING, "the parameter " + name + (isRead ? " changes only the sessions' state machines" : " has no effect")
-                    + ": the ledgers use " + text);
+        Warning warning() {
+            return new Warning(
+                    WarningId.UNUSED_SETTING,
+                    "the parameter " + name + (isRead ? " changes only the sessions' state machines" : " has no effect")
+                            + ": the ledgers use " + text);
         }
     }
 

@@ -1,12 +1,12 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.model.AgentServices;
 import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.agents.node.AgentSpec;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Study;
 import java.util.ArrayList;
@@ -32,13 +32,15 @@ public final class UnheardModels {
             String metrics = mesh.agents().members().size() > 1 ? "agents." + name : "agents";
             long unusable = sum(study, metrics + ".invalid");
             if (unusable > 0) {
-                warnings.add(new Warning(WarningId.AGENT_FALLBACK, String.format(
-                        Locale.ROOT,
-                        "the language model of agent %s returned no valid action in %,d of %,d decisions, and the"
-                                + " fallback decided instead; with \"fallback: fail\" the run says why",
-                        name,
-                        unusable,
-                        sum(study, metrics + ".decisions"))));
+                warnings.add(new Warning(
+                        WarningId.AGENT_FALLBACK,
+                        String.format(
+                                Locale.ROOT,
+                                "the language model of agent %s returned no valid action in %,d of %,d decisions, and the"
+                                        + " fallback decided instead; with \"fallback: fail\" the run says why",
+                                name,
+                                unusable,
+                                sum(study, metrics + ".decisions"))));
             }
         }
         return warnings;

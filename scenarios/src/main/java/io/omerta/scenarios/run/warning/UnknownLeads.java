@@ -1,8 +1,8 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.Highlights;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.util.Collection;
 import java.util.List;
@@ -25,8 +25,10 @@ public final class UnknownLeads {
         return lead.stream()
                 .filter(name -> !metrics.contains(name) && shown.stream().noneMatch(id -> Highlights.names(name, id)))
                 .flatMap(name -> NearestMatch.of(name, known).stream()
-                        .map(near -> new Warning(WarningId.UNKNOWN_LEAD, "report.lead names " + name + ", which this run does not have; did you mean \""
-                                + near + "\"?")))
+                        .map(near -> new Warning(
+                                WarningId.UNKNOWN_LEAD,
+                                "report.lead names " + name + ", which this run does not have; did you mean \"" + near
+                                        + "\"?")))
                 .toList();
     }
 }

@@ -1,11 +1,11 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Study;
 import java.util.ArrayList;
@@ -27,12 +27,14 @@ public final class UnusedFaults {
             for (int i = 0; i < mesh.faults().size(); i++) {
                 Fault fault = mesh.faults().get(i);
                 if (fault.at() > endSeconds * VirtualTime.SECOND) {
-                    warnings.add(new Warning(WarningId.FAULT_NOT_INJECTED, "faults[" + i + "], a "
-                            + fault.getClass().getSimpleName().toLowerCase(Locale.ROOT) + " at "
-                            + VirtualTime.format(fault.at())
-                            + (variant.isEmpty() ? "" : " in variant " + variant)
-                            + ", was never injected: every replication had ended by "
-                            + VirtualTime.format((long) (endSeconds * VirtualTime.SECOND))));
+                    warnings.add(new Warning(
+                            WarningId.FAULT_NOT_INJECTED,
+                            "faults[" + i + "], a "
+                                    + fault.getClass().getSimpleName().toLowerCase(Locale.ROOT) + " at "
+                                    + VirtualTime.format(fault.at())
+                                    + (variant.isEmpty() ? "" : " in variant " + variant)
+                                    + ", was never injected: every replication had ended by "
+                                    + VirtualTime.format((long) (endSeconds * VirtualTime.SECOND))));
                 }
             }
         }

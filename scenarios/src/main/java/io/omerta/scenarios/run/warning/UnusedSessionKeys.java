@@ -1,7 +1,5 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.fault.Fault;
@@ -11,6 +9,8 @@ import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.SessionsSpec.Knowledge;
 import io.omerta.sim.network.workload.SessionsSpec.Metered;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.ChoiceSchema;
 import java.util.List;
 import java.util.Objects;
@@ -58,8 +58,11 @@ final class UnusedSessionKeys {
             addMeters(scenario, spec, idle);
             int companions = spec.metered().companions();
             if (companions > 1 && companions != Metered.USUAL.companions()) {
-                idle.add(new Warning(WarningId.CONFLICTING_SETTINGS, "with workload.metered.companions " + companions
-                        + " a node needs that many known neighbours to be online; with the default of 3 it needs one"));
+                idle.add(
+                        new Warning(
+                                WarningId.CONFLICTING_SETTINGS,
+                                "with workload.metered.companions " + companions
+                                        + " a node needs that many known neighbours to be online; with the default of 3 it needs one"));
             }
         }
         addLostDisks(scenario.mesh().faults(), idle);
@@ -73,7 +76,9 @@ final class UnusedSessionKeys {
             idle.add(unused("until attestation", "in protocol v2, consumers pay for what they use"));
         }
         if (!spec.isMetered() && spec.metered().job() != null) {
-            idle.add(new Warning(WarningId.UNUSED_SETTING, "no task of workload.metered.job gets done: it needs " + otherVersion(spec)));
+            idle.add(new Warning(
+                    WarningId.UNUSED_SETTING,
+                    "no task of workload.metered.job gets done: it needs " + otherVersion(spec)));
         }
         for (Part part : OF_VERSION_2) {
             if (Objects.equals(part.value.apply(spec.metered()), part.value.apply(Metered.USUAL))) {
@@ -92,8 +97,10 @@ final class UnusedSessionKeys {
         SessionsSpec.Absence absence = spec.metered().absence();
         int meters = absence == null ? MoneyLock.CABAL : UnusedSettings.count(absence.meters(), scenario);
         if (meters != MoneyLock.CABAL) {
-            idle.add(new Warning(WarningId.CONFLICTING_SETTINGS, (meters == 0 ? "nobody signs for a consumer that is away" : "no lock can be made")
-                    + ": workload.metered.away.meters has " + meters + " nodes, and needs " + MoneyLock.CABAL));
+            idle.add(new Warning(
+                    WarningId.CONFLICTING_SETTINGS,
+                    (meters == 0 ? "nobody signs for a consumer that is away" : "no lock can be made")
+                            + ": workload.metered.away.meters has " + meters + " nodes, and needs " + MoneyLock.CABAL));
         }
     }
 
@@ -138,9 +145,11 @@ final class UnusedSessionKeys {
     private static void addLostDisks(List<Fault> faults, List<Warning> idle) {
         for (int i = 0; i < faults.size(); i++) {
             if (faults.get(i).loseDurableState()) {
-                idle.add(new Warning(WarningId.NOT_CHECKED, "no property is checked for the nodes of faults[" + i
-                        + "] once they have lost their disks: such a node may contradict its earlier signatures, so it"
-                        + " does not count as honest"));
+                idle.add(new Warning(
+                        WarningId.NOT_CHECKED,
+                        "no property is checked for the nodes of faults[" + i
+                                + "] once they have lost their disks: such a node may contradict its earlier signatures, so it"
+                                + " does not count as honest"));
             }
         }
     }
@@ -150,6 +159,7 @@ final class UnusedSessionKeys {
         return "protocol v" + other + " (\"version: " + other + "\")";
     }
 
-    private static Warning unused(String key, String reason) { return Warning.unused("workload." + key, reason);
+    private static Warning unused(String key, String reason) {
+        return Warning.unused("workload." + key, reason);
     }
 }

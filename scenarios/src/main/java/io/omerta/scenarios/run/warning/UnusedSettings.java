@@ -1,7 +1,5 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Swarm;
@@ -19,6 +17,8 @@ import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
 import java.util.BitSet;
@@ -80,7 +80,10 @@ public final class UnusedSettings {
         List<Warning> said = new ArrayList<>(idle);
         addUnused(swarm.idleSettings(), idle);
         swarm.options("").forEach((drawn, option) -> {
-            for (Warning warning : in(option)) { if (!said.contains(warning)) { said.add(warning); idle.add(warning.prefixed("where swarm testing draws " + drawn + ", "));
+            for (Warning warning : in(option)) {
+                if (!said.contains(warning)) {
+                    said.add(warning);
+                    idle.add(warning.prefixed("where swarm testing draws " + drawn + ", "));
                 }
             }
         });
@@ -95,9 +98,11 @@ public final class UnusedSettings {
                 .filter(move -> move.atSeconds() >= spec.auditSeconds())
                 .count();
         if (late > 0) {
-            idle.add(new Warning(WarningId.UNUSED_SETTING, late + " of workload.attack.moves " + (late == 1 ? "comes" : "come")
-                    + " too late: the ledgers are audited after " + TimeUnit.SECONDS.toDays(spec.auditSeconds())
-                    + " d; raise workload.days"));
+            idle.add(new Warning(
+                    WarningId.UNUSED_SETTING,
+                    late + " of workload.attack.moves " + (late == 1 ? "comes" : "come")
+                            + " too late: the ledgers are audited after " + TimeUnit.SECONDS.toDays(spec.auditSeconds())
+                            + " d; raise workload.days"));
         }
     }
 
@@ -118,16 +123,20 @@ public final class UnusedSettings {
                 .map(AttackSpec.Lock::label)
                 .toList();
         if (!labels.isEmpty()) {
-            idle.add(new Warning(WarningId.CONFLICTING_SETTINGS, "the lock " + labels.get(0) + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more")
-                    + " of workload.attack.moves cannot be confirmed in full: nothing is left for the deposit;"
-                    + " lock less than the account has, or set workload.stamp to 0 cr"));
+            idle.add(new Warning(
+                    WarningId.CONFLICTING_SETTINGS,
+                    "the lock " + labels.get(0) + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more")
+                            + " of workload.attack.moves cannot be confirmed in full: nothing is left for the deposit;"
+                            + " lock less than the account has, or set workload.stamp to 0 cr"));
         }
     }
 
     private static void addFaults(Scenario scenario, Subject.Mesh mesh, List<Warning> idle) {
         if (mesh.workload() instanceof PaymentsSpec && !mesh.faults().isEmpty()) {
-            idle.add(new Warning(WarningId.UNUSED_SETTING, "faults have no effect: the payments workload does not use the network; see workload.news"
-                    + " and workload.dozing"));
+            idle.add(new Warning(
+                    WarningId.UNUSED_SETTING,
+                    "faults have no effect: the payments workload does not use the network; see workload.news"
+                            + " and workload.dozing"));
         }
         for (int i = 0; i < mesh.faults().size(); i++) {
             Fault fault = mesh.faults().get(i);
@@ -154,12 +163,16 @@ public final class UnusedSettings {
     static void addIfNobody(String key, NodeSelector selector, Scenario scenario, List<Warning> idle) {
         int nodes = scenario.mesh().network().nodes().count();
         if (selector instanceof NodeSelector.Fraction part && part.fraction() > 0 && part.of(nodes) == 0) {
-            idle.add(new Warning(WarningId.NO_NODE_SELECTED, key + " has no node: its fraction of " + nodes
-                    + " is less than half a node; give {count: 1} or more nodes"));
+            idle.add(new Warning(
+                    WarningId.NO_NODE_SELECTED,
+                    key + " has no node: its fraction of " + nodes
+                            + " is less than half a node; give {count: 1} or more nodes"));
         } else if ((selector instanceof NodeSelector.InRegion || selector instanceof NodeSelector.WithAccess)
                 && count(selector, scenario) == 0) {
-            idle.add(new Warning(WarningId.NO_NODE_SELECTED, key + " has no node in the first replication: none of the " + nodes
-                    + " has that region or connection"));
+            idle.add(new Warning(
+                    WarningId.NO_NODE_SELECTED,
+                    key + " has no node in the first replication: none of the " + nodes
+                            + " has that region or connection"));
         }
     }
 
@@ -174,9 +187,12 @@ public final class UnusedSettings {
 
     private static void addWarmUp(ReplicationModel model, List<Warning> idle) {
         if (model instanceof MeshModel mesh && !heedsWarmUp(mesh.workload())) {
-            idle.add(new Warning(WarningId.UNUSED_SETTING, "warm_up applies only to network metrics: this workload measures from the start"));
+            idle.add(new Warning(
+                    WarningId.UNUSED_SETTING,
+                    "warm_up applies only to network metrics: this workload measures from the start"));
         } else if (!heedsWarmUp(model)) {
-            idle.add(new Warning(WarningId.UNUSED_SETTING, "warm_up has no effect: this study measures from the start"));
+            idle.add(
+                    new Warning(WarningId.UNUSED_SETTING, "warm_up has no effect: this study measures from the start"));
         }
     }
 

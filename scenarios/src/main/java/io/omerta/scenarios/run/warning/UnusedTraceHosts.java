@@ -1,7 +1,5 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.MeshNetwork;
 import io.omerta.sim.kernel.VirtualTime;
@@ -11,6 +9,8 @@ import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.SessionTable;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
@@ -45,14 +45,19 @@ final class UnusedTraceHosts {
                 .mapToObj(host -> hosts.get(host).host())
                 .toList();
         if (!leftOut.isEmpty()) {
-            idle.add(new Warning(WarningId.CHURN_TRACE, trace + "has hosts that no node follows: " + FileNotes.list(leftOut)));
+            idle.add(new Warning(
+                    WarningId.CHURN_TRACE, trace + "has hosts that no node follows: " + FileNotes.list(leftOut)));
         }
         if (!steady.isEmpty()) {
-            idle.add(new Warning(WarningId.CHURN_TRACE, trace + "has no host for these nodes, which stay up: " + FileNotes.list(steady)));
+            idle.add(new Warning(
+                    WarningId.CHURN_TRACE,
+                    trace + "has no host for these nodes, which stay up: " + FileNotes.list(steady)));
         }
         if (nodes.length - steady.size() > followed.cardinality()) {
-            idle.add(new Warning(WarningId.CHURN_TRACE, trace + "is reused: " + (nodes.length - steady.size()) + " nodes follow "
-                    + FileNotes.count(followed.cardinality(), "host") + ", so some leave at the same instant"));
+            idle.add(new Warning(
+                    WarningId.CHURN_TRACE,
+                    trace + "is reused: " + (nodes.length - steady.size()) + " nodes follow "
+                            + FileNotes.count(followed.cardinality(), "host") + ", so some leave at the same instant"));
         }
         long end = churn.hosts().stream()
                 .flatMap(List::stream)
@@ -61,8 +66,11 @@ final class UnusedTraceHosts {
                 .orElse(0);
         Long duration = scenario.durationNanos();
         if (duration != null && end < Math.min(churn.duration(), duration - churn.at())) {
-            idle.add(new Warning(WarningId.CHURN_TRACE, trace + "ends after " + VirtualTime.format(end)
-                    + ", and all its nodes are down from then on; shorten the fault or the run, or check unit"));
+            idle.add(
+                    new Warning(
+                            WarningId.CHURN_TRACE,
+                            trace + "ends after " + VirtualTime.format(end)
+                                    + ", and all its nodes are down from then on; shorten the fault or the run, or check unit"));
         }
     }
 }

@@ -1,11 +1,11 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.DottedKeys;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -18,7 +18,9 @@ final class UnusedVariantKeys {
     static List<Warning> of(Variant variant, Scenario whole) {
         List<Warning> idle = new ArrayList<>();
         if (changes(variant, "compare")) {
-            idle.add(new Warning(WarningId.UNUSED_SETTING, "compare has no effect where a variant sets it: it applies to all variants together"));
+            idle.add(new Warning(
+                    WarningId.UNUSED_SETTING,
+                    "compare has no effect where a variant sets it: it applies to all variants together"));
         }
         for (String list : List.of("expect", "figures")) {
             if (changes(variant, list)) {
@@ -43,9 +45,11 @@ final class UnusedVariantKeys {
             String about = own.value(place + ".variant");
             boolean isOfOthers = own.has(place + ".less") || about != null && !about.equals(variant.name());
             if (isOfOthers && !judged.contains(own.yaml(place))) {
-                idle.add(new Warning(WarningId.NOT_CHECKED, place
-                        + " is not checked: it is set by one variant and refers to another; move it to the scenario's "
-                        + list));
+                idle.add(new Warning(
+                        WarningId.NOT_CHECKED,
+                        place
+                                + " is not checked: it is set by one variant and refers to another; move it to the scenario's "
+                                + list));
             }
         }
     }

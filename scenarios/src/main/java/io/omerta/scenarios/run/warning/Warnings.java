@@ -1,13 +1,13 @@
 package io.omerta.scenarios.run.warning;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
-import java.util.stream.Stream;
 import io.omerta.sim.record.RunResult;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 
 /** Passes on the warnings of variants, points and the scenarios of a suite, and says where each holds. */
 public final class Warnings {
@@ -26,7 +26,8 @@ public final class Warnings {
 
     /** Other notes, followed by those of warnings. */
     public static List<String> notes(List<String> others, List<Warning> warnings) {
-        return Stream.concat(others.stream(), warnings.stream().map(Warning::note)).toList();
+        return Stream.concat(others.stream(), warnings.stream().map(Warning::note))
+                .toList();
     }
 
     /** Those of a result that is one of several, each with the name of its scenario. */
@@ -43,7 +44,9 @@ public final class Warnings {
         List<Warning> all = once(byPoint, "points");
         List<Warning> said = new ArrayList<>(all.subList(0, Math.min(all.size(), OF_POINTS_MAX)));
         if (said.size() < all.size()) {
-            said.add(new Warning(WarningId.MORE_WARNINGS, all.size() - said.size() + " more; the reports of the points have them all"));
+            said.add(new Warning(
+                    WarningId.MORE_WARNINGS,
+                    all.size() - said.size() + " more; the reports of the points have them all"));
         }
         return said;
     }

@@ -4,12 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.Runs;
 import io.omerta.sim.record.RunResult;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -246,8 +246,12 @@ class UnusedSettingsTest {
     void aSweepSaysOnceWhatItsPointsWarnOf() {
         RunResult idle = run(1, "workload.metered.dealt=1 cr");
         String warning = "workload.metered.dealt has no effect: only protocol v2 (\"version: 2\") has it";
-        assertEquals(List.of(new Warning(WarningId.UNUSED_SETTING, warning)), Warnings.ofPoints(Map.of("a", idle, "b", idle)));
-        assertEquals(List.of(new Warning(WarningId.UNUSED_SETTING, "in a, " + warning)), Warnings.ofPoints(Map.of("a", idle, "b", run(1))));
+        assertEquals(
+                List.of(new Warning(WarningId.UNUSED_SETTING, warning)),
+                Warnings.ofPoints(Map.of("a", idle, "b", idle)));
+        assertEquals(
+                List.of(new Warning(WarningId.UNUSED_SETTING, "in a, " + warning)),
+                Warnings.ofPoints(Map.of("a", idle, "b", run(1))));
         assertEquals(List.of(new Warning(WarningId.UNUSED_SETTING, "idle: " + warning)), Warnings.named(idle));
     }
 }

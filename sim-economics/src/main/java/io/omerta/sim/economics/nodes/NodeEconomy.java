@@ -1,6 +1,5 @@
 package io.omerta.sim.economics.nodes;
 
-import io.omerta.sim.record.WarningId;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.sim.economics.study.StepLoop;
@@ -9,6 +8,7 @@ import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Highlights;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
@@ -327,7 +327,10 @@ final class NodeEconomy implements ReplicationModel {
                 && study.groups().stream()
                         .allMatch(
                                 group -> group.sells() == null || group.sells().machines() < sizeMax)) {
-            notices.add(Notice.warning(WarningId.MARKET_SHORTAGE, "buys.size", "some VMs fit no seller; lower buys.size or raise sells.machines"));
+            notices.add(Notice.warning(
+                    WarningId.MARKET_SHORTAGE,
+                    "buys.size",
+                    "some VMs fit no seller; lower buys.size or raise sells.machines"));
         }
         return notices;
     }

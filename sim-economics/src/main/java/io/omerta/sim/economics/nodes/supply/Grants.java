@@ -1,12 +1,12 @@
 package io.omerta.sim.economics.nodes.supply;
 
-import io.omerta.sim.record.WarningId;
 import io.omerta.protocol.supply.Admitted;
 import io.omerta.protocol.supply.Grant;
 import io.omerta.sim.economics.nodes.api.Account;
 import io.omerta.sim.economics.nodes.api.Issuer;
 import io.omerta.sim.economics.nodes.api.Supply;
 import io.omerta.sim.economics.nodes.api.SupplySpec;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -90,7 +90,9 @@ final class Grants implements Supply {
                         && owed.stream()
                                 .anyMatch(entry ->
                                         entry.member.isAdmitted() && grant.owedMicros(entry.receivedMicros) > 0)
-                ? List.of(Notice.warning(WarningId.MARKET_SHORTAGE, "economy.supply.reserve",
+                ? List.of(Notice.warning(
+                        WarningId.MARKET_SHORTAGE,
+                        "economy.supply.reserve",
                         "the reserve ran out before every admitted member had its grant; raise economy.supply.reserve"))
                 : List.of();
     }

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.measured;
 
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -136,7 +136,8 @@ final class DelayMatrix {
         }
         notes.say("a matrix, " + values.description());
         if (options.repeated() != null || !sheet.options().columns().isEmpty()) {
-            notes.warn(new Warning(WarningId.UNUSED_SETTING, "the keys columns and repeated have no effect on a matrix"));
+            notes.warn(
+                    new Warning(WarningId.UNUSED_SETTING, "the keys columns and repeated have no effect on a matrix"));
         }
         return new DelayTable(hosts.names(), delays, List.of());
     }

@@ -21,6 +21,9 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
     /** A list of more hosts than this that has under 1 % of their pairs is a graph, and too costly to fill. */
     private static final int MOST_SPARSE_HOSTS = 1_000;
 
+    /** Of the heap, for the delay of a pair here and in the preset that is made of it. */
+    private static final int PAIR_BYTES = 28;
+
     /** One day; more is a timestamp or a wrong unit. */
     private static final double LONGEST_MILLIS = 8.64e7;
 
@@ -56,12 +59,19 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
      */
     static DelayTable of(String text, Options options, FileNotes notes) {
         OtherFormats.refuseJson(text, "from,to,delay_ms", "paris,tokyo,210");
+        HeapLimit heap = HeapLimit.of(text);
+        long rows = HeapLimit.rows(text);
+        heap.require(rows, "row", Table.ROW_BYTES, 0);
+        if (rows * rows <= text.length()) { // only a matrix has rows as long as their number
+            heap.requireHosts(rows, PAIR_BYTES);
+        }
         Sheet sheet = new Sheet(text, 3, DelayTable::isHeader, options.table(), notes);
         if (sheet.rows().isEmpty()) {
             throw new DataError(0, "the table has no rows", "write rows such as: paris, tokyo, 210");
         }
-        DelayTable read =
-                DelayMatrix.fits(sheet) ? DelayMatrix.read(sheet, options, notes) : ofPairs(sheet, options, notes);
+        DelayTable read = DelayMatrix.fits(sheet)
+                ? DelayMatrix.read(sheet, options, notes)
+                : ofPairs(sheet, options, heap, notes);
         DelayTable whole = Gaps.close(read, options.gaps(), notes);
         if (whole.hosts.size() < 2) {
             throw new DataError(
@@ -96,7 +106,7 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
         return delay > 0 ? delay : Double.NaN;
     }
 
-    private static DelayTable ofPairs(Sheet sheet, Options options, FileNotes notes) {
+    private static DelayTable ofPairs(Sheet sheet, Options options, HeapLimit heap, FileNotes notes) {
         PairColumns ends = PairColumns.ends(sheet, notes);
         int column = delayColumn(sheet, notes);
         Heading heading = sheet.headings().get(column);
@@ -107,6 +117,7 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
         HostNames hosts = hosts(sheet, ends);
         Values values = sheet.times("delay", heading, Unit.MILLISECOND);
         int size = hosts.size();
+        heap.requireHosts(size, PAIR_BYTES);
         double[] delays = new double[size * size];
         Arrays.fill(delays, Double.NaN);
         Map<Integer, List<Double>> repeats = new LinkedHashMap<>();

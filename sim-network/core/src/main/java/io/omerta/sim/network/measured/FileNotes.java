@@ -1,7 +1,7 @@
 package io.omerta.sim.network.measured;
 
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.Reading;
 import java.util.ArrayList;
 import java.util.Collection;

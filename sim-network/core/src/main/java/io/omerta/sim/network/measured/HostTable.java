@@ -25,6 +25,7 @@ final class HostTable {
      */
     static List<Host> read(String text, List<Host> known, List<String> dropped, TableOptions options, FileNotes notes) {
         OtherFormats.refuseJson(text, "host,upload", "lima,20 Mbit/s");
+        HeapLimit.of(text).require(HeapLimit.rows(text), "row", Table.ROW_BYTES, 0);
         Sheet sheet = new Sheet(
                 text,
                 2,

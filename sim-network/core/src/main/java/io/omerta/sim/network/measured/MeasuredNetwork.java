@@ -164,7 +164,9 @@ public final class MeasuredNetwork {
                 table, fields.get(WAY) == Way.ROUND_TRIP, fields.find(REPEATED), fields.find(GAPS));
         Hosts hosts;
         try {
-            hosts = READ.computeIfAbsent(new Request(text, options, fields.find(LOCAL_DELAY)), MeasuredNetwork::hosts);
+            hosts = READ.computeIfAbsent(
+                    new Request(text, options, fields.find(LOCAL_DELAY)),
+                    request -> HeapLimit.reading(text, () -> hosts(request)));
         } catch (DataError e) {
             fields.problem(
                     DELAYS,
@@ -230,12 +232,15 @@ public final class MeasuredNetwork {
         }
         try {
             FileNotes notes = new FileNotes();
-            List<Host> hosts = HostTable.read(
+            List<Host> hosts = HeapLimit.reading(
                     text,
-                    read.hosts(),
-                    read.dropped(),
-                    new TableOptions(Collections.emptyMap(), fields.find(RATE_UNIT), fields.find(TableOptions.DECIMAL)),
-                    notes);
+                    () -> HostTable.read(
+                            text,
+                            read.hosts(),
+                            read.dropped(),
+                            new TableOptions(
+                                    Collections.emptyMap(), fields.find(RATE_UNIT), fields.find(TableOptions.DECIMAL)),
+                            notes));
             notes.report("Hosts", path, reading);
             return hosts;
         } catch (DataError e) {

@@ -23,6 +23,9 @@ public final class SessionTable {
     /** The end of a session that no event ends. */
     private static final long OPEN = EventKernel.MAX_TIME_NANOS;
 
+    /** Of the heap, for a row and the session or event that is made of it. */
+    private static final int ROW_BYTES = Table.ROW_BYTES + 70;
+
     private static final String EXAMPLE = "such as: host_1, 0, 3600";
 
     /** A time that a host was there, nanoseconds from the beginning of the recording. */
@@ -59,6 +62,11 @@ public final class SessionTable {
      */
     public static List<History> read(String text, TableOptions options, @Nullable String origin, FileNotes notes) {
         OtherFormats.refuseJson(text, "host,start,end", "host_1,0,3600");
+        HeapLimit.of(text).require(HeapLimit.rows(text), "row", ROW_BYTES, 0);
+        return HeapLimit.reading(text, () -> parse(text, options, origin, notes));
+    }
+
+    private static List<History> parse(String text, TableOptions options, @Nullable String origin, FileNotes notes) {
         Sheet sheet = new Sheet(text, 3, SessionColumns::isHeader, options, notes);
         if (sheet.rows().isEmpty()) {
             throw new DataError(0, "the table has no sessions", EXAMPLE);

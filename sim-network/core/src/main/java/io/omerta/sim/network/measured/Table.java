@@ -24,6 +24,9 @@ import java.util.regex.Pattern;
  * @param decimalCommas whether a comma can stand in a number, because it does not part fields
  */
 public record Table(List<Row> rows, boolean decimalCommas) {
+    /** Of the heap, for a short row whose fields recur in other rows. */
+    static final int ROW_BYTES = 110;
+
     private static final Pattern WORD = Pattern.compile("\"[^\"]*+\"|[^ \\t]++");
     private static final Set<String> MISSING =
             new TreeSet<>(List.of("", "-", "na", "n/a", "nan", "null", "none", "*", "#n/a"));
@@ -104,7 +107,6 @@ public record Table(List<Row> rows, boolean decimalCommas) {
 
     private static List<Row> separated(String text, char separator) {
         List<Row> rows = new ArrayList<>();
-        // A list of pairs names each host thousands of times.
         Map<String, String> known = new LinkedHashMap<>();
         CsvReader reader = CsvReader.builder()
                 .fieldSeparator(separator)
@@ -116,10 +118,7 @@ public record Table(List<Row> rows, boolean decimalCommas) {
             for (int i = 0; i < row.getFieldCount(); i++) {
                 String field = unquoted(row.getField(i).strip());
                 blank &= field.isEmpty();
-                fields.add(
-                        known.size() < MOST_KNOWN
-                                ? known.computeIfAbsent(field, any -> any)
-                                : known.getOrDefault(field, field));
+                fields.add(shared(field, known));
             }
             if (!blank) {
                 rows.add(new Row(row.getOriginalLineNumber(), fields));
@@ -128,7 +127,13 @@ public record Table(List<Row> rows, boolean decimalCommas) {
         return rows;
     }
 
+    /** A list of pairs names each host thousands of times. */
+    private static String shared(String field, Map<String, String> known) {
+        return known.size() < MOST_KNOWN ? known.computeIfAbsent(field, any -> any) : known.getOrDefault(field, field);
+    }
+
     private static List<Row> blankSeparated(String text) {
+        Map<String, String> known = new LinkedHashMap<>();
         List<Row> rows = new ArrayList<>();
         long number = 0;
         for (String line : (Iterable<String>) text.lines()::iterator) {
@@ -138,7 +143,7 @@ public record Table(List<Row> rows, boolean decimalCommas) {
                         number,
                         WORD.matcher(line.strip())
                                 .results()
-                                .map(word -> unquoted(word.group()))
+                                .map(word -> shared(unquoted(word.group()), known))
                                 .toList()));
             }
         }

@@ -1,10 +1,9 @@
 package io.omerta.sim.network.overlay;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.Heading;
+import io.omerta.sim.network.measured.HeapLimit;
 import io.omerta.sim.network.measured.HostNames;
 import io.omerta.sim.network.measured.MeasuredNetwork;
 import io.omerta.sim.network.measured.TableOptions;
@@ -14,6 +13,8 @@ import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.topology.GraphFile;
 import io.omerta.sim.network.topology.GraphFile.Vertex;
 import io.omerta.sim.network.topology.GraphFormat;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.NamedFiles.Wanted;
@@ -68,12 +69,14 @@ final class FileOverlay implements OverlayRule {
                     ? null
                     : new FileOverlay(
                             fields,
-                            GraphFormat.read(
-                                    path,
+                            HeapLimit.reading(
                                     text,
-                                    fields.find(GraphFormat.KEY),
-                                    TableOptions.of(fields, COLUMNS, null),
-                                    NodePopulation.MOST_NODES));
+                                    () -> GraphFormat.read(
+                                            path,
+                                            text,
+                                            fields.find(GraphFormat.KEY),
+                                            TableOptions.of(fields, COLUMNS, null),
+                                            NodePopulation.MOST_NODES)));
         } catch (DataError e) {
             e.report(path, fields.span(PATH), reading);
             return null;
@@ -126,8 +129,10 @@ final class FileOverlay implements OverlayRule {
             }
             int components = ExplicitGraph.build(links, nodes).components();
             if (components > 1) {
-                notes.warn(new Warning(WarningId.DISCONNECTED_OVERLAY, "the overlay is disconnected: its " + FileNotes.count(nodes, "node") + " form " + components
-                        + " components"));
+                notes.warn(new Warning(
+                        WarningId.DISCONNECTED_OVERLAY,
+                        "the overlay is disconnected: its " + FileNotes.count(nodes, "node") + " form " + components
+                                + " components"));
             }
             notes.report("Links", fields.get(PATH), fields.reading());
             return links;

@@ -7,6 +7,6 @@ package io.omerta.sim.network.topology;
  */
 record Arc(int from, int to, long nanos, double loss, double bitsPerSecond) {
     Arc between(int start, int end) {
-        return new Arc(start, end, nanos, loss, bitsPerSecond);
+        return start == from && end == to ? this : new Arc(start, end, nanos, loss, bitsPerSecond);
     }
 }

@@ -2,6 +2,7 @@ package io.omerta.sim.network.topology;
 
 import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
+import io.omerta.sim.network.measured.HeapLimit;
 import io.omerta.sim.network.measured.Numbers;
 import io.omerta.sim.network.measured.OtherFormats;
 import io.omerta.sim.network.measured.PairColumns;
@@ -97,9 +98,11 @@ final class EdgeLines {
 
     static void readTable(String text, TableOptions options, GraphBuilder graph, FileNotes notes) {
         OtherFormats.refuseJson(text, "from,to", "paris,tokyo");
-        if (2 * text.lines().count() > graph.mostVertices()) {
-            graph.limitVertices(countVertices(text, options, graph.mostVertices()), 0);
+        long rows = HeapLimit.rows(text);
+        if (2 * rows > graph.mostVertices()) {
+            graph.limitVertices(countVertices(text, options, graph.mostVertices(), graph.mostLinks()), 0);
         }
+        graph.limitLinks(rows - HEAD_LINES, 0); // some are titles; the links themselves are counted as they are added
         Sheet sheet = new Sheet(text, 2, EdgeLines::isHeader, options, notes);
         OtherFormats.refuseAdjacencyMatrix(sheet);
         for (Row row : sheet.rows()) {
@@ -130,8 +133,8 @@ final class EdgeLines {
     }
 
     /** Counts until a limit is passed. A whole table takes ten times the memory of its text, so it is read in parts below its first lines. */
-    private static int countVertices(String text, TableOptions options, int most) {
-        Iterator<String> lines = text.lines().iterator();
+    private static int countVertices(String text, TableOptions options, int most, long mostLines) {
+        Iterator<String> lines = text.lines().limit(mostLines).iterator();
         String head = take(lines, HEAD_LINES);
         Set<String> names = new LinkedHashSet<>();
         try {

@@ -1,7 +1,5 @@
 package io.omerta.sim.network.topology;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.Heading;
@@ -10,6 +8,8 @@ import io.omerta.sim.network.measured.PairColumns;
 import io.omerta.sim.network.measured.Table.Row;
 import io.omerta.sim.network.measured.Unit;
 import io.omerta.sim.network.measured.Values;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -150,11 +150,15 @@ final class EdgeValues {
             describeFallback("edge_delay", byDefault, "edge_delay", notes);
         }
         if (byDefault > 0 && mayPlace()) {
-            notes.warn(new Warning(WarningId.ASSUMED_DELAY, "edge_delay applies to " + FileNotes.count(byDefault, "edge")
-                    + " at nodes without coordinates, so routes through them may be faster than light; " + PLACE));
+            notes.warn(new Warning(
+                    WarningId.ASSUMED_DELAY,
+                    "edge_delay applies to " + FileNotes.count(byDefault, "edge")
+                            + " at nodes without coordinates, so routes through them may be faster than light; "
+                            + PLACE));
         }
         if (delay < 0 && options.table().unit() != null) {
-            notes.warn(new Warning(WarningId.UNUSED_SETTING, "the key unit has no effect: no attribute is read as the delay"));
+            notes.warn(new Warning(
+                    WarningId.UNUSED_SETTING, "the key unit has no effect: no attribute is read as the delay"));
         }
         notes.unused(
                 "edge attributes",
@@ -165,7 +169,8 @@ final class EdgeValues {
 
     private static void describeFallback(String key, int edges, String source, FileNotes notes) {
         if (edges == 0) {
-            notes.warn(new Warning(WarningId.UNUSED_SETTING, "the key " + key + " has no effect: it applies to no edge"));
+            notes.warn(
+                    new Warning(WarningId.UNUSED_SETTING, "the key " + key + " has no effect: it applies to no edge"));
         } else {
             notes.say("delay of " + FileNotes.count(edges, "edge") + " from " + source);
         }

@@ -3,6 +3,7 @@ package io.omerta.sim.network.topology;
 import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.Heading;
+import io.omerta.sim.network.measured.HeapLimit;
 import io.omerta.sim.network.measured.HostNames;
 import io.omerta.sim.network.measured.Numbers;
 import io.omerta.sim.network.measured.Table.Row;
@@ -24,10 +25,15 @@ import org.jspecify.annotations.Nullable;
 final class GraphBuilder {
     private static final int MOST_ATTRIBUTES = 200;
 
+    /** Of the heap, for a link or a vertex, at the peak between its line and the routes or overlay made of it. */
+    private static final int ITEM_BYTES = 320;
+
     private record Pending(String from, String to, @Nullable Direction direction, Row attributes) {}
 
     private final FileNotes notes;
     private final int mostVertices;
+    private final HeapLimit heap;
+    private final long mostItems;
     private final Map<String, Integer> indices = new LinkedHashMap<>();
     private final HostNames mentioned = new HostNames();
     private final List<GraphFile.Vertex> vertices = new ArrayList<>();
@@ -37,8 +43,10 @@ final class GraphBuilder {
     private Direction usual = Direction.BOTH_WAYS;
     private Numbers numbers = Numbers.PLAIN;
 
-    GraphBuilder(FileNotes notes, int mostVertices) {
+    GraphBuilder(FileNotes notes, int mostVertices, HeapLimit heap) {
         this.notes = notes;
+        this.heap = heap;
+        this.mostItems = heap.most(ITEM_BYTES);
         this.mostVertices = mostVertices;
     }
 
@@ -52,6 +60,25 @@ final class GraphBuilder {
                     line,
                     "the graph has more than the limit of " + FileNotes.count(mostVertices, "node"),
                     "keep a part of the graph");
+        }
+        if (count > mostItems) {
+            heap.require(count, "node", ITEM_BYTES, line);
+        }
+    }
+
+    long mostLinks() {
+        return Math.min(GraphFile.MOST_LINKS, mostItems);
+    }
+
+    void limitLinks(long count, long line) {
+        if (count > GraphFile.MOST_LINKS) {
+            throw new DataError(
+                    line,
+                    "the graph has more than the limit of " + FileNotes.count(GraphFile.MOST_LINKS, "link"),
+                    "keep a part of the graph");
+        }
+        if (count > mostItems) {
+            heap.require(count, "link", ITEM_BYTES, line);
         }
     }
 
@@ -93,7 +120,14 @@ final class GraphBuilder {
             throw new DataError(
                     line, "an edge has no " + (from == null ? "source" : "target"), "give it the id of a node");
         }
-        edges.add(new Pending(from, to, direction, row(attributes, edgeColumns, line)));
+        limitLinks(edges.size() + 1L, line);
+        edges.add(new Pending(shared(from), shared(to), direction, row(attributes, edgeColumns, line)));
+    }
+
+    /** One copy of the id of a known vertex serves all its edges. */
+    private String shared(String id) {
+        Integer index = indices.get(id);
+        return index == null ? id : vertices.get(index).id();
     }
 
     /** An edge of a format that declares no vertices. */

@@ -22,6 +22,9 @@ public record GraphFile(
     /** Largest file, in bytes. */
     public static final int LONGEST_FILE = 64 << 20;
 
+    /** More different links than this hardly fit into the largest file. A small heap holds fewer. */
+    static final int MOST_LINKS = 10_000_000;
+
     /** @param name its label if it has one, else its id; unique */
     public record Vertex(String id, String name, Row attributes) {}
 

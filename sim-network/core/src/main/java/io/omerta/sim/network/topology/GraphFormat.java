@@ -1,9 +1,10 @@
 package io.omerta.sim.network.topology;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.sim.network.measured.FileNotes;
+import io.omerta.sim.network.measured.HeapLimit;
 import io.omerta.sim.network.measured.TableOptions;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Key;
 import java.util.List;
@@ -57,9 +58,11 @@ public enum GraphFormat {
         notes.say(format.title);
         if (format != EDGES
                 && (options.decimal() != null || Stream.of("from", "to").anyMatch(options.columns()::containsKey))) {
-            notes.warn(new Warning(WarningId.UNUSED_SETTING, "the keys decimal, columns.from and columns.to have no effect on " + format.title));
+            notes.warn(new Warning(
+                    WarningId.UNUSED_SETTING,
+                    "the keys decimal, columns.from and columns.to have no effect on " + format.title));
         }
-        GraphBuilder graph = new GraphBuilder(notes, mostVertices);
+        GraphBuilder graph = new GraphBuilder(notes, mostVertices, HeapLimit.of(text));
         switch (format) {
             case GML -> Gml.read(text, graph);
             case GRAPHML -> GraphMl.read(text, graph);

@@ -15,6 +15,7 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,6 +23,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jgrapht.Graph;
 import org.jgrapht.alg.connectivity.KosarajuStrongConnectivityInspector;
+import org.jgrapht.alg.util.UnionFind;
 import org.jgrapht.graph.DirectedPseudograph;
 import org.jspecify.annotations.Nullable;
 
@@ -55,7 +57,7 @@ final class Topology {
         List<Arc> all = arcs(graph, values);
         values.describe(notes);
         List<Host> everyHost = hosts(graph, options, coordinates);
-        Set<Integer> connected = connected(graph, all, options.largestOnly());
+        Set<Integer> connected = connected(graph, options.largestOnly());
         List<Host> hosts = new ArrayList<>();
         List<String> dropped = new ArrayList<>();
         int[] places = new int[everyHost.size()];
@@ -93,23 +95,29 @@ final class Topology {
     private static List<Arc> arcs(GraphFile graph, EdgeValues values) {
         long size = graph.vertices().size();
         Map<Long, Arc> byEnds = new LinkedHashMap<>();
-        Map<Long, Arc> implied = new LinkedHashMap<>();
+
         int parallel = 0;
         for (GraphFile.Edge edge : graph.edges()) {
             Arc arc = values.arc(edge);
             long ends = arc.from() * size + arc.to();
             parallel += byEnds.containsKey(ends) ? 1 : 0;
             byEnds.merge(ends, arc, Topology::better);
-            if (edge.direction() != Direction.ONE_WAY) {
-                (edge.direction() == Direction.BOTH_WAYS ? byEnds : implied)
-                        .merge(arc.to() * size + arc.from(), arc.between(arc.to(), arc.from()), Topology::better);
+            if (edge.direction() == Direction.BOTH_WAYS) {
+                byEnds.merge(arc.to() * size + arc.from(), arc.between(arc.to(), arc.from()), Topology::better);
             }
         }
-        implied.forEach(byEnds::putIfAbsent);
+        List<Arc> arcs = new ArrayList<>(byEnds.values());
+        if (!graph.format().declaresVertices()) { // all its edges are BACK_IF_MISSING
+            for (Arc arc : byEnds.values()) {
+                if (!byEnds.containsKey(arc.to() * size + arc.from())) {
+                    arcs.add(arc.between(arc.to(), arc.from()));
+                }
+            }
+        }
         if (parallel > 0) {
             graph.notes().say(FileNotes.count(parallel, "parallel edge") + " dropped in favour of the fastest");
         }
-        return List.copyOf(byEnds.values());
+        return arcs;
     }
 
     private static Arc better(Arc one, Arc other) {
@@ -145,10 +153,10 @@ final class Topology {
     }
 
     /** The largest set of vertices that all reach each other; of equal ones, that which comes first in the file. */
-    private static Set<Integer> connected(GraphFile graph, List<Arc> arcs, boolean mayDrop) {
+    private static Set<Integer> connected(GraphFile graph, boolean mayDrop) {
         int size = graph.vertices().size();
         List<Set<Integer>> components =
-                new KosarajuStrongConnectivityInspector<>(jgrapht(size, arcs)).stronglyConnectedSets();
+                new KosarajuStrongConnectivityInspector<>(jgrapht(size, skeleton(graph))).stronglyConnectedSets();
         Set<Integer> largest = Collections.max(
                 components,
                 Comparator.<Set<Integer>>comparingInt(Set::size).thenComparingInt(set -> -Collections.min(set)));
@@ -166,6 +174,23 @@ final class Topology {
                     "add edges, or keep " + largest.size() + " of its " + size + " nodes with component: largest");
         }
         return largest;
+    }
+
+    /** Few arcs with the components of the whole graph: of its two-way edges, a spanning forest is enough. */
+    private static List<Arc> skeleton(GraphFile graph) {
+        UnionFind<Integer> joined = new UnionFind<>(new LinkedHashSet<>());
+        IntStream.range(0, graph.vertices().size()).forEach(joined::addElement);
+        List<Arc> arcs = new ArrayList<>();
+        for (GraphFile.Edge edge : graph.edges()) {
+            if (!joined.inSameSet(edge.from(), edge.to())) {
+                arcs.add(new Arc(edge.from(), edge.to(), 0, 0, 0));
+                if (edge.direction() != Direction.ONE_WAY) {
+                    arcs.add(new Arc(edge.to(), edge.from(), 0, 0, 0));
+                    joined.union(edge.from(), edge.to());
+                }
+            }
+        }
+        return arcs;
     }
 
     /** Gives every vertex a self-loop, for messages between nodes at it, and returns those that had none. */

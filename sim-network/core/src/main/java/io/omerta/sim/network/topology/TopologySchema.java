@@ -3,6 +3,7 @@ package io.omerta.sim.network.topology;
 import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.measured.DataError;
+import io.omerta.sim.network.measured.HeapLimit;
 import io.omerta.sim.network.measured.MeasuredNetwork;
 import io.omerta.sim.network.measured.SuppliedPreset;
 import io.omerta.sim.schema.BooleanSchema;
@@ -107,9 +108,12 @@ public final class TopologySchema {
         try {
             MeasuredNetwork.Hosts hosts = READ.computeIfAbsent(
                     new Request(path, text, fields.find(GraphFormat.KEY), options),
-                    request -> Topology.of(
-                            GraphFormat.read(path, text, request.format(), options.table(), Topology.MOST_VERTICES),
-                            options));
+                    request -> HeapLimit.reading(
+                            text,
+                            () -> Topology.of(
+                                    GraphFormat.read(
+                                            path, text, request.format(), options.table(), Topology.MOST_VERTICES),
+                                    options)));
             hosts.notes().report("Topology", path, reading);
             return MeasuredNetwork.preset(hosts, path, fields);
         } catch (DataError e) {

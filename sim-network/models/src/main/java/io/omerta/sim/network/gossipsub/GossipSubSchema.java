@@ -1,9 +1,9 @@
 package io.omerta.sim.network.gossipsub;
 
-import io.omerta.sim.record.WarningId;
-import io.omerta.sim.record.Warning;
 import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.network.workload.WorkloadSpec;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
@@ -141,7 +141,9 @@ public final class GossipSubSchema implements WorkloadKinds {
             fields.reading()
                     .notes()
                     .warn(
-                            new Warning(WarningId.QUEUEING_IGNORED, "messages come faster than one processor validates them, but none waits; set workload.validators"));
+                            new Warning(
+                                    WarningId.QUEUEING_IGNORED,
+                                    "messages come faster than one processor validates them, but none waits; set workload.validators"));
         }
         return new GossipSubSpec(
                 fields.get(MESSAGES).intValue(),

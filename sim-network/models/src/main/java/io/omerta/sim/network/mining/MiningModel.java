@@ -1,6 +1,5 @@
 package io.omerta.sim.network.mining;
 
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.network.DropReason;
 import io.omerta.sim.network.MessageHandler;
 import io.omerta.sim.network.Network;
@@ -12,6 +11,7 @@ import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.stats.Tally;
 import io.omerta.sim.study.CountPanel;
@@ -185,7 +185,9 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
         Traffic blocks = network.traffic().get(block);
         if (network.transport() == null && blocks.dropped(DropReason.LOSS) > 0) {
             notices.add(
-                    Notice.warning(WarningId.MESSAGES_LOST, "network.transport",
+                    Notice.warning(
+                            WarningId.MESSAGES_LOST,
+                            "network.transport",
                             "blocks were lost and never sent again, which can raise mining.stale; set network.transport: reliable to retransmit them, or network.loss: off"));
         }
         if (!Double.isNaN(spec.gamma()) && Arrays.stream(selfish).allMatch(Objects::isNull)) {
