@@ -62,10 +62,22 @@ class LauncherTest {
             if (List.of(arguments).contains("fill")) {
                 fill();
             }
+            if (List.of(arguments).contains("churn")) {
+                churn();
+            }
             if (List.of(arguments).contains("--out")) { // the run whose classes are archived
                 System.exit(new File(arguments[1]).length() == 0 ? 0 : 1);
             }
             System.exit(arguments.length);
+        }
+
+        /** Allocates 2 GB, of which 10 MB are live at a time, and tells the size of the heap in MiB. */
+        private static void churn() {
+            byte[][] live = new byte[10_000][];
+            for (int i = 0; i < 2_000_000; i++) {
+                live[i % live.length] = new byte[1000];
+            }
+            System.out.println(Runtime.getRuntime().totalMemory() >> 20);
         }
 
         /** Keeps half of what the heap may have, in small objects, and tells how often all of it was collected for that. */
@@ -374,7 +386,7 @@ class LauncherTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"-Xmx16m", "-Xmx16m -XX:+UseSerialGC", "-Xmx16m -XX:+UseG1GC"})
+    @CsvSource({"-Xmx16m", "-Xmx16m -XX:+UseSerialGC", "-Xmx16m -XX:+UseG1GC", "-XX:MaxHeapFreeRatio=30"})
     void theSettingsForSessionsLetJavaStartWithASmallHeap(String options) throws Exception {
         Files.writeString(home.resolve("scenario.yaml"), "workload: {type: sessions}");
         ProcessBuilder builder =
@@ -400,6 +412,16 @@ class LauncherTest {
         assertEquals(3, ended.code(), ended.err());
         int collections = Integer.parseInt(ended.out().lines().toList().get(2));
         assertTrue(collections < 15, ended.out());
+    }
+
+    @Test
+    void garbageDoesNotGrowTheHeapOfASimulation() throws Exception {
+        ProcessBuilder builder = new ProcessBuilder(home.resolve("omerta").toString(), "run", "churn");
+        builder.environment().put("OMERTA_JAVA_OPTS", "-Xms128m -Xmx8g");
+
+        Ended ended = await(builder.start());
+
+        assertTrue(Integer.parseInt(ended.out().lines().toList().get(1)) < 256, ended.out());
     }
 
     @Test
