@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
+import io.omerta.node.machine.Guests;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -35,7 +36,7 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"f1a86541, rumour", "f1a86541, rental", "656e286f, rumour", "656e286f, rental"})
+    @CsvSource({"f1a86541, rumour", "f1a86541, rental", "656e286f, rumour", "656e286f, rental", "d89fd0c5a, rumour", "d89fd0c5a, rental", "d89fd0c5a, plan"})
     void aRunIsReportedAgainWithItsNumbers(String release, String name) throws Exception {
         Path run = copyOf(release).resolve(name);
         String metrics = Files.readString(run.resolve("metrics.csv"));
@@ -47,10 +48,17 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"f1a86541", "656e286f"})
-    void aRunOfAnUnchangedModelReplays(String release) throws Exception {
+    @CsvSource({"f1a86541, rumour", "656e286f, rumour", "d89fd0c5a, rumour", "d89fd0c5a, rental"})
+    void aRunOfAnUnchangedModelReplays(String release, String name) throws Exception {
         Path stored = copyOf(release);
-        assertTrue(omerta(0, "replay", stored + "/rumour").contains("identical: "));
+        assertTrue(omerta(0, "replay", stored + "/" + name).contains("identical: "));
+    }
+
+    @Test
+    void aProgramOfProtocolVersion1GetsTheSameEvents() throws Exception {
+        Guests.program("python3", "python3");
+
+        assertTrue(omerta(0, "replay", copyOf("d89fd0c5a") + "/ring").contains("identical: "));
     }
 
     @Test
@@ -69,9 +77,9 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"rumour", "rental"})
-    void aNewRunKeepsTheTestNamesOfItsJUnitFile(String name) throws Exception {
-        Path run = copyOf("656e286f").resolve(name);
+    @CsvSource({"656e286f, rumour", "656e286f, rental", "d89fd0c5a, rumour", "d89fd0c5a, rental"})
+    void aNewRunKeepsTheTestNamesOfItsJUnitFile(String release, String name) throws Exception {
+        Path run = copyOf(release).resolve(name);
 
         omerta(0, "run", run + "/scenario.resolved.yaml", "--no-pictures", "--out", folder + "/out");
 
@@ -85,8 +93,9 @@ class StoredRunsIT {
         assertEquals(names, names.stream().filter(today::contains).toList());
     }
 
-    @Test
-    void aBaselineIsCompared() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"656e286f", "d89fd0c5a"})
+    void aBaselineIsCompared(String release) throws Exception {
         String output = omerta(
                 0,
                 "suite",
@@ -94,7 +103,7 @@ class StoredRunsIT {
                 "--only",
                 "S2",
                 "--baseline",
-                copyOf("656e286f") + "/baseline.json",
+                copyOf(release) + "/baseline.json",
                 "--no-pictures",
                 "--out",
                 folder + "/out");
@@ -102,10 +111,11 @@ class StoredRunsIT {
         assertTrue(output.contains("baseline"), output);
     }
 
-    @Test
-    void aChallengeIsAttacked() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"656e286f", "d89fd0c5a"})
+    void aChallengeIsAttacked(String release) throws Exception {
         String output = omerta(
-                0, "redteam", copyOf("656e286f") + "/challenge.yaml", "--attempts", "3", "--out", folder + "/out");
+                0, "redteam", copyOf(release) + "/challenge.yaml", "--attempts", "3", "--out", folder + "/out");
 
         assertTrue(output.contains("No win in 3 attempts"), output);
     }
@@ -129,6 +139,33 @@ class StoredRunsIT {
 
         assertFalse(output.contains("no stored attempts"), output);
         assertTrue(output.contains("e14abb5eeaf00aaae57991e63b8c2fc213e337409a71c514945a8bbba51dce02"), output);
+    }
+
+    /** The model's first plan and the user's rent a VM without {@code grace}, and were refused. */
+    @ParameterizedTest
+    @CsvSource({
+        "1, 2, --flaw=pause --attacker=llm --attempts=2 --model=scripted --base-url=http://127.0.0.1:41309/v1",
+        "0, 20, --flaw=offered-rate",
+        "0, 1, --flaw=pause --plan=STORED/plan.json"
+    })
+    void aCampaignOfPromptVersion3HasTheSameAttempts(int status, int attempts, String options) throws Exception {
+        String stored = copyOf("d89fd0c5a") + "/campaign";
+
+        String output = omerta(
+                status,
+                Stream.of(("redteam unpaid-vm --replay --out=STORED " + options).split(" "))
+                        .map(word -> word.replace("STORED", stored))
+                        .toArray(String[]::new));
+
+        assertTrue(output.contains("identical up to attempt " + attempts), output);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"d89fd0c5a/wins/minimum-grace", "d89fd0c5a/wins/offered-rate", "d89fd0c5a/wins/pause"})
+    void aSavedWinStillBeatsItsFlawAndLosesToTheDefence(String win) throws Exception {
+        Path file = Path.of(getClass().getResource(win + ".yaml").toURI());
+
+        omerta(0, "run", file.toString(), "--no-pictures", "--out", folder + "/out");
     }
 
     private static String omerta(int status, String... arguments) {

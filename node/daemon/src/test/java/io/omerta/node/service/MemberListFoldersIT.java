@@ -1,0 +1,213 @@
+package io.omerta.node.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.host.SetClock;
+import io.omerta.node.machine.Image;
+import io.omerta.node.machine.ImageStore;
+import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.peer.LivePeer;
+import io.omerta.node.store.FileJournal;
+import io.omerta.node.store.ShrinkingJournal;
+import io.omerta.protocol.money.journal.CatchUpEntry;
+import io.omerta.protocol.money.journal.EntryCodec;
+import io.omerta.protocol.money.journal.LedgerEntry;
+import io.omerta.protocol.money.node.MoneyObserver;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ReplayedPeer;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.List;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Opens what release d89fd0c5a wrote in the middle of a rental. The expected values are those that it gave itself. */
+@Timeout(180)
+class MemberListFoldersIT {
+    private static final Instant COPIED = Instant.parse("2027-01-04T02:50:19Z");
+    private static final Instant COMPACTED = Instant.parse("2027-01-09T14:26:37Z");
+    private static final String MEMBER_LIST = "number 1 with 6a43905d1efed90a desk, a831f055b5079e3b lab";
+    private static final String RUNNING_JOB = "3ee26260";
+    private static final byte LEDGER_PART = 5;
+
+    @TempDir
+    private Path temporary;
+
+    @BeforeEach
+    void unpack() throws IOException {
+        StoredFolders.unpack("member-list", temporary);
+    }
+
+    @Test
+    void theStewardKeepsItsMoneyOpenLockChainAndMemberList() throws Exception {
+        try (RunningNode node = resume("consumer", COPIED)) {
+            assertStewardIsWhole(node);
+            assertEquals(
+                    "2027-01-18T06:18:40Z",
+                    new NodeMoney(node).wallet().at("/payments/0/locked_until").asText());
+        }
+    }
+
+    @Test
+    void theBackupRestoresTheSteward() throws Exception {
+        NodeBackup.restore(temporary.resolve("consumer.backup"), folder("restored"), List.of(), null, null, null);
+        Files.deleteIfExists(folder("restored").peers());
+        try (RunningNode node = resume("restored", COPIED)) {
+            assertStewardIsWhole(node);
+        }
+    }
+
+    @Test
+    void theProviderKeepsItsIncomeTrustChainAndMemberList() throws Exception {
+        try (RunningNode node = resume("provider", COPIED)) {
+            assertEquals(List.of("27.598"), credits(node, "incoming"));
+            assertEquals(
+                    "20",
+                    new NodeMoney(node).wallet().at("/trust/0/trusted_for_credits").asText());
+            assertEquals("8612b7a5070d26ef05d4ec067b0780ceee53f59f71cb759e32f584a4546e3bea", hashAt(node, 5));
+            JsonNode members = new NodeMembers(node).table();
+            assertEquals("6a43905d1efed90a desk", members.path("steward").asText());
+            assertEquals(MEMBER_LIST, members.path("member_list").asText());
+        }
+    }
+
+    @Test
+    void finishedFailedRunningAndQueuedJobsAreAsTheReleaseListedThem() throws Exception {
+        JsonNode stored = new JsonMapper().readTree(temporary.resolve("jobs.json").toFile());
+        try (RunningNode node = resume("consumer", COPIED)) {
+            JsonNode today = AdminSocket.ask(
+                            node.folder().machineSocket(),
+                            JsonNodeFactory.instance.objectNode().put("command", "swarm_list"))
+                    .at("/done/jobs");
+
+            assertEquals(4, today.size());
+            for (int i = 0; i < stored.size(); i++) {
+                // These describe the node's present work, and it reaches no provider here.
+                ObjectNode job = ((ObjectNode) stored.get(i)).remove(List.of("waiting_for", "lines", "lines_ever"));
+                if (job.path("id").asText().equals(RUNNING_JOB)) {
+                    job.remove(List.of("waiting", "running", "machines", "machines_coming"));
+                }
+                assertHas(job, today.get(i), "job " + i);
+            }
+            assertEquals("beta fast\n", result(today.get(0), "logs/1.1.out"));
+            assertEquals("hello\n", result(today.get(0), "1/out"));
+            assertEquals("broken\n", result(today.get(1), "1.err"));
+            assertEquals("task 0\n", result(today.get(2), "0.out"));
+        }
+    }
+
+    @Test
+    void theImageHasItsParts() throws IOException {
+        ImageStore store = new ImageStore(folder("consumer").images());
+        Image image = store.find("tiny").orElseThrow();
+
+        assertTrue(store.isSound(image));
+        byte[] kernel = store.read(image.part(Image.Role.KERNEL).orElseThrow().hash(), 0, 100);
+        assertEquals("a kernel", new String(kernel, StandardCharsets.US_ASCII));
+    }
+
+    @Test
+    void aNodeThatHasReturnedKeepsItsMoneyAndChain() throws Exception {
+        try (RunningNode node = resume("returned", COMPACTED)) {
+            assertEquals(List.of("993.97", "0.03", "6"), credits(node, "free", "deposit", "spent"));
+            assertEquals("5191ac642e527bd60336ff8f49e14d96dd298b1c266bf4831829b5eae933673f", hashAt(node, 10));
+        }
+    }
+
+    @Test
+    void whatItExpectsForOthersSurvivesAReplayAndTheNextCompaction() throws IOException {
+        NodeFolder folder = folder("returned");
+        LivePeer.Self self = PeerSetup.self(folder, folder.identity(null, new SecureRandom()), NodeConfig.initial());
+        try (FileJournal file = FileJournal.open(folder.journal(), folder.synced())) {
+            ShrinkingJournal journal = new ShrinkingJournal(file, 0, () -> Long.MAX_VALUE);
+            List<Object> stored = entriesSinceVersion5(journal.readAll());
+            Peer peer = new ReplayedPeer(
+                            self.apart(), MoneyObserver.none(), 1_000_000 * COMPACTED.toEpochMilli(), journal.readAll())
+                    .peer();
+
+            try (Compaction compaction = Compaction.begin(journal.draft(step -> {}), peer, false)) {
+                compaction.finish(self.apart(), () -> false);
+            }
+
+            assertEquals(5, stored.size());
+            assertEquals(
+                    List.of(11_841_945L, 345_555L),
+                    stored.stream()
+                            .filter(CatchUpEntry.Expected.class::isInstance)
+                            .map(entry -> ((CatchUpEntry.Expected) entry).micros())
+                            .toList());
+            assertEquals(stored, entriesSinceVersion5(journal.readAll()));
+        }
+    }
+
+    private static List<Object> entriesSinceVersion5(List<byte[]> journal) {
+        return journal.stream()
+                .filter(entry -> entry[0] == LEDGER_PART)
+                .<Object>map(entry -> EntryCodec.decode(Arrays.copyOfRange(entry, 1, entry.length))
+                        .orElseThrow())
+                .filter(entry -> entry instanceof CatchUpEntry.Expected
+                        || entry instanceof CatchUpEntry.Raised
+                        || entry instanceof LedgerEntry.NewestAncestor)
+                .toList();
+    }
+
+    private static void assertStewardIsWhole(RunningNode node) {
+        assertEquals(List.of("388.85", "80", "0.05"), credits(node, "free", "reserve", "deposit"));
+        assertEquals("51d5cf4f510b681ac533fcfa2cc3450576be97a15c82031efd96bb3c9ee738d6", hashAt(node, 14));
+        assertEquals(MEMBER_LIST, new NodeMembers(node).table().path("member_list").asText());
+    }
+
+    /** Later releases may add fields. */
+    private static void assertHas(JsonNode stored, JsonNode today, String place) {
+        if (stored.isObject()) {
+            stored.properties()
+                    .forEach(field ->
+                            assertHas(field.getValue(), today.path(field.getKey()), place + "/" + field.getKey()));
+        } else if (stored.isArray()) {
+            assertEquals(stored.size(), today.size(), place);
+            for (int i = 0; i < stored.size(); i++) {
+                assertHas(stored.get(i), today.get(i), place + "/" + i);
+            }
+        } else {
+            assertEquals(stored.asText(), today.asText(), place);
+        }
+    }
+
+    private static String result(JsonNode job, String file) throws IOException {
+        return Files.readString(Path.of(job.path("results").asText(), file));
+    }
+
+    private static List<String> credits(RunningNode node, String... fields) {
+        JsonNode wallet = new NodeMoney(node).wallet();
+        return Stream.of(fields)
+                .map(field -> wallet.path(field + "_credits").asText())
+                .toList();
+    }
+
+    private static String hashAt(RunningNode node, long height) {
+        return node.look(Peer::chain).hashAt(height).toHex();
+    }
+
+    private RunningNode resume(String name, Instant now) {
+        return StoredFolders.resume(folder(name), new SetClock().move(Duration.between(Instant.now(), now)));
+    }
+
+    private NodeFolder folder(String name) {
+        return new NodeFolder(temporary.resolve(name));
+    }
+}
