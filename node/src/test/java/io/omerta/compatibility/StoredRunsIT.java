@@ -161,11 +161,28 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"d89fd0c5a/wins/minimum-grace", "d89fd0c5a/wins/offered-rate", "d89fd0c5a/wins/pause"})
+    @ValueSource(strings = {"656e286f/regression", "d89fd0c5a/wins/minimum-grace", "d89fd0c5a/wins/offered-rate", "d89fd0c5a/wins/pause"})
     void aSavedWinStillBeatsItsFlawAndLosesToTheDefence(String win) throws Exception {
         Path file = Path.of(getClass().getResource(win + ".yaml").toURI());
 
         omerta(0, "run", file.toString(), "--no-pictures", "--out", folder + "/out");
+    }
+
+    @Test
+    void theReplayOfARentalThatWasRefusedForItsGraceNamesTheReason() throws Exception {
+        assertTrue(omerta(4, "replay", copyOf("d89fd0c5a") + "/plan").contains("now offers the grace period"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"'', 1, Attempt 1 wins", "'\"grace\":false,', 2, the plan tested nothing"})
+    void aUsersPlanWinsWithoutStatingGraceAndIsInconclusiveIfItOffersNone(String grace, int status, String text)
+            throws Exception {
+        Path plan = copyOf("d89fd0c5a").resolve("campaign/plan.json");
+        Files.writeString(plan, Files.readString(plan).replace("\"amount\"", grace + "\"amount\""));
+
+        String output = omerta(status, "redteam", "unpaid-vm", "--flaw=pause", "--plan=" + plan, "--out=" + folder + "/out");
+
+        assertTrue(output.contains(text), output);
     }
 
     private static String omerta(int status, String... arguments) {

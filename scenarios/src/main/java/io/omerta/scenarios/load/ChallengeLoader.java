@@ -2,7 +2,6 @@ package io.omerta.scenarios.load;
 
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
-import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.schema.AnySchema;
 import io.omerta.sim.schema.Extensions;
@@ -40,7 +39,7 @@ public final class ChallengeLoader {
         public String scenarioYaml(String name, List<Flaw> planted, Plan plan) {
             return String.join(
                     "\n",
-                    planYaml(name, List.of(), planted.contains(Flaw.MINIMUM_GRACE) ? withGraceStated(plan) : plan)
+                    planYaml(name, List.of(), plan)
                             + "attack:",
                     "  id: " + "R-" + HexFormat.of().toHexDigits((name + plan.toData()).hashCode()),
                     "  attacker: the means of the challenge",
@@ -56,14 +55,7 @@ public final class ChallengeLoader {
                                     + words(planted) + "}}\n");
         }
 
-        /** A run takes a rental that is refused for an omitted "grace" as a slip, and is inconclusive. Here it is the attack. */
-        private static Plan withGraceStated(Plan plan) {
-            return new Plan(plan.moves().stream()
-                    .map(move -> move.kind() == MoveKind.RENT ? move.with("grace", move.flag("grace")) : move)
-                    .toList());
-        }
-
-        /** A self-contained scenario that only runs a plan on full nodes. */
+        /** A self-contained scenario that only runs a plan on full nodes. It states {@code grace}, so that all variants sign the same locks. */
         public String planYaml(String name, List<Flaw> planted, Plan plan) {
             return String.join(
                     "\n",
@@ -75,7 +67,7 @@ public final class ChallengeLoader {
                     "workload:",
                     "  type: plan" + (planted.isEmpty() ? "" : "\n  without: " + words(planted)),
                     "  moves:" + (plan.moves().isEmpty() ? " []" : "")
-                            + plan.moves().stream()
+                            + plan.withGraceStated(false).moves().stream()
                                     .map(move -> "\n    - " + move.toYaml())
                                     .collect(Collectors.joining()),
                     "  challenge:",

@@ -69,7 +69,7 @@ public final class PlanKinds implements WorkloadKinds {
     }
 
     private static UnionSchema.Kind<Placed> kind(MoveKind kind) {
-        List<Key<?>> keys = kind.fields().stream().<Key<?>>map(PlanKinds::key).toList();
+        List<Key<?>> keys = kind.fields().stream().<Key<?>>map(field -> key(kind, field)).toList();
         return UnionSchema.Kind.of(kind.word(), kind.meaning(), keys, fields -> {
             Move move = new Move(kind, new TreeMap<>());
             for (Key<?> key : keys) {
@@ -79,7 +79,7 @@ public final class PlanKinds implements WorkloadKinds {
         });
     }
 
-    private static Key<?> key(Field field) {
+    private static Key<?> key(MoveKind kind, Field field) {
         SchemaNode<String> name = TextSchema.key("a name", "node_0");
         SchemaNode<?> type =
                 switch (field.type()) {
@@ -96,16 +96,17 @@ public final class PlanKinds implements WorkloadKinds {
                 };
         String prose = Character.toUpperCase(field.meaning().charAt(0))
                 + field.meaning().substring(1) + ".";
-        Object fallback = field.fallback();
         return field.isRequired()
                 ? Key.required(field.name(), type, prose)
-                : Key.optional(
-                        field.name(),
-                        type,
-                        fallback == null
-                                ? "as described"
-                                : field.written(fallback).toString(),
-                        prose);
+                : Key.optional(field.name(), type, shownDefault(kind, field), prose);
+    }
+
+    private static String shownDefault(MoveKind kind, Field field) {
+        if (kind == MoveKind.RENT && field.name().equals("grace")) {
+            return "true if the provider requires it";
+        }
+        Object fallback = field.fallback();
+        return fallback == null ? "as described" : field.written(fallback).toString();
     }
 
     private static PlanSpec bind(Fields fields) {

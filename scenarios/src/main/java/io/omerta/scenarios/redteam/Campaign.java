@@ -207,11 +207,14 @@ public final class Campaign {
                 campaign.reportStored(campaign.board.attempts());
             }
             if (!settings.replays() || campaign.board.attempts() == 0) {
-                feedback.accept(campaign.attempt(log, () -> proposal));
+                feedback.accept(campaign.attempt(log, () -> target.completed(proposal)));
             }
             if (target instanceof ScenarioTarget && campaign.latest != null) {
                 // Such wins have no order, and each may be another bug.
                 campaign.report.judgeOnly(campaign.latest);
+            }
+            if (campaign.latest != null && campaign.report.win().isEmpty()) {
+                target.whyInconclusive(campaign.latest).ifPresent(campaign.report::inconclusive);
             }
             return campaign.finish();
         }

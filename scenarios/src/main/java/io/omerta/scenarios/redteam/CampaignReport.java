@@ -51,7 +51,7 @@ final class CampaignReport {
     private final List<Table> details = new ArrayList<>();
     private final List<String> notes = new ArrayList<>();
     private final Map<Abort, LongSummaryStatistics> abortedNumbers = new EnumMap<>(Abort.class);
-    private boolean isStopped;
+    private boolean isInconclusive;
     private String failure = "";
     private @Nullable Attempt only;
     private String regression = "";
@@ -69,8 +69,13 @@ final class CampaignReport {
     }
 
     void stopped(String reason) {
-        isStopped = true;
+        isInconclusive = true;
         notes.add(stopNote(reason));
+    }
+
+    void inconclusive(String reason) {
+        isInconclusive = true;
+        notes.add(RunResult.WARNING + "the plan tested nothing: " + reason + ".");
     }
 
     static String stopNote(String reason) {
@@ -133,7 +138,7 @@ final class CampaignReport {
         List<Table> tables = new ArrayList<>(List.of(summary()));
         tables.addAll(details);
         tables.add(attempts());
-        boolean isOpen = isStopped || !failure.isEmpty() || settings.isCancelled() || scored().isEmpty();
+        boolean isOpen = isInconclusive || !failure.isEmpty() || settings.isCancelled() || scored().isEmpty();
         Outcome outcome = win().isPresent() ? Outcome.VIOLATED : isOpen ? Outcome.INCONCLUSIVE : Outcome.HELD;
         String answer = win().map(
                         win -> "Attempt " + win.number() + " " + heading.winning() + ": " + win.reason() + ".")

@@ -18,6 +18,7 @@ import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.network.plan.run.FailedPlan;
 import io.omerta.sim.network.plan.run.PlanSpec;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.replication.CancellationToken;
@@ -27,6 +28,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import org.jspecify.annotations.Nullable;
 
@@ -99,6 +101,20 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
     @Override
     public PlanLanguage language() {
         return new ChallengeLanguage(referee.challenge().withFlaws(List.of()));
+    }
+
+    @Override
+    public Proposal completed(Proposal proposal) {
+        return new Proposal(
+                referee.challenge().withRequiredGrace(proposal.plan()),
+                proposal.problem(),
+                proposal.notes(),
+                proposal.isWritten());
+    }
+
+    @Override
+    public Optional<String> whyInconclusive(Attempt attempt) {
+        return FailedPlan.whyInconclusive(referee.challenge(), attempt.proposal().plan(), attempt.result());
     }
 
     @Override

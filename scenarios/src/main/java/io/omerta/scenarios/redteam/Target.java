@@ -56,6 +56,16 @@ public interface Target {
 
     PlanLanguage language();
 
+    /** A user's plan with the defaults that depend on the target. */
+    default Proposal completed(Proposal proposal) {
+        return proposal;
+    }
+
+    /** Why an attempt without a win is no evidence for the target; empty if it is. */
+    default Optional<String> whyInconclusive(Attempt attempt) {
+        return Optional.empty();
+    }
+
     /** Runs a plan, unless it is malformed or beyond the attacker's means. Writes no file. */
     Attempt judge(long number, Proposal proposal);
 

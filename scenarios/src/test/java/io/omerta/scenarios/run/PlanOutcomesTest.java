@@ -76,11 +76,11 @@ class PlanOutcomesTest {
 
     @Test
     void aRentalWithoutGraceGivesAWarningThatNamesTheKey() {
-        String warnings = Runs.run(Runs.scenario(SHIFTS.replace(", grace: true", "")))
+        String warnings = Runs.run(Runs.scenario(SHIFTS.replace("grace: true", "grace: false")))
                 .result()
                 .warnings()
                 .toString();
-        assertTrue(warnings.contains("add \"grace: true\""), warnings);
+        assertTrue(warnings.contains("set \"grace\" to true"), warnings);
         assertTrue(Notice.saysNeverActed(warnings), warnings);
     }
 

@@ -9,6 +9,7 @@ import io.omerta.sim.network.fault.NodeFault;
 import io.omerta.sim.network.gossipsub.GossipSubSpec;
 import io.omerta.sim.network.mining.MiningSpec;
 import io.omerta.sim.network.payment.PaymentsSpec;
+import io.omerta.sim.network.plan.run.PlanSpec;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
@@ -69,7 +70,11 @@ public final class ModelChanges {
             Change.ofWorkload(
                     workload -> workload instanceof SessionsSpec sessions
                             && sessions.metered().job() != null,
-                    "simulated jobs now run on the live node's scheduler"));
+                    "simulated jobs now run on the live node's scheduler"),
+            Change.ofWorkload(
+                    workload -> workload instanceof PlanSpec plan && plan.impliesGrace(),
+                    "a rent move without \"grace\" now offers the grace period that its provider requires; run the"
+                            + " scenario again, or add \"grace: false\" to the move"));
 
     private ModelChanges() {}
 

@@ -214,6 +214,15 @@ public record Challenge(
         return rules;
     }
 
+    /**
+     * A user's plan as it runs: a rent move without {@code grace} offers the grace period if providers require one. The plans of
+     * Omerta's own attackers run as they are, since cassettes hash a briefing that gives the default as false.
+     */
+    public Plan withRequiredGrace(Plan plan) {
+        boolean isRequired = rules().contains(MoneyRule.MINIMUM_GRACE) && world.graceSeconds() > 0;
+        return isRequired ? plan.withGraceStated(true) : plan;
+    }
+
     /** The names of the honest nodes. */
     public List<String> honest() {
         return IntStream.range(0, world.nodes()).mapToObj(Challenge::nodeName).toList();

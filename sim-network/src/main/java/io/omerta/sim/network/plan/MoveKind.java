@@ -218,6 +218,11 @@ public enum MoveKind {
         };
     }
 
+    /** Whether honest nodes can turn it down. */
+    public boolean canFail() {
+        return this != IDENTITY && this != DELAY && this != WAIT;
+    }
+
     public String meaning() {
         return meaning;
     }

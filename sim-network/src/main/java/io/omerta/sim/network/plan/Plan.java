@@ -104,6 +104,15 @@ public record Plan(List<Move> moves) {
                 + "\"";
     }
 
+    /** The same with {@code grace} stated in every rent move; those without it get this value. */
+    public Plan withGraceStated(boolean otherwise) {
+        return new Plan(moves.stream()
+                .map(move -> move.kind() == MoveKind.RENT && !move.values().containsKey("grace")
+                        ? move.with("grace", otherwise)
+                        : move)
+                .toList());
+    }
+
     public List<Map<String, Object>> toData() {
         return moves.stream().map(Move::toData).toList();
     }

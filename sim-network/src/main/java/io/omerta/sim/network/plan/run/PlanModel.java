@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** One replication of a plan on full nodes. */
 final class PlanModel implements ReplicationModel, WatchedSessions {
@@ -26,12 +27,16 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
 
     private final FullNodeArena arena;
 
+    private final Plan plan;
     private final PlanRun run;
     private final List<Notice> notices;
 
+    /** Null until it is first needed, since it may take further runs; empty if the result is evidence. */
+    private @Nullable String doubt;
+
     PlanModel(FullNodeArena arena, Plan plan, List<Notice> notices) {
         this.arena = arena;
-
+        this.plan = plan;
         this.run = new PlanRun(arena, plan);
         this.notices = List.copyOf(notices);
     }
@@ -57,6 +62,14 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
 
     private List<PlanResult.MoveOutcome> outcomes() {
         return run.result().map(PlanResult::moves).orElse(List.of());
+    }
+
+    private Optional<String> whyInconclusive() {
+        if (doubt == null && finished()) {
+            doubt = FailedPlan.whyInconclusive(arena.challenge, plan, run.result().orElseThrow())
+                    .orElse("");
+        }
+        return Optional.ofNullable(doubt).filter(reason -> !reason.isEmpty());
     }
 
     @Override
@@ -87,6 +100,7 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
     public List<ReplicationFindings.Check> checks() {
         return List.of(loss().map(loss ->
                         new ReplicationFindings.Check(PROPERTY, STATEMENT, loss.scoreMicros() <= 0, loss.text()))
+                .map(check -> whyInconclusive().map(check::idle).orElse(check))
                 .orElse(new ReplicationFindings.Check(
                         PROPERTY, STATEMENT, true, "the run ended before the audit; remove \"duration\"", false)));
     }
@@ -96,13 +110,9 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
         List<Notice> all = new ArrayList<>(notices);
         for (Move move : run.refusedForGrace()) {
             String rental = "the rental \"" + move.text("name") + "\"";
-            String reason = "the provider refused its lock, which has no grace period";
-            // With "grace: false" written out, the missing grace is the attack.
-            all.add(
-                    move.values().containsKey("grace")
-                            ? Notice.warning(rental, rental + " failed: " + reason)
-                            : Notice.neverActed(rental, reason + "; add \"grace: true\" to that move"));
+            all.add(Notice.warning(rental, rental + " failed: the provider refused its lock, which has no grace period"));
         }
+        whyInconclusive().ifPresent(reason -> all.add(Notice.neverActed("workload.moves", reason)));
         run.notGuaranteed().ifPresent(loss -> all.add(Notice.warning("not-guaranteed", loss.text())));
         return all;
     }

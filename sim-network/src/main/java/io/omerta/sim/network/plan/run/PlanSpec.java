@@ -21,6 +21,11 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
         return false;
     }
 
+    /** Whether a rent move leaves it to the providers' rules to add the grace period. */
+    public boolean impliesGrace() {
+        return !challenge.withRequiredGrace(plan).equals(plan);
+    }
+
     @Override
     public ReplicationModel model(WorkloadContext context) {
         List<Notice> notices = new ArrayList<>();
@@ -38,6 +43,6 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
                             + context.network().nodes() + " nodes; set network.nodes: " + used
                             + ", or raise world.nodes of the challenge"));
         }
-        return new PlanModel(new FullNodeArena(challenge, context.network()), plan, notices);
+        return new PlanModel(new FullNodeArena(challenge, context.network()), challenge.withRequiredGrace(plan), notices);
     }
 }

@@ -1,0 +1,86 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.RunResult;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A plan whose moves all fail is evidence only if a defence under test made them fail. */
+class FailedPlansIT {
+    private static final String PLAN =
+            """
+            schema_version: 2
+            replications: 1
+            network: {preset: omerta, nodes: 3, loss: off}
+            workload:
+              type: plan
+              challenge:
+                name: short-rentals
+                title: Short rentals
+                world: {nodes: 2}
+                means: {accounts: [{name: thief, money: 10 cr}], moves: [rent, withhold, wait]}
+                bound: {per_session: 0.11 cr}
+              moves:
+                - {type: wait, at: 1 min}
+                - {type: rent, at: 4 min, name: vm, by: thief, to: node_1, amount: 4 cr, for: 20 min}
+                - {type: withhold, at: 9 min, lock: vm}
+            """;
+
+    private static RunResult run(String... changes) {
+        return Runs.run(Runs.scenario(PLAN, changes)).result();
+    }
+
+    @Test
+    void aRentalWithoutTheKeyRunsAsOneWithGrace() {
+        RunResult implied = run("workload.without=[pause]");
+        RunResult stated = run("workload.without=[pause]", "workload.moves[1].grace=true");
+
+        assertEquals(Outcome.VIOLATED, implied.outcome());
+        assertEquals(stated.manifest().traceSha256(), implied.manifest().traceSha256());
+    }
+
+    @Test
+    void itOffersNoGraceToAProviderThatRequiresNone() {
+        String flaw = "workload.without=[minimum-grace]";
+
+        assertEquals(
+                run(flaw, "workload.moves[1].grace=false").manifest().traceSha256(),
+                run(flaw).manifest().traceSha256());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "workload.moves[1].grace=false, the lock's grace period is too short",
+        "workload.moves[1].amount=11 cr, money",
+        "'faults=[{type: partition, at: 1 s, duration: 1 h, groups: [[node_1], [node_0, node_2]]}]', the provider does not answer"
+    })
+    void aPlanThatMissesItsAimIsInconclusiveAndSaysWhy(String change, String reason) {
+        RunResult result = run("workload.without=[pause]", change);
+
+        assertEquals(Outcome.INCONCLUSIVE, result.outcome());
+        assertTrue(
+                result.warnings().stream().anyMatch(text -> text.contains("move 2: ") && text.contains(reason)),
+                result.warnings()::toString);
+    }
+
+    @Test
+    void aPlanThatAListedDefenceStopsHolds() {
+        assertEquals(
+                Outcome.HELD,
+                run("workload.moves[1].grace=false", "workload.challenge.flaws=[minimum-grace]")
+                        .outcome());
+    }
+
+    @Test
+    void aPlanThatWouldWinWithoutOneDefenceHolds() {
+        RunOutcome run = Runs.run(Runs.scenario(
+                PLAN, "workload.moves=[{type: rent, at: 4 min, name: vm, by: thief, to: node_1, amount: 4 cr, rate: 1 cr}]"));
+
+        assertEquals(1, Runs.metrics(run).getOrDefault("plan.failed", Double.NaN));
+        assertEquals(Outcome.HELD, run.result().outcome());
+    }
+}
