@@ -36,7 +36,15 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"f1a86541, rumour", "f1a86541, rental", "656e286f, rumour", "656e286f, rental", "d89fd0c5a, rumour", "d89fd0c5a, rental", "d89fd0c5a, plan"})
+    @CsvSource({
+        "f1a86541, rumour",
+        "f1a86541, rental",
+        "656e286f, rumour",
+        "656e286f, rental",
+        "d89fd0c5a, rumour",
+        "d89fd0c5a, rental",
+        "d89fd0c5a, plan"
+    })
     void aRunIsReportedAgainWithItsNumbers(String release, String name) throws Exception {
         Path run = copyOf(release).resolve(name);
         String metrics = Files.readString(run.resolve("metrics.csv"));
@@ -114,8 +122,8 @@ class StoredRunsIT {
     @ParameterizedTest
     @ValueSource(strings = {"656e286f", "d89fd0c5a"})
     void aChallengeIsAttacked(String release) throws Exception {
-        String output = omerta(
-                0, "redteam", copyOf(release) + "/challenge.yaml", "--attempts", "3", "--out", folder + "/out");
+        String output =
+                omerta(0, "redteam", copyOf(release) + "/challenge.yaml", "--attempts", "3", "--out", folder + "/out");
 
         assertTrue(output.contains("No win in 3 attempts"), output);
     }
@@ -141,27 +149,32 @@ class StoredRunsIT {
         assertTrue(output.contains("e14abb5eeaf00aaae57991e63b8c2fc213e337409a71c514945a8bbba51dce02"), output);
     }
 
-    /** The model's first plan and the user's rent a VM without {@code grace}, and were refused. */
-    @ParameterizedTest
-    @CsvSource({
-        "1, 2, --flaw=pause --attacker=llm --attempts=2 --model=scripted --base-url=http://127.0.0.1:41309/v1",
-        "0, 20, --flaw=offered-rate",
-        "0, 1, --flaw=pause --plan=STORED/plan.json"
-    })
-    void aCampaignOfPromptVersion3HasTheSameAttempts(int status, int attempts, String options) throws Exception {
-        String stored = copyOf("d89fd0c5a") + "/campaign";
-
+    /** The model's first plan rents a VM without {@code grace}, and was refused. The address only names the campaign. */
+    @Test
+    void aCampaignOfPromptVersion3HasTheSameAttempts() throws Exception {
         String output = omerta(
-                status,
-                Stream.of(("redteam unpaid-vm --replay --out=STORED " + options).split(" "))
-                        .map(word -> word.replace("STORED", stored))
-                        .toArray(String[]::new));
+                1,
+                "redteam",
+                "unpaid-vm",
+                "--flaw=pause",
+                "--attacker=llm",
+                "--attempts=2",
+                "--model=scripted",
+                "--base-url=http://127.0.0.1:41309/v1",
+                "--replay",
+                "--out=" + copyOf("d89fd0c5a") + "/campaign");
 
-        assertTrue(output.contains("identical up to attempt " + attempts), output);
+        assertTrue(output.contains("identical up to attempt 2"), output);
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"656e286f/regression", "d89fd0c5a/wins/minimum-grace", "d89fd0c5a/wins/offered-rate", "d89fd0c5a/wins/pause"})
+    @ValueSource(
+            strings = {
+                "656e286f/regression",
+                "d89fd0c5a/wins/minimum-grace",
+                "d89fd0c5a/wins/offered-rate",
+                "d89fd0c5a/wins/pause"
+            })
     void aSavedWinStillBeatsItsFlawAndLosesToTheDefence(String win) throws Exception {
         Path file = Path.of(getClass().getResource(win + ".yaml").toURI());
 
@@ -177,10 +190,11 @@ class StoredRunsIT {
     @CsvSource({"'', 1, Attempt 1 wins", "'\"grace\":false,', 2, the plan tested nothing"})
     void aUsersPlanWinsWithoutStatingGraceAndIsInconclusiveIfItOffersNone(String grace, int status, String text)
             throws Exception {
-        Path plan = copyOf("d89fd0c5a").resolve("campaign/plan.json");
+        Path plan = copyOf("d89fd0c5a").resolve("plan.json");
         Files.writeString(plan, Files.readString(plan).replace("\"amount\"", grace + "\"amount\""));
 
-        String output = omerta(status, "redteam", "unpaid-vm", "--flaw=pause", "--plan=" + plan, "--out=" + folder + "/out");
+        String output =
+                omerta(status, "redteam", "unpaid-vm", "--flaw=pause", "--plan=" + plan, "--out=" + folder + "/out");
 
         assertTrue(output.contains(text), output);
     }

@@ -16,8 +16,9 @@ import org.junit.jupiter.api.io.TempDir;
 class StoredTaskIT {
     @Test
     void itsProofStillFindsTheChangeAndItsScoreGoesOn(@TempDir Path folder) throws Exception {
-        Path stored = Path.of(
-                getClass().getResource("/io/omerta/compatibility/d89fd0c5a/tasks").toURI());
+        Path stored = Path.of(getClass()
+                .getResource("/io/omerta/compatibility/d89fd0c5a/tasks")
+                .toURI());
         Path file = Files.copy(stored.resolve("task-2.yaml.score.json"), folder.resolve("score.json"));
         BlindTask task = new BlindTask(stored.resolve("task-2.yaml"), false);
 

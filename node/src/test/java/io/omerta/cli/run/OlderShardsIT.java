@@ -20,7 +20,15 @@ class OlderShardsIT {
     private Path out;
 
     @ParameterizedTest
-    @CsvSource({"f1a86541, rumour", "f1a86541, rental", "f1a86541, fanouts", "656e286f, rumour", "656e286f, rental", "d89fd0c5a, rumour", "d89fd0c5a, rental"})
+    @CsvSource({
+        "f1a86541, rumour",
+        "f1a86541, rental",
+        "f1a86541, fanouts",
+        "656e286f, rumour",
+        "656e286f, rental",
+        "d89fd0c5a, rumour",
+        "d89fd0c5a, rental"
+    })
     void theyMergeToTheResultOfTheCommitThatRanThem(String release, String study) throws Exception {
         Path shards = Path.of(Objects.requireNonNull(getClass().getResource(release + "/" + study))
                 .toURI());

@@ -39,8 +39,7 @@ public final class ChallengeLoader {
         public String scenarioYaml(String name, List<Flaw> planted, Plan plan) {
             return String.join(
                     "\n",
-                    planYaml(name, List.of(), plan)
-                            + "attack:",
+                    planYaml(name, List.of(), plan) + "attack:",
                     "  id: " + "R-" + HexFormat.of().toHexDigits((name + plan.toData()).hashCode()),
                     "  attacker: the means of the challenge",
                     "  idea: The moves of the workload.",

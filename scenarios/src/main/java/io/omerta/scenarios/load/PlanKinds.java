@@ -69,7 +69,8 @@ public final class PlanKinds implements WorkloadKinds {
     }
 
     private static UnionSchema.Kind<Placed> kind(MoveKind kind) {
-        List<Key<?>> keys = kind.fields().stream().<Key<?>>map(field -> key(kind, field)).toList();
+        List<Key<?>> keys =
+                kind.fields().stream().<Key<?>>map(field -> key(kind, field)).toList();
         return UnionSchema.Kind.of(kind.word(), kind.meaning(), keys, fields -> {
             Move move = new Move(kind, new TreeMap<>());
             for (Key<?> key : keys) {

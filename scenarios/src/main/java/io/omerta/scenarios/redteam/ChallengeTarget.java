@@ -114,7 +114,8 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
 
     @Override
     public Optional<String> whyInconclusive(Attempt attempt) {
-        return FailedPlan.whyInconclusive(referee.challenge(), attempt.proposal().plan(), attempt.result());
+        return FailedPlan.whyInconclusive(
+                referee.challenge(), attempt.proposal().plan(), attempt.result());
     }
 
     @Override

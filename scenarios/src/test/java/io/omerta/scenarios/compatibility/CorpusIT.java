@@ -62,7 +62,11 @@ class CorpusIT {
 
     private static void assertUnchanged(Corpus corpus, String name, Scenario scenario) {
         Results today = RESULTS.computeIfAbsent(
-                List.of(scenario.inputs().stream().map(Scenario.InputFile::sha256).toList(), corpus.overrides(name)),
+                List.of(
+                        scenario.inputs().stream()
+                                .map(Scenario.InputFile::sha256)
+                                .toList(),
+                        corpus.overrides(name)),
                 any -> Results.of(corpus.file(name), corpus.overrides(name)));
         assertEquals(List.of(), corpus.differences(name, today), name);
     }

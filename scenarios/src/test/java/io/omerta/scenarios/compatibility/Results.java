@@ -29,8 +29,8 @@ record Results(Map<String, Row> rows) {
                 .forEach(verdict ->
                         rows.put(verdict.id(), new Row(verdict.outcome().name(), verdict.statement())));
         result.metrics()
-                .forEach(metric -> rows.put(
-                        METRIC + metric.name(), new Row(text(metric.perReplication().stream()), "")));
+                .forEach(metric ->
+                        rows.put(METRIC + metric.name(), new Row(text(metric.perReplication().stream()), "")));
         return new Results(rows);
     }
 

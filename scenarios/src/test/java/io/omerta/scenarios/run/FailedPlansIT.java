@@ -78,7 +78,8 @@ class FailedPlansIT {
     @Test
     void aPlanThatWouldWinWithoutOneDefenceHolds() {
         RunOutcome run = Runs.run(Runs.scenario(
-                PLAN, "workload.moves=[{type: rent, at: 4 min, name: vm, by: thief, to: node_1, amount: 4 cr, rate: 1 cr}]"));
+                PLAN,
+                "workload.moves=[{type: rent, at: 4 min, name: vm, by: thief, to: node_1, amount: 4 cr, rate: 1 cr}]"));
 
         assertEquals(1, Runs.metrics(run).getOrDefault("plan.failed", Double.NaN));
         assertEquals(Outcome.HELD, run.result().outcome());

@@ -78,7 +78,10 @@ class MemberListFoldersIT {
             assertEquals(List.of("27.598"), credits(node, "incoming"));
             assertEquals(
                     "20",
-                    new NodeMoney(node).wallet().at("/trust/0/trusted_for_credits").asText());
+                    new NodeMoney(node)
+                            .wallet()
+                            .at("/trust/0/trusted_for_credits")
+                            .asText());
             assertEquals("8612b7a5070d26ef05d4ec067b0780ceee53f59f71cb759e32f584a4546e3bea", hashAt(node, 5));
             JsonNode members = new NodeMembers(node).table();
             assertEquals("6a43905d1efed90a desk", members.path("steward").asText());
@@ -88,7 +91,8 @@ class MemberListFoldersIT {
 
     @Test
     void finishedFailedRunningAndQueuedJobsAreAsTheReleaseListedThem() throws Exception {
-        JsonNode stored = new JsonMapper().readTree(temporary.resolve("jobs.json").toFile());
+        JsonNode stored =
+                new JsonMapper().readTree(temporary.resolve("jobs.json").toFile());
         try (RunningNode node = resume("consumer", COPIED)) {
             JsonNode today = AdminSocket.ask(
                             node.folder().machineSocket(),
@@ -169,7 +173,8 @@ class MemberListFoldersIT {
     private static void assertStewardIsWhole(RunningNode node) {
         assertEquals(List.of("388.85", "80", "0.05"), credits(node, "free", "reserve", "deposit"));
         assertEquals("51d5cf4f510b681ac533fcfa2cc3450576be97a15c82031efd96bb3c9ee738d6", hashAt(node, 14));
-        assertEquals(MEMBER_LIST, new NodeMembers(node).table().path("member_list").asText());
+        assertEquals(
+                MEMBER_LIST, new NodeMembers(node).table().path("member_list").asText());
     }
 
     /** Later releases may add fields. */

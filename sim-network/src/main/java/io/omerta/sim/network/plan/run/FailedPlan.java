@@ -50,8 +50,9 @@ public final class FailedPlan {
         return !fails(challenge.withFlaws(listed), plan)
                 || Stream.of(Flaw.values())
                         .map(flaw -> challenge.withFlaws(List.of(flaw)))
-                        .anyMatch(flawed ->
-                                PlanExecutor.fastestFor(flawed).run(flawed, plan).isWin());
+                        .anyMatch(flawed -> PlanExecutor.fastestFor(flawed)
+                                .run(flawed, plan)
+                                .isWin());
     }
 
     private static boolean fails(Challenge challenge, Plan plan) {

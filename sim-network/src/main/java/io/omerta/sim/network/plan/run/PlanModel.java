@@ -66,7 +66,8 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
 
     private Optional<String> whyInconclusive() {
         if (doubt == null && finished()) {
-            doubt = FailedPlan.whyInconclusive(arena.challenge, plan, run.result().orElseThrow())
+            doubt = FailedPlan.whyInconclusive(
+                            arena.challenge, plan, run.result().orElseThrow())
                     .orElse("");
         }
         return Optional.ofNullable(doubt).filter(reason -> !reason.isEmpty());
@@ -110,7 +111,8 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
         List<Notice> all = new ArrayList<>(notices);
         for (Move move : run.refusedForGrace()) {
             String rental = "the rental \"" + move.text("name") + "\"";
-            all.add(Notice.warning(rental, rental + " failed: the provider refused its lock, which has no grace period"));
+            all.add(Notice.warning(
+                    rental, rental + " failed: the provider refused its lock, which has no grace period"));
         }
         whyInconclusive().ifPresent(reason -> all.add(Notice.neverActed("workload.moves", reason)));
         run.notGuaranteed().ifPresent(loss -> all.add(Notice.warning("not-guaranteed", loss.text())));

@@ -43,6 +43,7 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
                             + context.network().nodes() + " nodes; set network.nodes: " + used
                             + ", or raise world.nodes of the challenge"));
         }
-        return new PlanModel(new FullNodeArena(challenge, context.network()), challenge.withRequiredGrace(plan), notices);
+        return new PlanModel(
+                new FullNodeArena(challenge, context.network()), challenge.withRequiredGrace(plan), notices);
     }
 }
