@@ -82,7 +82,7 @@ class PackagedUnitsIT {
             mkdir -p /run/systemd/system
             dpkg() { command dpkg --root="$ROOT" --log=/dev/null --force-script-chrootless --force-unsafe-io "$@"; }
             put() { dpkg -i "$PACKAGES/$1.deb"; }
-            forbid() { printf '#!/bin/sh\\nexit 101\\n' >usr/sbin/policy-rc.d; chmod +x usr/sbin/policy-rc.d; }
+            forbid() { printf '#!/bin/sh\\ncase $2 in %s) exit 101 ;; esac\\n' "${1:-*}" >usr/sbin/policy-rc.d; chmod +x usr/sbin/policy-rc.d; }
             provide_vms() { sleep 100 >/dev/null 2>&1 & echo $! >provides; trap "kill $!" EXIT; }
             names() { for unit in omerta omerta-provider; do [ ! -L $1/$unit.service ] && [ ! -e $1/$unit.service ] || printf ' %s' $unit; done; }
             : >calls
@@ -173,6 +173,21 @@ class PackagedUnitsIT {
         assertEquals("enabled: omerta; running:", after("forbid; put 0.5"));
         after(PROVIDE);
         assertEquals(PROVIDER, after("provide_vms; put 0.6; dpkg -r omerta; put 0.6"));
+        assertEquals("", calls());
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"start", "stop"})
+    void aProviderIsDrainedWheneverThePolicyLetsItRestart(String forbidden) throws Exception {
+        after("put 0.5; " + PROVIDE);
+        assertEquals(PROVIDER, after("forbid " + forbidden + "; provide_vms; put 0.6"));
+        assertEquals("stop omerta-provider.service\nstart omerta-provider.service\n", calls());
+    }
+
+    @Test
+    void aPolicyAgainstRestartsKeepsAProviderRunning() throws Exception {
+        after("put 0.5; " + PROVIDE);
+        assertEquals(PROVIDER, after("forbid restart; provide_vms; put 0.6"));
         assertEquals("", calls());
     }
 
