@@ -12,19 +12,28 @@ import java.net.URI;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import org.apache.hc.core5.http.ClassicHttpRequest;
 import org.apache.hc.core5.http.ClassicHttpResponse;
 import org.apache.hc.core5.http.ConnectionClosedException;
+import org.apache.hc.core5.http.Header;
 import org.apache.hc.core5.http.HttpEntity;
 import org.apache.hc.core5.http.HttpException;
+import org.apache.hc.core5.http.HttpMessage;
 import org.apache.hc.core5.http.MalformedChunkCodingException;
+import org.apache.hc.core5.http.ParseException;
 import org.apache.hc.core5.http.config.Http1Config;
+import org.apache.hc.core5.http.impl.DefaultContentLengthStrategy;
 import org.apache.hc.core5.http.impl.io.DefaultBHttpClientConnection;
+import org.apache.hc.core5.http.impl.io.DefaultHttpResponseParser;
 import org.apache.hc.core5.http.impl.io.HttpRequestExecutor;
 import org.apache.hc.core5.http.io.entity.ByteArrayEntity;
 import org.apache.hc.core5.http.message.BasicClassicHttpRequest;
+import org.apache.hc.core5.http.message.BasicHeader;
+import org.apache.hc.core5.http.message.BasicLineParser;
 import org.apache.hc.core5.http.protocol.HttpCoreContext;
 import org.apache.hc.core5.io.Closer;
+import org.apache.hc.core5.util.CharArrayBuffer;
 
 /** HTTP with a router: no proxy, and a connection for each request, because routers close theirs without saying so. */
 final class RouterHttp {
@@ -33,20 +42,43 @@ final class RouterHttp {
     private static final Http1Config LIMITS =
             Http1Config.custom().setMaxHeaderCount(64).setMaxLineLength(4_096).build();
 
+    /** A line that is no header does not spoil the answer. */
+    private static final class TolerantLines extends BasicLineParser {
+        @Override
+        public Header parseHeader(CharArrayBuffer line) {
+            try {
+                return super.parseHeader(line);
+            } catch (ParseException e) {
+                return new BasicHeader("Ignored", "");
+            }
+        }
+    }
+
     private RouterHttp() {}
 
     /** A POST, or a GET if the body is empty. */
     static Gateway.Reply send(URI uri, Map<String, String> headers, String body) throws IOException {
         Socket socket = new Socket(Proxy.NO_PROXY);
+        AtomicBoolean late = new AtomicBoolean();
         // A socket's own timeout starts anew with each byte.
         CompletableFuture<Void> deadline = CompletableFuture.runAsync(
-                () -> Closer.closeQuietly(socket),
+                () -> {
+                    late.set(true);
+                    Closer.closeQuietly(socket);
+                },
                 CompletableFuture.delayedExecutor(SECONDS_MAX, TimeUnit.SECONDS, Runnable::run));
         int status;
         byte[] content;
         try {
             socket.connect(new InetSocketAddress(uri.getHost(), uri.getPort() < 0 ? 80 : uri.getPort()));
-            DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(LIMITS);
+            DefaultBHttpClientConnection connection = new DefaultBHttpClientConnection(
+                    LIMITS,
+                    null,
+                    null,
+                    RouterHttp::length,
+                    null,
+                    null,
+                    limits -> new DefaultHttpResponseParser(LIMITS, new TolerantLines(), null));
             connection.bind(socket);
             ClassicHttpResponse response = new HttpRequestExecutor()
                     .execute(request(uri, headers, body), connection, HttpCoreContext.create());
@@ -55,8 +87,7 @@ final class RouterHttp {
             content = entity == null ? new byte[0] : read(entity.getContent());
         } catch (IOException | HttpException | IllegalArgumentException e) {
             throw new IOException(
-                    socket.isClosed() ? "no complete answer within " + SECONDS_MAX + " s" : "the HTTP request failed",
-                    e);
+                    late.get() ? "no complete answer within " + SECONDS_MAX + " s" : "the HTTP request failed", e);
         } finally {
             deadline.cancel(false);
             socket.close();
@@ -79,6 +110,16 @@ final class RouterHttp {
             request.setEntity(new ByteArrayEntity(bytes, null));
         }
         return request;
+    }
+
+    /** Of several lengths the first counts. */
+    private static long length(HttpMessage answer) throws HttpException {
+        Header first = answer.getFirstHeader("Content-Length");
+        if (first != null) {
+            answer.removeHeaders(first.getName());
+            answer.addHeader(first);
+        }
+        return DefaultContentLengthStrategy.INSTANCE.determineLength(answer);
     }
 
     /** Stops soon after the limit. */

@@ -4,6 +4,7 @@ import io.netty.util.NetUtil;
 import io.omerta.node.portmap.Requests.Request;
 import io.omerta.node.portmap.UpnpService.Result;
 import java.net.InetAddress;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -50,6 +51,12 @@ final class Upnp implements MappingProtocol {
     private final Requests requests;
     private List<UpnpService> services = List.of();
 
+    /** What the last reading showed as the owner's. One failed reading is no reason to overwrite it. */
+    private final Set<Request> forwardedByHand = new HashSet<>();
+
+    /** The service that last had a public address, or -1. It is asked twice before another takes its place. */
+    private int publicService = -1;
+
     /** Some routers deny every entry. Their "no such entry" says nothing. */
     private boolean hasListedAnEntry;
 
@@ -72,12 +79,18 @@ final class Upnp implements MappingProtocol {
             Request request = new Request(this, wan.service(), transport, external);
             checkNot(cancelled);
             Entry before = entry(request, false);
+            boolean wasByHand = forwardedByHand.remove(request);
             if (before.holder() == Holder.OTHER || !before.enabled()) {
                 error = CONFLICT;
                 continue;
             }
+            if (before.holder() == Holder.OWNER) {
+                forwardedByHand.add(request);
+            }
             // An entry with time left is only read, because some routers write each change to flash memory.
-            if (before.holder() == Holder.OWNER || (before.holder() == Holder.NODE && !before.expiresSoon())) {
+            if (before.holder() == Holder.OWNER
+                    || (before.holder() == Holder.UNKNOWN && wasByHand)
+                    || (before.holder() == Holder.NODE && !before.expiresSoon())) {
                 return new Lease(wan.address(), external, LEASE_SECONDS);
             }
             MappingException unanswered = null;
@@ -150,11 +163,16 @@ final class Upnp implements MappingProtocol {
             try {
                 InetAddress address = externalAddress(services.get(service));
                 if (address != null && Addresses.isUnicast(address) && !Addresses.isPrivate(address)) {
+                    publicService = service;
                     return new Wan(service, address);
                 } else if (address != null && fallback == null) {
                     fallback = new Wan(service, address);
                 }
             } catch (MappingException e) {
+                if (service == publicService) {
+                    publicService = -1;
+                    throw e;
+                }
                 failure = e;
             }
         }
@@ -173,6 +191,9 @@ final class Upnp implements MappingProtocol {
             throw MappingException.refused(name(), "HTTP status " + result.error());
         }
         InetAddress address = NetUtil.createInetAddressFromIpAddressString(result.get("NewExternalIPAddress"));
+        if (address == null && result.answer().all("Envelope").isEmpty()) { // such as a login page
+            throw MappingException.refused(name(), "its answer is not SOAP");
+        }
         return address == null || address.isAnyLocalAddress() ? null : address;
     }
 
@@ -190,6 +211,9 @@ final class Upnp implements MappingProtocol {
         if (result.error() != 0) {
             return Entry.of(result.error() == NO_SUCH_ENTRY ? Holder.NOBODY : Holder.UNKNOWN);
         }
+        if (isBlank(result)) {
+            return Entry.of(Holder.UNKNOWN);
+        }
         hasListedAnEntry = true;
         Holder holder = holder(result, isNew || requests.isLikelyOpen(request));
         if (holder == Holder.NODE) {
@@ -200,6 +224,12 @@ final class Upnp implements MappingProtocol {
                 holder,
                 !result.get("NewEnabled").equals("0"),
                 !left.equals("0") && (!left.matches("[0-9]{1,10}") || Long.parseLong(left) < LEASE_SECONDS / 2));
+    }
+
+    /** An entry that leads nowhere is no computer's, even if it is listed as disabled. */
+    private static boolean isBlank(Result entry) {
+        return entry.get("NewInternalClient").matches("(0\\.0\\.0\\.0)?")
+                && entry.get("NewInternalPort").matches("0?");
     }
 
     private Holder holder(Result entry, boolean asked) {

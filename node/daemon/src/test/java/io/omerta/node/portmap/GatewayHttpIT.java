@@ -17,6 +17,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -45,12 +46,33 @@ class GatewayHttpIT {
         }
     }
 
+    @Test
+    void anAnswerThatIsNotHttpIsNotCalledLate() throws Exception {
+        try (ServerSocket server = new ServerSocket(0, 1, FakeRouter.ip("127.0.0.1"))) {
+            FutureTask<byte[]> router = new FutureTask<>(() -> {
+                try (Socket socket = server.accept()) {
+                    socket.getOutputStream().write("hello\n".getBytes(ISO_8859_1));
+                    socket.shutdownOutput();
+                    return socket.getInputStream().readAllBytes();
+                }
+            });
+            new Thread(router).start();
+            URI uri = URI.create("http://127.0.0.1:" + server.getLocalPort() + "/");
+            assertEquals(
+                    "the HTTP request failed",
+                    assertThrows(IOException.class, () -> RouterHttp.send(uri, Map.of(), ""))
+                            .getMessage());
+        }
+    }
+
     /** The router keeps each connection open and never reads from it again, unless the answer's end is the connection's. */
     @ParameterizedTest
     @ValueSource(
             strings = {
                 "HTTP/1.1 200 OK\r\nContent-Length: 4\r\n\r\n<a/>",
                 "HTTP/1.1 200 OK\nTransfer-Encoding: chunked\n\n4\r\n<a/>\r\n0\r\n\r\n",
+                "HTTP/1.1 200 OK\r\nEXT\r\nContent-Length: 4\r\n\r\n<a/>",
+                "HTTP/1.1 200 OK\r\nContent-Length: 4\r\nCONTENT-LENGTH: 4\r\n\r\n<a/>",
                 "HTTP/1.0 200 OK\r\n\r\n<a/>",
                 "HTTP/1.0 200\r\nContent-Length: 40\r\n\r\n<a/>"
             })

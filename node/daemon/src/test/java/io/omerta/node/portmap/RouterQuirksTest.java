@@ -143,6 +143,36 @@ class RouterQuirksTest {
     }
 
     @ParameterizedTest
+    @ValueSource(strings = {"lost", "empty", "503"})
+    void aPortThatWasForwardedByHandSurvivesAFailedReading(String how) {
+        String entry = FakeRouter.entry("192.168.1.2", "", 0);
+        Map<String, String> byHand = Map.of("UDP 9999", entry, "TCP 9999", entry);
+        router.table.putAll(byHand);
+        refreshed();
+        spoil(READ, how);
+        assertEquals(State.MAPPED, refreshed().state());
+        assertEquals(Optional.empty(), port.release());
+        assertEquals(byHand, router.table);
+    }
+
+    @Test
+    void aPortThatTheOwnerNoLongerForwardsIsAskedFor() {
+        router.table.put("UDP 9999", FakeRouter.entry("192.168.1.2", "", 0));
+        refreshed();
+        router.table.remove("UDP 9999");
+        assertMappedAndReleased(9999);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "0.0.0.0"})
+    void aBlankEntryIsNotAnotherComputers(String client) {
+        String blank = FakeRouter.entry(client, "", 0).replaceAll(">(9999|1)<", ">0<");
+        router.replies =
+                (action, reply) -> action.equals(READ) && reply.status() != 200 ? new Reply(200, blank) : reply;
+        assertMappedAndReleased(9999);
+    }
+
+    @ParameterizedTest
     @ValueSource(ints = {402, 501, 718, 725, -911})
     void anyErrorLeadsToAPermanentLease(int code) {
         router.refusal = (external, seconds) -> seconds == 0 ? 0 : code;
@@ -180,6 +210,32 @@ class RouterQuirksTest {
         assertEquals(State.DOUBLE_NAT, refreshed().state());
         router.external = "203.0.113.7";
         assertMappedAndReleased(9999);
+    }
+
+    @Test
+    void oneLostAnswerDoesNotMoveTheNodeToAPrivateService() {
+        router.otherWans = List.of("10.9.8.7");
+        refreshed();
+        AtomicInteger losses = new AtomicInteger(1);
+        router.replies = (action, reply) ->
+                reply.body().contains(router.external) && losses.getAndDecrement() > 0 ? null : reply;
+        assertMappedAndReleased(9999);
+    }
+
+    @Test
+    void aServiceThatStaysSilentGivesWayToAPrivateOne() {
+        router.otherWans = List.of("10.9.8.7");
+        router.replies = (action, reply) -> reply.body().contains(router.external) ? null : reply;
+        assertEquals(State.DOUBLE_NAT, refreshed().state());
+        assertEquals(2, router.table.size());
+        assertReleased();
+    }
+
+    @Test
+    void aLoginPageIsNotTakenForDoubleNat() {
+        router.replies = (action, reply) -> new Reply(200, "<html><body>Please log in");
+        assertEquals(State.REFUSED, refreshed().state());
+        assertTrue(port.status().detail().contains("not SOAP"), port.status().detail());
     }
 
     @Test
