@@ -399,7 +399,7 @@
                 <!-- Error Prone exempts a file only from all checks, so those files get the other checks here. The goal "compile"
                      would make this folder the module's classes. -->
                 <id>exempt-classes</id>
-                <phase>compile</phase>
+                <phase>process-test-sources</phase>
                 <goals><goal>testCompile</goal></goals>
                 <configuration>
                   <compileSourceRoots><root>${project.build.sourceDirectory}</root></compileSourceRoots>

@@ -64,11 +64,14 @@ final class TestSummary {
                 .replace("-reports", "")
                 .replace("surefire", "quick");
         String source = suite.getAttribute("name").replaceAll("\\$.*", "").replace('.', '/') + ".java";
-        secondsByRun.merge(
-                step + "\t" + report.resolve("../../../src/test/java/" + source).normalize(),
-                Double.valueOf(suite.getAttribute("time")),
-                Double::sum);
         NodeList tests = suite.getElementsByTagName("testcase");
+        // A class whose @BeforeAll met a false assumption is reported without tests, and without a skip.
+        if (tests.getLength() > 0) {
+            secondsByRun.merge(
+                    step + "\t" + report.resolve("../../../src/test/java/" + source).normalize(),
+                    Double.valueOf(suite.getAttribute("time")),
+                    Double::sum);
+        }
         for (int i = 0; i < tests.getLength(); i++) {
             addTest((Element) tests.item(i), step);
         }
@@ -109,7 +112,7 @@ final class TestSummary {
     private void compareWith(List<String> plan) {
         plan.stream()
                 .filter(run -> run.endsWith(".java") && !secondsByRun.containsKey(run))
-                .forEach(run -> fail("Planned, but did not run: " + run));
+                .forEach(run -> fail("Planned, but ran no test: " + run));
         secondsByRun.keySet().stream()
                 .filter(run -> !plan.contains(run))
                 .forEach(run -> fail("Ran, but was not planned: " + run));

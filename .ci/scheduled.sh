@@ -1,4 +1,4 @@
-# shellcheck shell=bash disable=SC2154
+# shellcheck shell=bash disable=SC2034,SC2154
 # Prepares what the scheduled tests of a shard need, and names it in $properties. Sourced by .ci/run.
 
 # Outside the checkout, because tests look through that. Everything here can be deleted.

@@ -33,7 +33,7 @@ jobs:
           java-version: ${{ matrix.java }}
           cache: maven
       - name: Run the README's test command without root
-        run: ./mvnw -B -Dquick test
+        run: .ci/run --only quick
       - uses: actions/upload-artifact@v7
         if: failure()
         with:

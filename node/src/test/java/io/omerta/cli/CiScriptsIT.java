@@ -115,8 +115,17 @@ class CiScriptsIT {
 
         Result result = summary(report("integration", "GuestIT", 1, PASSED));
 
-        assertFails(1, "Planned, but did not run: " + run("integration", "SocketIT"), result);
+        assertFails(1, "Planned, but ran no test: " + run("integration", "SocketIT"), result);
         assertFails(1, "Ran, but was not planned: " + run("integration", "GuestIT"), result);
+    }
+
+    @Test
+    void aClassThatGaveUpBeforeItsFirstTestFails() throws Exception {
+        String report = "m/target/integration-reports/TEST-SocketIT.xml";
+        write(report, "<testsuite name='p.SocketIT' time='0'/>");
+        write("plan.tsv", run("integration", "SocketIT"));
+
+        assertFails(1, "Planned, but ran no test", summary(report));
     }
 
     @Test
