@@ -9,7 +9,9 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -46,6 +48,10 @@ public final class ServerReason {
     private static final Pattern XML_MESSAGE = Pattern.compile("<Message>([^<]+)</Message>");
     private static final Pattern MARKUP = Pattern.compile("(?is)<(style|script)\\b.*?(?:</\\1>|\\z)|<[^<>]*>");
 
+    private static final Pattern ENTITY = Pattern.compile("&(?:([a-z]{2,4})|#([0-9]{1,5})|#x(\\p{XDigit}{1,4}));");
+    private static final Map<String, String> NAMED =
+            Map.of("amp", "&", "lt", "<", "gt", ">", "quot", "\"", "apos", "'", "nbsp", " ");
+
     /** The value of an authorization header, and the login or query of an address. */
     private static final Pattern CREDENTIALS = Pattern.compile(
             "(?<=\\b(?:Bearer|Basic) )(?![a-z]{1,14}\\b)[\\w.~+/=-]{8,}|(?<=://)[^\\s/@]+(?=@)|(?<=[\\w/]\\?)[\\w.-]+=[^\\s\"']*");
@@ -63,8 +69,9 @@ public final class ServerReason {
                 .strip();
         if (start.startsWith("<")) {
             Matcher message = XML_MESSAGE.matcher(start);
-            return line(
-                    message.find() ? message.group(1) : MARKUP.matcher(start).replaceAll(" "), secrets);
+            String text =
+                    message.find() ? message.group(1) : MARKUP.matcher(start).replaceAll(" ");
+            return line(ENTITY.matcher(text).replaceAll(found -> Matcher.quoteReplacement(character(found))), secrets);
         }
         try {
             JsonNode json = JSON.readTree(start);
@@ -74,6 +81,14 @@ public final class ServerReason {
         } catch (JsonProcessingException notJson) {
             return line(start, secrets);
         }
+    }
+
+    private static String character(MatchResult entity) {
+        if (entity.group(1) != null) {
+            return NAMED.getOrDefault(entity.group(1), entity.group());
+        }
+        return Character.toString(
+                entity.group(2) != null ? Integer.parseInt(entity.group(2)) : Integer.parseInt(entity.group(3), 16));
     }
 
     private static void collect(JsonNode json, List<String> parts) {

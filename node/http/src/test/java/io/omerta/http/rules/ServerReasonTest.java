@@ -25,6 +25,7 @@ class ServerReasonTest {
                 "404 page not found | 404 page not found",
                 "<html><style>p {}</style><h1>Gone</h1><p>for good</p> | Gone for good",
                 "<?xml?><Error><Message>Expired</Message><Signature>abc</Signature></Error> | Expired",
+                "<p>a&nbsp;&lt;b&gt; &#36;1&#x2F;&#27;c &copy; &amp;lt;</p> | a <b> $1/ c &copy; &lt;",
                 "{} | ``",
                 "`` | ``"
             })
@@ -49,6 +50,11 @@ class ServerReasonTest {
     })
     void secretsAreHidden(String body, String reason) {
         assertEquals(reason, ServerReason.of(body, List.of("sk-0123456789", "ab", "")));
+    }
+
+    @Test
+    void aSecretThatAPageHasEscapedIsHidden() {
+        assertEquals("no [hidden]", ServerReason.of("<p>no pass&amp;word&#x2F;1</p>", List.of("pass&word/1")));
     }
 
     @Test
