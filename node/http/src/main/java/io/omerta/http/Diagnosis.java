@@ -91,17 +91,19 @@ record Diagnosis(URI address, Optional<Proxies.Choice> proxy, Trust trust, List<
                         + proxy.map(via -> " through the proxy " + via).orElse("") + " (" + why + ")",
                 proxy.isPresent()
                         ? "check " + variable + " and NO_PROXY"
-                        : "check the address and the network (also " + variable + ")",
+                        : "check the address and the network"
+                                + (address.getScheme().equals("http") ? "" : " (also " + variable + ")"),
                 failure);
     }
 
     HttpException proxyRefusal(int status) {
+        boolean wantsLogin = status == Http.PROXY_WANTS_LOGIN;
         String variable = Proxies.variableFor(address);
         return new HttpException(
-                RetryRule.isTransient(status) ? Kind.TRANSIENT : Kind.LASTING,
+                wantsLogin ? Kind.INVALID : RetryRule.isTransient(status) ? Kind.TRANSIENT : Kind.LASTING,
                 address,
                 "cannot be reached: the proxy" + proxy.map(via -> " " + via).orElse("") + " answered HTTP " + status,
-                status == Http.PROXY_WANTS_LOGIN
+                wantsLogin
                         ? "it wants a valid login, so set " + variable + " to http://USER:PASSWORD@HOST:PORT"
                         : "check that it allows this host, or list the host in NO_PROXY",
                 null);

@@ -3,7 +3,6 @@ package io.omerta.http;
 import io.omerta.http.HttpException.Kind;
 import io.omerta.http.rules.ServerReason;
 import java.io.IOException;
-import java.net.ProxySelector;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.HttpRequest;
@@ -62,8 +61,7 @@ public final class Http {
             Consumer<String> warn,
             BooleanSupplier cancelled) {
         Proxies.allowLogins();
-        this.proxies = new Proxies(
-                environment, Objects.requireNonNullElse(ProxySelector.getDefault(), ProxySelector.of(null)), warn);
+        this.proxies = new Proxies(environment, Proxies.javasOwn(), warn);
         this.trust = new Trust(Objects.toString(environment.apply(Trust.VARIABLE), ""), List.copyOf(caFolders));
         this.cancelled = cancelled;
     }
@@ -90,6 +88,9 @@ public final class Http {
         } catch (IllegalArgumentException e) { // not kept as the cause, since it quotes the query
             throw new HttpException(Kind.LASTING, from, "refers to a malformed address", "", null);
         }
+        if (to.getPort() > 0xFFFF) {
+            throw new HttpException(Kind.LASTING, from, "refers to a malformed address", "", null);
+        }
         boolean staysPlain = "http".equals(from.getScheme()) && "http".equals(to.getScheme());
         if (to.getHost() == null || !(staysPlain || "https".equals(to.getScheme()))) {
             throw notHttps(from, to);
@@ -107,6 +108,7 @@ public final class Http {
     public Response send(Request request) throws IOException {
         URI address = request.address();
         Optional<Proxies.Choice> proxy = proxies.choose(address);
+        proxies.warnOfSocks(address);
         String login = proxy.map(Proxies.Choice::login).orElse("");
         String encodedLogin = Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
         List<String> secrets = new ArrayList<>(request.secrets());
@@ -160,7 +162,7 @@ public final class Http {
             return (body == null ? builder : builder.POST(HttpRequest.BodyPublishers.ofString(body))).build();
         } catch (IllegalArgumentException e) {
             throw new HttpException(
-                    Kind.LASTING,
+                    Kind.INVALID,
                     request.address(),
                     "cannot be asked: " + part + " is not valid in HTTP",
                     "look for a line break or another stray character in it",

@@ -14,8 +14,10 @@ public final class HttpException extends IOException {
         TRANSIENT,
         /** No connection to a server that has never answered, whose name or port is more likely wrong than busy. */
         UNREACHABLE,
-        /** A refusal or a wrong setting. */
-        LASTING
+        /** A refusal, or a server that cannot be trusted. */
+        LASTING,
+        /** The user's own mistake: a proxy's login, or a header that HTTP does not allow. */
+        INVALID
     }
 
     private final Kind kind;

@@ -2,8 +2,10 @@ package io.omerta.http;
 
 import java.io.IOException;
 import java.math.BigInteger;
+import java.net.Authenticator;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.PasswordAuthentication;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.SocketAddress;
@@ -52,11 +54,44 @@ public final class Proxies extends ProxySelector {
         this.warn = warn;
     }
 
-    /**
-     * By default Java sends no password to open a tunnel. It reads that setting once, so a program calls this before its first use of
-     * {@code java.net.http}.
-     */
-    public static void allowLogins() {
+    /** Applies {@code HTTPS_PROXY} to the other clients of this process, such as a plug-in's. Call it before any request. */
+    public static void install(Function<String, @Nullable String> environment, Consumer<String> warn) {
+        allowLogins();
+        Proxies proxies = new Proxies(withoutHttpProxy(environment), javasOwn(), warn);
+        if (!proxies.value("HTTPS_PROXY").isEmpty()) {
+            setDefault(proxies);
+            Authenticator.setDefault(proxies.new Login());
+        }
+    }
+
+    /** The same variables, for a client that sends plain HTTP directly. */
+    public static Function<String, @Nullable String> withoutHttpProxy(Function<String, @Nullable String> environment) {
+        return name -> name.equalsIgnoreCase("HTTP_PROXY") ? null : environment.apply(name);
+    }
+
+    /** What Java's properties choose. */
+    static ProxySelector javasOwn() {
+        ProxySelector current = Objects.requireNonNullElse(getDefault(), of(null));
+        return current instanceof Proxies installed ? installed.otherwise : current;
+    }
+
+    /** Gives the login to the proxy that it belongs to, and to nobody else. */
+    private final class Login extends Authenticator {
+        @Override
+        protected @Nullable PasswordAuthentication getPasswordAuthentication() {
+            return named("HTTPS_PROXY")
+                    .filter(proxy -> getRequestorType() == RequestorType.PROXY
+                            && proxy.host().equalsIgnoreCase(getRequestingHost())
+                            && proxy.port() == getRequestingPort()
+                            && !proxy.login().isEmpty())
+                    .map(proxy -> proxy.login().split(":", 2))
+                    .map(login -> new PasswordAuthentication(login[0], login[1].toCharArray()))
+                    .orElse(null);
+        }
+    }
+
+    /** By default Java sends no password to open a tunnel. It reads that setting once, at the first request. */
+    static void allowLogins() {
         System.setProperty(TUNNEL_SCHEMES, System.getProperty(TUNNEL_SCHEMES, ""));
     }
 
@@ -80,6 +115,10 @@ public final class Proxies extends ProxySelector {
                         .anyMatch(exception -> covers(exception, target))) {
             return Optional.empty();
         }
+        return named(variable);
+    }
+
+    private Optional<Choice> named(String variable) {
         Matcher address = FORM.matcher(value(variable));
         if (address.matches()) {
             int port = address.group("port") == null ? HTTP_PORT : Integer.parseInt(address.group("port"));
@@ -94,6 +133,13 @@ public final class Proxies extends ProxySelector {
             warn.accept("warning: " + variable + " is ignored; write it as http://[USER:PASSWORD@]HOST:PORT");
         }
         return Optional.empty();
+    }
+
+    /** The JDK's client would go past a SOCKS proxy without a word. */
+    void warnOfSocks(URI target) {
+        if (select(target).stream().anyMatch(proxy -> proxy.type() == Proxy.Type.SOCKS) && warned.add("SOCKS")) {
+            warn.accept("warning: Java's SOCKS proxy is ignored; set " + variableFor(target) + " to an HTTP proxy");
+        }
     }
 
     private static String decoded(String text) {

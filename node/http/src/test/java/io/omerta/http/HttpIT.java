@@ -189,9 +189,29 @@ class HttpIT {
         environment.put("SSL_CERT_FILE", folder + "/typo.pem");
         assertRefusedAtOnce("typo.pem is not a file", request);
         environment.put("SSL_CERT_FILE", folder + "/keys");
-        assertRefusedAtOnce("SSL_CERT_FILE: .*keys is not a certificate", request);
+        assertRefusedAtOnce("not trusted.*SSL_CERT_FILE.*keys is not a certificate", request);
+        environment.put(
+                "SSL_CERT_FILE", Files.createFile(folder.resolve("none.pem")).toString());
+        assertRefusedAtOnce("none.pem is empty", request);
         assertEquals("ok", download(get("http://" + serve(says(OK)))));
         trustTheCertificate();
+        assertTrue(download(request).contains("User-agent"));
+    }
+
+    @Test
+    void anUnusableBundleLeavesTheOtherCasInForceAndOneWithAKeyIsRead() throws IOException {
+        Request request = get("https://127.0.0.1:" + serveTls());
+        String ca = Files.readString(folder.resolve("ca.pem"));
+        Path more = Files.createDirectory(folder.resolve("more"));
+        Files.writeString(more.resolve("ca.crt"), ca);
+        environment.put("SSL_CERT_FILE", folder + "/keys");
+        try (Response response = new Http(environment::get, List.of(more), line -> {}, () -> false).send(request)) {
+            assertEquals(200, response.status());
+        }
+        String other = "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n";
+        environment.put(
+                "SSL_CERT_FILE",
+                Files.writeString(more.resolve("both.pem"), other + ca + other).toString());
         assertTrue(download(request).contains("User-agent"));
     }
 
@@ -269,6 +289,11 @@ class HttpIT {
         assertEquals(
                 List.of(true, false),
                 heads.stream().map(head -> head.contains("token")).toList());
+    }
+
+    @Test
+    void aRedirectToAPortThatCannotExistIsNotRetried() throws IOException {
+        assertRefusedAtOnce("malformed address", get("http://" + serve(says(302, "Location: //127.0.0.1:65536/", ""))));
     }
 
     @Test

@@ -3,6 +3,8 @@ package io.omerta.http;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import java.net.Authenticator;
+import java.net.Authenticator.RequestorType;
 import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
@@ -73,6 +75,50 @@ class ProxiesTest {
         Proxies proxies = new Proxies(
                 Map.of(variable, "p.test:1", exceptions, "b.test:80")::get, ProxySelector.of(null), warnings::add);
         assertEquals(isProxied, proxies.choose(target).isPresent());
+    }
+
+    @Test
+    void otherClientsOfTheProcessGetTheHttpsProxyAndOnlyItGetsTheLogin() {
+        ProxySelector selector = ProxySelector.getDefault();
+        Authenticator authenticator = Authenticator.getDefault();
+        try {
+            Proxies.install(Map.of("HTTPS_PROXY", "ann:a:b@p.test:1", "HTTP_PROXY", "p.test:2")::get, warnings::add);
+            assertEquals(
+                    InetSocketAddress.createUnresolved("p.test", 1),
+                    ProxySelector.getDefault()
+                            .select(URI.create("https://a.test"))
+                            .get(0)
+                            .address());
+            assertEquals(List.of(Proxy.NO_PROXY), ProxySelector.getDefault().select(URI.create("http://a.test")));
+            assertEquals("a:b", password("p.test", RequestorType.PROXY));
+            assertEquals("", password("q.test", RequestorType.PROXY));
+            assertEquals("", password("p.test", RequestorType.SERVER));
+            assertEquals(selector, Proxies.javasOwn());
+        } finally {
+            ProxySelector.setDefault(selector);
+            Authenticator.setDefault(authenticator);
+        }
+    }
+
+    private static String password(String host, RequestorType type) {
+        var login = Authenticator.requestPasswordAuthentication(host, null, 1, "http", "", "basic", null, type);
+        return login == null ? "" : new String(login.getPassword());
+    }
+
+    @Test
+    void aSocksProxyInJavasPropertiesGetsOneWarning() {
+        Proxies proxies = new Proxies(name -> null, Proxies.javasOwn(), warnings::add);
+        URI target = URI.create("https://a.test");
+        proxies.warnOfSocks(target);
+        assertEquals(List.of(), warnings);
+        System.setProperty("socksProxyHost", "p.test");
+        try {
+            proxies.warnOfSocks(target);
+            proxies.warnOfSocks(target);
+        } finally {
+            System.clearProperty("socksProxyHost");
+        }
+        assertEquals(List.of("warning: Java's SOCKS proxy is ignored; set HTTPS_PROXY to an HTTP proxy"), warnings);
     }
 
     @Test

@@ -2,9 +2,11 @@ package io.omerta.scenarios.live;
 
 import io.omerta.http.Http;
 import io.omerta.http.HttpException;
+import io.omerta.http.Proxies;
 import io.omerta.http.Request;
 import io.omerta.http.Response;
 import io.omerta.http.rules.ServerReason;
+import io.omerta.sim.agents.decision.UndecidedException;
 import io.omerta.sim.agents.llm.HttpPort;
 import io.omerta.sim.agents.llm.TransientChatException;
 import io.omerta.sim.agents.llm.UnusableModelException;
@@ -25,7 +27,9 @@ final class WebClient implements HttpPort {
     private final Http http;
 
     WebClient(Function<String, @Nullable String> environment, CancellationToken cancellation) {
-        this.http = new Http(environment, List.of(), System.err::println, cancellation::isCancelled);
+        // A model at an http address is on the user's own network, and a proxy would read its key and prompts.
+        this.http = new Http(
+                Proxies.withoutHttpProxy(environment), List.of(), System.err::println, cancellation::isCancelled);
     }
 
     @Override
@@ -46,12 +50,13 @@ final class WebClient implements HttpPort {
                     waitMillis == 0 ? "" : BigDecimal.valueOf(waitMillis, 3).toPlainString(),
                     new String(body, StandardCharsets.UTF_8));
         } catch (HttpException e) {
-            if (e.kind() == HttpException.Kind.LASTING) {
-                throw new UnusableModelException(
-                        "the model's server at " + ServerReason.shown(call.uri()) + " " + e.problemAndRemedy());
-            }
-            // Also if it has never answered: a local server may still be starting.
-            throw new TransientChatException(e.problemAndRemedy(), 0);
+            String message = "the model's server at " + ServerReason.shown(call.uri()) + " " + e.problemAndRemedy();
+            throw switch (e.kind()) {
+                case INVALID -> new UnusableModelException(message);
+                case LASTING -> new UndecidedException(message, e);
+                    // Also if it has never answered: a local server may still be starting.
+                case TRANSIENT, UNREACHABLE -> new TransientChatException(e.problemAndRemedy(), 0);
+            };
         } catch (IOException interrupted) {
             throw new CancellationException("interrupted while a language model was asked");
         }

@@ -17,21 +17,23 @@ import io.omerta.sim.agents.llm.ModelSettings;
 import io.omerta.sim.agents.llm.ModelSettings.Api;
 import io.omerta.sim.agents.llm.UnusableModelException;
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
+import java.net.ServerSocket;
+import java.net.Socket;
 import java.net.URI;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 
-/** A server on loopback that is always busy and repeats the key in its error. It also plays the proxy. */
+/** A server on loopback that is always busy and repeats the key in its error. */
 class WebClientIT {
     private static final String KEY = "sk-0123456789";
 
@@ -39,6 +41,7 @@ class WebClientIT {
     private final Map<String, String> environment = new TreeMap<>(Map.of("KEY", KEY));
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private final String host = "127.0.0.1:" + server.getAddress().getPort();
+    private final ServerSocket raw = new ServerSocket(0, 1, InetAddress.getByName("127.0.0.1"));
     private volatile String retryAfter = "0";
 
     WebClientIT() throws IOException {
@@ -55,7 +58,8 @@ class WebClientIT {
     }
 
     @AfterEach
-    void stop() {
+    void stop() throws IOException {
+        raw.close();
         server.stop(0);
     }
 
@@ -77,9 +81,11 @@ class WebClientIT {
 
     @ParameterizedTest
     @EnumSource
-    void everyApiUsesTheProxyAndQuotesTheServerWithoutTheKey(Api api) {
-        environment.put("http_proxy", host);
-        String message = failure(UndecidedException.class, api, "http://model.test/v1", 1);
+    void everyApiGoesPastTheProxyForPlainHttpAndQuotesTheServerWithoutTheKey(Api api) {
+        environment.put("http_proxy", answerOnce("HTTP/1.1 502 Proxied\r\nContent-Length: 0\r\n\r\n"));
+        // Loopback, in a form that is not among the built-in exceptions.
+        String address = "http://[::ffff:127.0.0.1]:" + server.getAddress().getPort();
+        String message = failure(UndecidedException.class, api, address, 1);
         assertTrue(message.endsWith("said 503 (no room for [hidden])"), message);
     }
 
@@ -91,12 +97,38 @@ class WebClientIT {
         assertEquals(1, requests.get());
     }
 
+    @ParameterizedTest
+    @CsvSource({"403,NO_PROXY,false", "407,USER:PASSWORD,true"})
+    void aProxysRefusalIsNotRetriedAndOnlyAWrongLoginIsInvalidInput(int status, String remedy, boolean isInvalid) {
+        environment.put("HTTPS_PROXY", answerOnce("HTTP/1.1 " + status + " No\r\nContent-Length: 0\r\n\r\n"));
+        String message = failure(
+                isInvalid ? UnusableModelException.class : UndecidedException.class,
+                Api.OPENAI,
+                "https://model.test/v1",
+                5);
+        assertTrue(message.matches("agent .*: the model's server .*" + remedy + ".*"), message);
+    }
+
     @Test
-    void aWrongSettingOfTlsIsNamedAndNotRetried(@TempDir Path folder) throws IOException {
-        environment.put(
-                "SSL_CERT_FILE",
-                Files.writeString(folder.resolve("ca.pem"), "nothing").toString());
-        String message = failure(UnusableModelException.class, Api.ANTHROPIC, "https://" + host, 5);
-        assertTrue(message.contains("SSL_CERT_FILE"), message);
+    void aFailureOfTlsIsNamedAndMakesTheRunInconclusiveAtOnce() {
+        String address = "https://" + answerOnce("HTTP/1.1 400 Bad Request\r\n\r\n");
+        String message = failure(UndecidedException.class, Api.ANTHROPIC, address, 5);
+        assertTrue(message.contains("does not speak TLS") && !message.contains("attempts"), message);
+    }
+
+    /** Returns the host and port. */
+    private String answerOnce(String response) {
+        var unused = CompletableFuture.runAsync(
+                () -> {
+                    try (Socket client = raw.accept()) {
+                        client.getInputStream().read();
+                        client.getOutputStream().write(response.getBytes(UTF_8));
+                        client.getInputStream().readAllBytes();
+                    } catch (IOException closed) {
+                        // The client's message is what counts.
+                    }
+                },
+                task -> new Thread(task).start());
+        return "127.0.0.1:" + raw.getLocalPort();
     }
 }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.http.rules.RetryAfter;
 import io.omerta.http.rules.RetryRule;
 import io.omerta.http.rules.ServerReason;
+import io.omerta.sim.agents.decision.UndecidedException;
 import java.net.URI;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,8 +49,10 @@ final class LiveChat implements ChatPort {
             WireFormat format = formats.getOrDefault(model, WireFormat.of(settings));
             URI address = format.address(settings.baseUrl());
             // Keys stay in the order of the schema: a grammar makes the model write its fields in that order.
-            HttpPort.Answer answer = http.post(new HttpPort.Call(
-                    address, format.headers(key), format.body(request).toString(), settings.timeoutMillis()));
+            HttpPort.Answer answer = post(
+                    caller,
+                    new HttpPort.Call(
+                            address, format.headers(key), format.body(request).toString(), settings.timeoutMillis()));
             JsonNode body = answer.status() == 200 ? json(answer.body(), address) : null;
             ChatReply reply = body == null ? null : reply(format, body, address);
             if (reply != null) {
@@ -78,6 +81,16 @@ final class LiveChat implements ChatPort {
             } else {
                 throw failure(caller, settings, address, answer);
             }
+        }
+    }
+
+    private HttpPort.Answer post(Caller caller, HttpPort.Call call) {
+        try {
+            return http.post(call);
+        } catch (UndecidedException e) {
+            throw new UndecidedException("agent " + caller + ": " + e.getMessage(), e);
+        } catch (UnusableModelException e) {
+            throw new UnusableModelException("agent " + caller + ": " + e.getMessage());
         }
     }
 
