@@ -83,8 +83,8 @@ class WebClientIT {
     @EnumSource
     void everyApiGoesPastTheProxyForPlainHttpAndQuotesTheServerWithoutTheKey(Api api) {
         environment.put("http_proxy", answerOnce("HTTP/1.1 502 Proxied\r\nContent-Length: 0\r\n\r\n"));
-        // Loopback, in a form that is not among the built-in exceptions.
-        String address = "http://[::ffff:127.0.0.1]:" + server.getAddress().getPort();
+        // 127.0.0.1 as one number, which the built-in exceptions do not cover.
+        String address = "http://2130706433:" + server.getAddress().getPort();
         String message = failure(UndecidedException.class, api, address, 1);
         assertTrue(message.endsWith("said 503 (no room for [hidden])"), message);
     }
