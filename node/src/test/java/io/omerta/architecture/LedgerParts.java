@@ -7,7 +7,7 @@ import com.tngtech.archunit.core.domain.AccessTarget.CodeUnitAccessTarget;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.lang.ArchRule;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.ledger.Ledger;
 import io.omerta.protocol.money.ledger.OwnSignatures;
 import io.omerta.protocol.money.ledger.RestoreGuard;

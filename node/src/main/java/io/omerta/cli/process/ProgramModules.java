@@ -5,7 +5,7 @@ import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.ledger.Ledger;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.reports.RunReport;
 import io.omerta.scenarios.model.Scenario;

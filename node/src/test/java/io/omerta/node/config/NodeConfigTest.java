@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.machine.MachineSize;
-import io.omerta.protocol.money.node.MoneyChoices;
+import io.omerta.protocol.money.MoneyChoices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

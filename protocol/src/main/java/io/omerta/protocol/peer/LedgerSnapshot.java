@@ -1,10 +1,10 @@
 package io.omerta.protocol.peer;
 
 import io.omerta.protocol.host.LazyEntries;
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.MoneyObserver;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.ledger.SignatureSnapshot;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneyObserver;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;

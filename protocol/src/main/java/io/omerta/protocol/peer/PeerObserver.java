@@ -5,7 +5,7 @@ import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.gossip.GossipRefusal;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
-import io.omerta.protocol.money.node.MoneyObserver;
+import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;

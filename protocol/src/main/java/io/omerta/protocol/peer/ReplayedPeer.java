@@ -3,8 +3,8 @@ package io.omerta.protocol.peer;
 import io.omerta.protocol.host.ForwardedEffects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.NoEffects;
+import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneyObserver;
 import java.util.ArrayList;
 import java.util.List;
 

@@ -8,9 +8,9 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
-import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionRefusal;
@@ -113,7 +113,7 @@ class MoneyOfPeersTest {
         assertTrue(money(mesh, WATCHED).isAwake());
         assertEquals(
                 List.of(7L, 1L),
-                Wallet.of(money(mesh, WATCHED)).trusted().stream()
+                money(mesh, WATCHED).wallet().trusted().stream()
                         .map(Wallet.Trusted::believedMicros)
                         .toList());
     }

@@ -6,9 +6,9 @@ import static io.omerta.protocol.transaction.MoneyHarness.HOUR;
 import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.MissingWitnesses;
-import io.omerta.protocol.money.node.MoneyChoices;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Text;
 import java.util.List;

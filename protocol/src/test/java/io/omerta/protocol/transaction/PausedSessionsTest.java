@@ -7,7 +7,7 @@ import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.node.MoneyChoices;
+import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import org.junit.jupiter.api.Test;

@@ -3,7 +3,7 @@ package io.omerta.node.config;
 import io.omerta.node.availability.DailyHours;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.platform.Architecture;
-import io.omerta.protocol.money.node.MoneyChoices;
+import io.omerta.protocol.money.MoneyChoices;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;

@@ -1,7 +1,7 @@
 package io.omerta.node.config;
 
 import io.omerta.node.identity.BootstrapPeer;
-import io.omerta.protocol.money.node.MoneyChoices;
+import io.omerta.protocol.money.MoneyChoices;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.UnknownHostException;

@@ -17,7 +17,7 @@ import io.omerta.protocol.health.BeaconPort;
 import io.omerta.protocol.health.FollowedBeacons;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.NoEffects;
-import io.omerta.protocol.money.node.MoneyChoices;
+import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.peer.AddressBook;

@@ -12,7 +12,7 @@ import io.omerta.node.swarm.Preference;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.money.node.Wallet;
+import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.supply.Grant;
@@ -102,7 +102,7 @@ final class NodeMarket {
     private static Predicate<PeerId> admitted(Peer peer) {
         Membership list = peer.members();
         PeerId self = peer.chain().owner();
-        List<PeerId> anchors = peer.money().map(Wallet::anchors).orElse(List.of());
+        List<PeerId> anchors = peer.money().map(MoneyNode::anchors).orElse(List.of());
         return provider ->
                 list.number() == 0 || list.isListed(provider) || provider.equals(self) || anchors.contains(provider);
     }

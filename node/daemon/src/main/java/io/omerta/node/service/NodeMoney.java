@@ -12,10 +12,10 @@ import io.omerta.node.wallet.WalletText;
 import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.money.node.DisputedIncome;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.UnsignedLock;
-import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
@@ -64,9 +64,9 @@ final class NodeMoney {
     ObjectNode wallet() {
         terms();
         DisputedIncome disputed = look(DisputedIncome::of);
-        Wallet wallet = look(Wallet::of);
+        Wallet wallet = look(MoneyNode::wallet);
         PaymentHistory.Totals totals = node.peer().payments().of(node.look(peer -> peer.chain()));
-        Wallet.Charges charges = look(money -> Wallet.Charges.of(money, totals.locks()));
+        Wallet.Charges charges = look(money -> money.charges(totals.locks()));
         ObjectNode answer = JSON.createObjectNode();
         long reserve = reserveMicros(wallet);
         answer.put("free_credits", Amount.text(wallet.freeMicros() - reserve));
@@ -267,7 +267,7 @@ final class NodeMoney {
     }
 
     private void requireFunds(long micros, boolean fromReserve) {
-        Wallet wallet = look(Wallet::of);
+        Wallet wallet = look(MoneyNode::wallet);
         long reserve = reserveMicros(wallet);
         long spendable = fromReserve
                 ? Math.min(reserve, wallet.spendableMicros())

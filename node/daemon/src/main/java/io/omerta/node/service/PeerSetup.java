@@ -9,7 +9,7 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.recording.Recorder;
 import io.omerta.node.store.ChainArchive;
 import io.omerta.node.store.FileStatementStore;
-import io.omerta.protocol.money.node.MoneyChoices;
+import io.omerta.protocol.money.MoneyChoices;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.steward.Stewardship;
@@ -30,7 +30,7 @@ public final class DailyPrice {
     public record Reading(long day, long holdingMicros, long grantMicros, long reservedMicros) {
         public static Reading of(Peer peer, long grantMicros) {
             MoneyNode money = peer.money().orElseThrow();
-            Wallet wallet = Wallet.of(money);
+            Wallet wallet = money.wallet();
             Stewardship own = peer.stewardship();
             long payouts = wallet.deals().stream()
                     .filter(deal -> own.payout(deal.lock().id()).isPresent())

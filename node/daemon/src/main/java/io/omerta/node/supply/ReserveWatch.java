@@ -2,8 +2,8 @@ package io.omerta.node.supply;
 
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.steward.GrantBook;
 import io.omerta.protocol.steward.Reserve;

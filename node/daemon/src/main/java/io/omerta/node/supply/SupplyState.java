@@ -1,12 +1,12 @@
 package io.omerta.node.supply;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.Wallet;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.UnsignedLock;
-import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.steward.Payout;
 import io.omerta.protocol.steward.Stewardship;
@@ -74,7 +74,7 @@ public record SupplyState(
                         isSteward.test(member)));
             }
         }
-        Wallet wallet = Wallet.of(money);
+        Wallet wallet = money.wallet();
         return new SupplyState(
                 books.nowSeconds(),
                 own.isSteward(),

@@ -1,9 +1,9 @@
 package io.omerta.node.wallet;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.money.node.DisputedIncome;
 import io.omerta.protocol.money.node.UnsignedLock;
-import io.omerta.protocol.money.node.Wallet;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;

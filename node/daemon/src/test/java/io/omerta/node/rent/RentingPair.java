@@ -38,7 +38,7 @@ import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
-import io.omerta.protocol.money.node.Wallet;
+import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionId;
@@ -311,7 +311,7 @@ final class RentingPair implements AutoCloseable {
     /** The sum of the closings that the provider has signed; -1 while a lock is open. */
     long earnedMicros() {
         List<Wallet.Deal> deals = peers[PROVIDER]
-                .look(peer -> Wallet.of(peer.money().orElseThrow()).deals())
+                .look(peer -> peer.money().orElseThrow().wallet().deals())
                 .join();
         return deals.stream().anyMatch(deal -> deal.step() == Wallet.Step.OPEN)
                 ? -1

@@ -8,7 +8,7 @@ import io.omerta.node.store.CompactionStep;
 import io.omerta.node.store.CrashImage;
 import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.protocol.chain.Block;
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;

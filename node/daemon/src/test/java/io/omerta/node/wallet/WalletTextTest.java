@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.node.Wallet;
+import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

@@ -1,6 +1,6 @@
 package io.omerta.protocol.money.benchmark;
 
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import java.util.concurrent.TimeUnit;
 import org.openjdk.jmh.annotations.Benchmark;
 import org.openjdk.jmh.annotations.BenchmarkMode;

@@ -1,8 +1,8 @@
 package io.omerta.sim.economics.nodes;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.risk.LockView;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collections;

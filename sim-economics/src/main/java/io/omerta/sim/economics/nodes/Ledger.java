@@ -1,11 +1,11 @@
 package io.omerta.sim.economics.nodes;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
-import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Spending;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.NextGrace;
 import io.omerta.protocol.money.risk.ProviderPolicy;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -138,7 +138,7 @@ final class Ledger {
         List<PeerId> named = ids(payer, witnesses);
         // A gift is closed at once, so it ties up nothing and can have the full grace period.
         long grace = seconds > 0 && payer instanceof Identity consumer
-                ? Grace.ofNextLockSeconds(books(), consumer.belief, payer.id, payee.id, micros, now)
+                ? NextGrace.seconds(books(), consumer.belief, payer.id, payee.id, micros, now)
                 : terms().graceSecondsAt(now);
         return new MoneyLock(
                 hash(locks),

@@ -2,10 +2,10 @@ package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Beginning;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.risk.ProviderPolicy;
 import io.omerta.sim.economics.nodes.api.Member;
 import io.omerta.sim.economics.nodes.api.Outcome;

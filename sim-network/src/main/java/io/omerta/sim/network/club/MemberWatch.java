@@ -6,7 +6,7 @@ import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.money.Decline;
-import io.omerta.protocol.money.node.MoneyObserver;
+import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.session.SessionKey;

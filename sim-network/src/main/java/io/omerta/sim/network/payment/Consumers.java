@@ -2,10 +2,10 @@ package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
+import io.omerta.protocol.money.books.NextGrace;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.random.RandomStream;
 import java.util.List;
@@ -80,7 +80,7 @@ final class Consumers {
         long start = consumer.clock(now);
         long grace = spec.graceSeconds() == 0
                 ? 0
-                : Grace.ofNextLockSeconds(
+                : NextGrace.seconds(
                         society.ledgers().ofAccount(consumer, consumer, now),
                         consumer.belief(),
                         consumer.id(),

@@ -1,8 +1,8 @@
 package io.omerta.sim.network.payment;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.node.MoneySetup;
 import java.math.BigDecimal;
 import java.util.LinkedHashSet;

@@ -1,8 +1,8 @@
 package io.omerta.sim.network.payment;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.risk.ProviderPolicy;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

@@ -1,8 +1,8 @@
 package io.omerta.sim.network.payment;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Opening;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Opening;
 import java.util.List;
 import java.util.PriorityQueue;
 

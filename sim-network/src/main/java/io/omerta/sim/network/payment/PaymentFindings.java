@@ -1,8 +1,8 @@
 package io.omerta.sim.network.payment;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.sim.network.payment.Disputes.Voice;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;

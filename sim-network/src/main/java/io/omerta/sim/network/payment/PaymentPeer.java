@@ -1,12 +1,12 @@
 package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
-import io.omerta.protocol.money.Inquiry;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Inquiry;
 import io.omerta.protocol.money.journal.RiskEntry;
 import io.omerta.protocol.money.risk.ProviderPolicy;
 import io.omerta.protocol.wire.Hash;

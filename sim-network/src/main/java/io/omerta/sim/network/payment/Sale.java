@@ -1,12 +1,12 @@
 package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Beginning;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
+import io.omerta.protocol.money.Decision;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Price;
-import io.omerta.protocol.money.risk.Decision;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.risk.ProviderPolicy;
 import java.util.Optional;
 

@@ -1,8 +1,8 @@
 package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Opening;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.books.Opening;
 import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.omerta.sim.network.payment;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;

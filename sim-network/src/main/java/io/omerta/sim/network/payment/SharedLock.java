@@ -1,7 +1,7 @@
 package io.omerta.sim.network.payment;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.books.Books;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

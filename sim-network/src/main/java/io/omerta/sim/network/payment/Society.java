@@ -1,16 +1,16 @@
 package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Grace;
-import io.omerta.protocol.money.Hearsay;
-import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
-import io.omerta.protocol.money.Testimony;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Hearsay;
+import io.omerta.protocol.money.books.Jury;
+import io.omerta.protocol.money.books.Testimony;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.wire.Hash;

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.payment;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Iterator;

@@ -1,8 +1,8 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.node.MoneyChoices;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.wire.PeerId;

@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.session.Engine;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;

@@ -1,7 +1,7 @@
 package io.omerta.node.rent.payment;
 
 import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.money.node.Wallet;
+import io.omerta.protocol.money.Wallet;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;

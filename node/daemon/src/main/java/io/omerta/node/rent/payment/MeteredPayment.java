@@ -13,7 +13,6 @@ import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.Wallet;
 import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
@@ -151,7 +150,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                 .exceptionally(stopped -> 0L)
                 .join();
         return ofMoney(money -> FundsForecast.shortfall(
-                        Wallet.of(money).without(reserve),
+                        money.wallet().without(reserve),
                         amountMicros,
                         peer.nowMillis() / 1_000,
                         ZoneId.systemDefault()))

@@ -1,9 +1,9 @@
 package io.omerta.protocol.money.catchup;
 
-import io.omerta.protocol.money.Books;
-import io.omerta.protocol.money.Hearsay;
 import io.omerta.protocol.money.Settled;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Hearsay;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.money.ledger.JuryAnswers;
 import io.omerta.protocol.money.risk.Trust;
 import io.omerta.protocol.wire.Hash;

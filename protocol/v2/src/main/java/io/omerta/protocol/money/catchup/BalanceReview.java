@@ -1,9 +1,9 @@
 package io.omerta.protocol.money.catchup;
 
-import io.omerta.protocol.money.Books;
-import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Jury;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.ledger.Ledger;
 import io.omerta.protocol.wire.Hash;

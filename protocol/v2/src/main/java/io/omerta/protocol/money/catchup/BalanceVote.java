@@ -1,6 +1,6 @@
 package io.omerta.protocol.money.catchup;
 
-import io.omerta.protocol.money.Jury;
+import io.omerta.protocol.money.books.Jury;
 import io.omerta.protocol.money.ledger.Absences;
 import io.omerta.protocol.money.risk.Trust;
 import io.omerta.protocol.wire.PeerId;

@@ -1,12 +1,12 @@
 package io.omerta.protocol.money.catchup;
 
 import io.omerta.protocol.money.Grace;
-import io.omerta.protocol.money.Inquiry;
-import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.Inquiry;
+import io.omerta.protocol.money.books.Jury;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.Journal;

@@ -1,10 +1,10 @@
 package io.omerta.protocol.money.catchup;
 
-import io.omerta.protocol.money.Books;
-import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Jury;
 import io.omerta.protocol.money.catchup.IncomeDisputes.Dispute;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.Checkpoint;

@@ -1,9 +1,9 @@
 package io.omerta.protocol.money.catchup;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.ledger.Held;

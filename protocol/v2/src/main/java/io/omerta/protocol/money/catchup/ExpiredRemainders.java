@@ -1,8 +1,8 @@
 package io.omerta.protocol.money.catchup;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.money.ledger.Held;
 import io.omerta.protocol.money.ledger.Ledger;
 import io.omerta.protocol.wire.PeerId;

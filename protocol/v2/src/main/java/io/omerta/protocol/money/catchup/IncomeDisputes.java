@@ -1,10 +1,10 @@
 package io.omerta.protocol.money.catchup;
 
-import io.omerta.protocol.money.Books;
-import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Jury;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;

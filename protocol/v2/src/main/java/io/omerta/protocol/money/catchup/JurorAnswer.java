@@ -1,10 +1,10 @@
 package io.omerta.protocol.money.catchup;
 
-import io.omerta.protocol.money.Books;
-import io.omerta.protocol.money.Inquiry;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Testimony;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Inquiry;
+import io.omerta.protocol.money.books.Testimony;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;

@@ -1,7 +1,7 @@
 package io.omerta.protocol.money.gossip;
 
 import io.omerta.protocol.gossip.GossipNode;
-import io.omerta.protocol.money.ledger.StatementRefusal;
+import io.omerta.protocol.money.StatementRefusal;
 import io.omerta.protocol.money.risk.Presence;
 import io.omerta.protocol.wire.ByteString;
 import java.util.List;

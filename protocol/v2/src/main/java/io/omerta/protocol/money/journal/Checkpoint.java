@@ -1,7 +1,7 @@
 package io.omerta.protocol.money.journal;
 
 import io.omerta.protocol.host.LazyEntries;
-import io.omerta.protocol.money.Opening;
+import io.omerta.protocol.money.books.Opening;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;

@@ -1,24 +1,16 @@
 package io.omerta.protocol.money.journal;
 
+import io.omerta.protocol.money.MoneyEffects;
 import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Where the parts of a node record their changes. Nothing is recorded during a replay, which repeats recorded changes. */
 public final class Journal {
-    /** The host's storage. */
-    public interface Sink {
-        /** Appends an encoded entry. */
-        void append(byte[] entry);
-
-        /** False where no node ever restarts, which saves the encoding. */
-        boolean keepsEntries();
-    }
-
-    private @Nullable Sink sink;
+    private @Nullable MoneyEffects sink;
     private boolean isReplaying;
 
-    public void writeTo(Sink next) {
+    public void writeTo(MoneyEffects next) {
         sink = next;
     }
 

@@ -1,8 +1,8 @@
 package io.omerta.protocol.money.journal;
 
-import io.omerta.protocol.money.Books;
-import io.omerta.protocol.money.Opening;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Opening;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

@@ -6,7 +6,7 @@ import static io.omerta.protocol.wire.TypeDescriptor.Primitive.INT;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.PEER_ID;
 
 import io.omerta.protocol.chain.RecordCodec;
-import io.omerta.protocol.money.Opening;
+import io.omerta.protocol.money.books.Opening;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;

@@ -1,6 +1,6 @@
 package io.omerta.protocol.money.ledger;
 
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.journal.BalanceChange;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.wire.Hash;

@@ -1,6 +1,6 @@
 package io.omerta.protocol.money.ledger;
 
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;

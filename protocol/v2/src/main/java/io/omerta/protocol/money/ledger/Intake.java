@@ -1,9 +1,10 @@
 package io.omerta.protocol.money.ledger;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.Opening;
+import io.omerta.protocol.money.StatementRefusal;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Opening;
 import io.omerta.protocol.money.journal.LedgerEntry;
 import io.omerta.protocol.money.statement.SignedLock;
 import io.omerta.protocol.money.statement.Statement;

@@ -1,11 +1,11 @@
 package io.omerta.protocol.money.ledger;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Opening;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Opening;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.money.journal.BalanceChange;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.Journal;

@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.ledger;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.StatementRefusal;
 import io.omerta.protocol.money.journal.LedgerEntry;
 import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.wire.ByteString;

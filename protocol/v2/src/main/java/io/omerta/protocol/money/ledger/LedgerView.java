@@ -1,6 +1,6 @@
 package io.omerta.protocol.money.ledger;
 
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.statement.Statement;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.ByteString;

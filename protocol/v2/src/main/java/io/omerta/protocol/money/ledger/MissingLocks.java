@@ -1,8 +1,8 @@
 package io.omerta.protocol.money.ledger;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.Journal;
 import io.omerta.protocol.money.journal.SignatureEntry;

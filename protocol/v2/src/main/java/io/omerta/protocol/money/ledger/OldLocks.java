@@ -1,8 +1,8 @@
 package io.omerta.protocol.money.ledger;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;

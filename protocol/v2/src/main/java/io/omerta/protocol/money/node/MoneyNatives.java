@@ -2,9 +2,9 @@ package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Beginning;
-import io.omerta.protocol.money.Grace;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.NextGrace;
 import io.omerta.protocol.money.catchup.Balance;
 import io.omerta.protocol.money.catchup.JurorAnswer;
 import io.omerta.protocol.money.ledger.Held;
@@ -150,7 +150,7 @@ public final class MoneyNatives {
                         MONEY,
                         "lock_grace",
                         (at, arguments) -> new Value.Int(1000
-                                * Grace.ofNextLockSeconds(
+                                * NextGrace.seconds(
                                         node.books(),
                                         node.belief(),
                                         risk.known()::isVouchedFor,

@@ -4,10 +4,14 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.SeededSampling;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyClock;
+import io.omerta.protocol.money.MoneyEffects;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.StatementRefusal;
+import io.omerta.protocol.money.Wallet;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.catchup.Answers;
 import io.omerta.protocol.money.catchup.CatchUp;
 import io.omerta.protocol.money.catchup.Question;
@@ -23,7 +27,6 @@ import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.money.ledger.OwnSignatures;
 import io.omerta.protocol.money.ledger.SignatureSnapshot;
 import io.omerta.protocol.money.ledger.SignedByPeer;
-import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.risk.Audit;
 import io.omerta.protocol.money.risk.Presence;
 import io.omerta.protocol.money.risk.Risk;
@@ -215,6 +218,15 @@ public final class MoneyNode {
     }
 
     // ---- Queries
+
+    public Wallet wallet() {
+        return WalletReading.wallet(this);
+    }
+
+    /** @param locks of this node's account, as its chain records them */
+    public Wallet.Charges charges(List<Struct> locks) {
+        return WalletReading.charges(this, locks);
+    }
 
     public Books books() {
         return ledger.books();

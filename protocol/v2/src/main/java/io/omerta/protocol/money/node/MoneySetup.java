@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.risk.RiskSettings;
 import io.omerta.protocol.money.risk.Trust;

@@ -2,9 +2,9 @@ package io.omerta.protocol.money.risk;
 
 import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.journal.Journal;
 import io.omerta.protocol.money.journal.RiskEntry;
 import io.omerta.protocol.wire.Hash;

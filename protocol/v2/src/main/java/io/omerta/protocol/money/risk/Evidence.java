@@ -1,7 +1,7 @@
 package io.omerta.protocol.money.risk;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.ledger.Held;
 import io.omerta.protocol.money.ledger.LedgerView;
 import io.omerta.protocol.money.statement.MoneyForms;

@@ -1,8 +1,8 @@
 package io.omerta.protocol.money.risk;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.ledger.Held;
 import io.omerta.protocol.money.ledger.JuryAnswers;
 import io.omerta.protocol.money.ledger.LedgerView;

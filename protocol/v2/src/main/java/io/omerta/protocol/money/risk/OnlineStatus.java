@@ -1,7 +1,7 @@
 package io.omerta.protocol.money.risk;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyClock;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.Journal;
 import io.omerta.protocol.money.journal.OnlineEntry;

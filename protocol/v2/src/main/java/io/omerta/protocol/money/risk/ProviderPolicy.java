@@ -1,27 +1,28 @@
 package io.omerta.protocol.money.risk;
 
-import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.Decision;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.RiskAccount;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.LockChecks;
 import io.omerta.protocol.money.journal.RiskEntry;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
  * A provider's decisions about money: whom it serves, what it puts at risk, and when a payment adds trust (money.md, "Trust"). Nodes
- * and simulators all call this class, and nothing else changes a provider's risk. It has no journal, timer or network.
+ * and simulators all call this class, and nothing else changes a provider's risk. The arithmetic is in {@link RiskAccount}.
  *
  * <p>A sale calls {@link #offer}, then {@link #decide} until it may {@link #begin}, {@code decide} again while the VM runs, and {@link
  * #served} when it closes the lock. {@link #release} and {@link #paid} can be called at any time, and act once the ledger allows it.
@@ -37,26 +38,26 @@ public final class ProviderPolicy {
     private static final long ASK_AFTER_SECONDS = 95 * 60;
 
     private final Belief trust;
-    private final Consumer<RiskEntry> changes;
+    private final RiskAccount account;
 
     /** @param changes is told of each change after it is made; a node journals it */
     public ProviderPolicy(Belief trust, Consumer<RiskEntry> changes) {
         this.trust = trust;
-        this.changes = changes;
+        this.account = new RiskAccount(trust, new RiskEntries(changes));
     }
 
     /** Sets the allowance from the provider's price and its {@link Books#awakeSpans times online}. */
     public void updateAllowance(List<long[]> onlineSpans, long rateMicros, long nowSeconds) {
-        trust.allow(Allowance.ofServingMicros(onlineSpans, rateMicros, nowSeconds));
+        account.updateAllowance(onlineSpans, rateMicros, nowSeconds);
     }
 
     // ---- Whether to serve
 
     /** Decides about a lock that a consumer has not signed yet. Changes nothing. */
     public Decision offer(MoneyLock draft, Books books, Settled settled) {
-        Beginning beginning = Beginning.ofNew(draft, books, settled, trust);
+        Beginning beginning = LockChecks.beginningOfNew(draft, books, settled, trust);
         if (beginning == Beginning.NEVER) {
-            return Decision.refuse(Decline.ofNew(draft, books, settled, trust).orElseThrow());
+            return Decision.refuse(LockChecks.refusalOfNew(draft, books, settled, trust).orElseThrow());
         }
         return books.followsRivals(draft)
                 ? Decision.refuse(Decline.EARLIER_CONFLICT)
@@ -69,10 +70,10 @@ public final class ProviderPolicy {
         Books books = view.books();
         Settled settled = view.settled();
         boolean isRelied = relies(view, settled);
-        Beginning beginning = Beginning.of(lock.id(), books, settled, isRelied, trust);
+        Beginning beginning = LockChecks.beginning(lock.id(), books, settled, isRelied, trust);
         if (beginning == Beginning.NEVER) {
             return Decision.refuse(
-                    Decline.of(lock, books, settled, isRelied, trust).orElse(Decline.NOT_STARTED));
+                    LockChecks.refusal(lock, books, settled, isRelied, trust).orElse(Decline.NOT_STARTED));
         }
         // No conviction is stored for a stranger, but its conflict is in the ledger.
         if (books.followsRivals(lock)) {
@@ -140,34 +141,17 @@ public final class ProviderPolicy {
         if (relies(view)) {
             riskWithJurors(view);
         } else {
-            book(view, Beginning.riskMicros(view.lock()));
+            MoneyLock lock = view.lock();
+account.risk(lock, RiskAccount.firstHourMicros(lock), books.vouching(lock), view.earnedMicros() > 0, view.nowSeconds());
         }
     }
 
     /** False if trust and allowance no longer cover a lock that is overdue to be confirmed or firm. */
     private boolean coverHoursSoFar(LockView view, Settled settled) {
         MoneyLock lock = view.lock();
-        long micros = Beginning.riskMicros(lock, view.books(), settled, view.ageSeconds() - LEDGER_LAG_SECONDS);
-        if (micros <= Beginning.riskMicros(lock) || !trust.risksLess(lock.id(), micros)) {
-            return true;
-        }
-        if (!trust.canRisk(lock.id(), micros, lock.account(), view.books().vouching(lock), view.nowSeconds())) {
-            return false;
-        }
-        book(view, micros);
-        return true;
-    }
-
-    private void book(LockView view, long micros) {
-        MoneyLock lock = view.lock();
-        var entry = new RiskEntry.Risked(
-                view.nowSeconds(),
-                lock.id(),
-                micros,
-                lock.account(),
-                view.books().vouching(lock));
-        apply(entry, view.earnedMicros() > 0);
-        changes.accept(entry);
+        long micros = LockChecks.riskMicros(lock, view.books(), settled, view.ageSeconds() - LEDGER_LAG_SECONDS);
+        return micros <= RiskAccount.firstHourMicros(lock)
+                || account.cover(lock, micros, view.books().vouching(lock), view.earnedMicros() > 0, view.nowSeconds());
     }
 
     private void riskWithJurors(LockView view) {
@@ -175,8 +159,7 @@ public final class ProviderPolicy {
                 .filter(Map.Entry::getValue)
                 .map(Map.Entry::getKey)
                 .toList();
-        trust.riskWith(view.lock().id(), view.lock().amountMicros(), confirming, view.nowSeconds());
-        reportRisk(view.lock().id());
+        account.riskWith(view.lock(), confirming, view.nowSeconds());
     }
 
     /** The lock is closed. The risk falls to what was served, or rises to it if a conflict can still void the lock. */
@@ -187,24 +170,13 @@ public final class ProviderPolicy {
         }
         Books books = view.books();
         boolean isSafe = (books.firm().counts(id) && !books.hasRival(id)) || relies(view);
-        if (!isSafe && trust.raise(id, servedMicros)) {
-            reportRisk(id);
-        } else {
-            keepAtMost(id, servedMicros, view.nowSeconds());
-        }
+        account.served(id, servedMicros, isSafe, view.nowSeconds());
     }
 
     /** Ends the risk of a lock if the provider's own ledger lets it rely on the lock. */
     public void release(Hash lock, Books books, long nowSeconds) {
-        if (trust.riskOf(lock).filter(risk -> !risk.isPaid()).isPresent() && books.reliesAlone(lock)) {
-            keepAtMost(lock, 0, nowSeconds);
-        }
-    }
-
-    private void keepAtMost(Hash lock, long micros, long nowSeconds) {
-        Optional<Belief.Risk> risk = trust.riskOf(lock);
-        if (risk.isPresent() && Math.max(risk.get().knownMicros(), risk.get().strangersMicros()) > micros) {
-            make(new RiskEntry.Reduced(nowSeconds, lock, micros));
+        if (account.risksService(lock) && books.reliesAlone(lock)) {
+            account.release(lock, nowSeconds);
         }
     }
 
@@ -218,7 +190,7 @@ public final class ProviderPolicy {
         if (micros <= 0 || view.ageSeconds() < TRUST_AFTER_SECONDS || !isConfirmedByOthers(view)) {
             return 0;
         }
-        make(new RiskEntry.Traded(view.nowSeconds(), lock.id(), lock.account(), micros));
+        account.paid(lock, micros, view.nowSeconds());
         return micros;
     }
 
@@ -247,32 +219,19 @@ public final class ProviderPolicy {
 
     /** A peer has signed conflicting statements, and loses all trust. Strangers are not recorded, since identities cost nothing. */
     public void convict(PeerId peer, long nowSeconds) {
-        if (trust.believedMicros(peer, nowSeconds) > 0) {
-            make(new RiskEntry.Excluded(nowSeconds, peer));
-        }
+        account.convict(peer, nowSeconds);
     }
 
     // ---- Changes
 
-    private void make(RiskEntry change) {
-        apply(change);
-        changes.accept(change);
-    }
-
-    private void reportRisk(Hash lock) {
-        trust.riskOf(lock).ifPresent(risk -> changes.accept(new RiskEntry.AtRisk(lock, risk)));
-    }
-
     /** Makes a change without reporting it, as when it is read from the journal. */
     void apply(RiskEntry change) {
         if (change instanceof RiskEntry.AtRisk whole) {
-            trust.settle(whole.lock(), 0);
-            trust.put(whole.lock(), whole.risk());
+            account.restoreWhole(whole.lock(), whole.risk());
         } else if (change instanceof RiskEntry.Reduced reduced) {
             trust.settle(reduced.lock(), reduced.micros());
         } else if (change instanceof RiskEntry.Traded trade) {
-            trust.earned(trade.lock(), trade.seconds());
-            trust.deal(trade.peer(), trade.micros(), trade.seconds());
+            account.restoreTrade(trade.lock(), trade.peer(), trade.micros(), trade.seconds());
         } else if (change instanceof RiskEntry.Excluded excluded) {
             trust.exclude(excluded.peer());
         } else if (change instanceof RiskEntry.Lost lost) {
@@ -282,9 +241,6 @@ public final class ProviderPolicy {
 
     /** @param hasEarned whether the lock has already added trust, so that its risk ends without a loss */
     void apply(RiskEntry.Risked risk, boolean hasEarned) {
-        trust.risk(risk.lock(), risk.micros(), risk.consumer(), risk.witnesses(), risk.seconds());
-        if (hasEarned) {
-            trust.earned(risk.lock(), risk.seconds());
-        }
+        account.restoreRisk(risk.lock(), risk.micros(), risk.consumer(), risk.witnesses(), hasEarned, risk.seconds());
     }
 }

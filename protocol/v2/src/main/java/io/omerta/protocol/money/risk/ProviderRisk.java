@@ -1,6 +1,7 @@
 package io.omerta.protocol.money.risk;
 
 import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.Decision;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;

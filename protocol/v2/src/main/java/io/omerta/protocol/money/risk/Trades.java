@@ -1,11 +1,11 @@
 package io.omerta.protocol.money.risk;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Spending;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.Journal;
 import io.omerta.protocol.money.journal.RiskEntry;

@@ -1,10 +1,10 @@
 package io.omerta.protocol.money.risk;
 
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.Jury;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.Journal;
 import io.omerta.protocol.money.journal.RiskEntry;

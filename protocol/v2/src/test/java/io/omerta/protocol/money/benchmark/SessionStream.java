@@ -1,9 +1,9 @@
 package io.omerta.protocol.money.benchmark;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.nio.ByteBuffer;

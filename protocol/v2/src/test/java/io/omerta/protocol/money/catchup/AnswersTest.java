@@ -5,7 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.money.ledger.LedgerFixture;
 import io.omerta.protocol.money.risk.Trust;
 import io.omerta.protocol.money.risk.Trusting;

@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.Testimony;
+import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.books.Testimony;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.JournalEntry;

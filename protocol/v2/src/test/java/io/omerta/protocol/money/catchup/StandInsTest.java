@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.Jury;
+import io.omerta.protocol.money.books.Jury;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.RecordingJournal;

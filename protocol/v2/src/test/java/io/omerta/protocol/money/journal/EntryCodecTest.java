@@ -9,8 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.chain.RecordCodec;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Opening;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Opening;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

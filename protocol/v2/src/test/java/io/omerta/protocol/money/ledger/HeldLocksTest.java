@@ -12,8 +12,8 @@ import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.gossip.Mark;
-import io.omerta.protocol.money.Opening;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Opening;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.money.journal.BalanceChange;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.Checkpoint;

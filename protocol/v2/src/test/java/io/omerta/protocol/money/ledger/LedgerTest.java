@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.StatementRefusal;
 import io.omerta.protocol.money.journal.Checkpoint;
 import io.omerta.protocol.money.journal.LedgerEntry;
 import io.omerta.protocol.money.journal.RecordingJournal;

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Beginning;
-import io.omerta.protocol.money.Word;
+import io.omerta.protocol.money.books.Word;
 import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.wire.Hash;
@@ -73,7 +73,7 @@ class CatchingUpTest {
         pay(0, null, sleeper.place, AMOUNT, PAID);
         sleeper.isAsleep = true;
         wakeAfterHours(16, 10);
-        assertEquals(PAID, Wallet.of(sleeper.money).freeMicros());
+        assertEquals(PAID, sleeper.money.wallet().freeMicros());
     }
 
     @Test
@@ -118,7 +118,7 @@ class CatchingUpTest {
         sleeper.isAsleep = true;
         Hash last = pay(0, pay(0, first, sleeper.place, AMOUNT, PAID), SELLER, AMOUNT, PAID);
         wakeAfterHours(40, 10);
-        assertEquals(PAID, Wallet.of(sleeper.money).freeMicros());
+        assertEquals(PAID, sleeper.money.wallet().freeMicros());
         Hash next = pay(0, last, 2, AMOUNT, PAID);
         Hash spent = pay(SELLER, null, 3, PAID + 1, PAID);
         mesh.runMinutes(10);

@@ -48,7 +48,7 @@ class DisputesTest {
         DisputedIncome income = DisputedIncome.of(victim.money);
         for (Runnable restart : List.<Runnable>of(() -> {}, victim::start, victim::restartFromCheckpoint)) {
             restart.run();
-            assertEquals(micros, Wallet.of(victim.money).freeMicros());
+            assertEquals(micros, victim.money.wallet().freeMicros());
             assertEquals(income, DisputedIncome.of(victim.money));
         }
     }

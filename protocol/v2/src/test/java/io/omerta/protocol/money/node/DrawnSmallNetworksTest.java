@@ -74,7 +74,7 @@ class DrawnSmallNetworksTest {
         return from != to
                 && !from.isAsleep
                 && !to.isAsleep
-                && Wallet.of(from.money).spendableMicros() >= micros;
+                && from.money.wallet().spendableMicros() >= micros;
     }
 
     private void pay(MoneyMesh mesh, MoneyMesh.Node from, MoneyMesh.Node to, long micros) {

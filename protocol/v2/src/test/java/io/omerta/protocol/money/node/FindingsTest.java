@@ -57,10 +57,10 @@ class FindingsTest {
                             0,
                             OptionalLong.empty()),
                     DisputedIncome.of(node.money));
-            assertEquals(0, Wallet.of(node.money).freeMicros());
+            assertEquals(0, node.money.wallet().freeMicros());
         });
         node.money.releaseDisputed();
-        node.acrossRestarts(() -> assertEquals(30 * CR, Wallet.of(node.money).freeMicros()));
+        node.acrossRestarts(() -> assertEquals(30 * CR, node.money.wallet().freeMicros()));
         assertEquals(30 * CR, DisputedIncome.of(node.money).micros());
         node.money.trust(at.peer(8), CR);
         node.money.trust(at.peer(9), 0);

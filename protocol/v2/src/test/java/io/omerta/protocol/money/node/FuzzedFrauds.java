@@ -300,7 +300,7 @@ final class FuzzedFrauds {
             for (Node victim : victims) {
                 network.mayRestart(victim);
                 assertTrue(
-                        Wallet.of(victim.money).freeMicros() <= network.truth.free(peer(victim), network.nowSeconds()),
+                        victim.money.wallet().freeMicros() <= network.truth.free(peer(victim), network.nowSeconds()),
                         "disputed income can be spent");
             }
         }

@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.node;
 
+import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.session.NativeCall;
 import io.omerta.protocol.session.NativeLibrary;

@@ -44,7 +44,7 @@ final class FuzzedTrade {
 
     /** By its own ledger and in truth: a newcomer's ledger may be too high for a time. */
     long spendable(Node node) {
-        return Math.min(Wallet.of(node.money).spendableMicros(), network.truth.free(peer(node), network.nowSeconds()))
+        return Math.min(node.money.wallet().spendableMicros(), network.truth.free(peer(node), network.nowSeconds()))
                 - 3 * TrueBalances.DEPOSIT;
     }
 

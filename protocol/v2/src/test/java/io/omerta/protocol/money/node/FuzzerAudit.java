@@ -7,9 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.ledger.SignatureSnapshot;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.wire.Hash;
@@ -105,7 +105,7 @@ final class FuzzerAudit {
                     errors.add(node.name + " errs by " + error + " on " + owner.name);
                 }
             }
-            long usable = Wallet.of(owner.money).freeMicros();
+            long usable = owner.money.wallet().freeMicros();
             if (usable > free
                     || usable + DisputedIncome.of(owner.money).heldMicros() < free
                     || !RestoredAccount.of(owner.money).maySign()) {

@@ -66,7 +66,7 @@ final class HonestPayments {
     void payAtRandom(SplittableRandom random, int graceDays) {
         MoneyMesh.Node from = mesh.nodes.get(random.nextInt(mesh.nodes.size()));
         MoneyMesh.Node to = mesh.nodes.get(random.nextInt(mesh.nodes.size()));
-        long money = Wallet.of(from.money).spendableMicros();
+        long money = from.money.wallet().spendableMicros();
         if (from != to && !from.isAsleep && !to.isAsleep && from.side == to.side && money > 100_000) {
             pay(from.place, to.place, random.nextLong(money / 20, money / 2), graceDays);
         } else {

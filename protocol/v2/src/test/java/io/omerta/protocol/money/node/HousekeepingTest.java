@@ -9,10 +9,11 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.gossip.Mark;
 import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.MoneyChoices;
+import io.omerta.protocol.money.StatementRefusal;
 import io.omerta.protocol.money.journal.EntryCodec;
 import io.omerta.protocol.money.journal.OnlineEntry;
 import io.omerta.protocol.money.ledger.LedgerFixture;
-import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
@@ -155,6 +156,6 @@ class HousekeepingTest {
         node.journal.add(EntryCodec.encode(new OnlineEntry.StillOnline(at.seconds())));
         node.restart();
         node.runMinutes(0);
-        assertEquals(6 * CR, Wallet.of(node.money).allowanceMicros());
+        assertEquals(6 * CR, node.money.wallet().allowanceMicros());
     }
 }

@@ -163,7 +163,7 @@ class MoneyNativesTest {
         }
         assertEquals(5, consumer.money.witnesses().size());
         assertEquals(number(FUNDS - 11_000), ((Struct) consumer.call("next_lock")).get("free"));
-        assertEquals(11_000, Wallet.of(consumer.money).lockMicros());
+        assertEquals(11_000, consumer.money.wallet().lockMicros());
     }
 
     @Test
@@ -287,7 +287,7 @@ class MoneyNativesTest {
         provider.call("book_risk", id);
         provider.skipSeconds(31L * DAY);
         provider.acrossRestarts(() ->
-                assertEquals(2 * CR, Wallet.of(provider.money).trusted().get(1).lostMicros()));
+                assertEquals(2 * CR, provider.money.wallet().trusted().get(1).lostMicros()));
     }
 
     @Test

@@ -9,8 +9,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.MoneyChoices;
+import io.omerta.protocol.money.StatementRefusal;
+import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.money.ledger.LedgerFixture;
-import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.risk.RiskSettings;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.PeerId;
@@ -37,13 +39,13 @@ class OwnerViewsTest {
     private final Struct closing = at.closing(0, lock, 1, 4 * CR);
 
     private static Wallet.Deal deal(LoneNode node) {
-        return Wallet.of(node.money).deals().get(0);
+        return node.money.wallet().deals().get(0);
     }
 
     @Test
     void aPayersWalletFollowsItsLock() {
         payer.receive(lock, at.writer(0).receipt(at.id(lock), 3 * CR));
-        Wallet open = Wallet.of(payer.money);
+        Wallet open = payer.money.wallet();
         assertEquals(
                 List.of(90 * CR - 11_000, 90 * CR - 21_000, 7 * CR, 0L),
                 List.of(open.freeMicros(), open.spendableMicros(), open.lockedMicros(), open.incomingMicros()));
@@ -74,7 +76,7 @@ class OwnerViewsTest {
         payee.runMinutes(61);
         assertEquals(
                 isInTime ? Wallet.Step.COUNTS : Wallet.Step.CLOSED, deal(payee).step());
-        assertEquals(isInTime ? 0 : 4 * CR, Wallet.of(payee.money).incomingMicros());
+        assertEquals(isInTime ? 0 : 4 * CR, payee.money.wallet().incomingMicros());
     }
 
     @Test
@@ -88,10 +90,10 @@ class OwnerViewsTest {
         payee.receive(at.lock(0, null, 2, CR));
         assertEquals(
                 List.of(Wallet.Step.CONTESTED),
-                Wallet.of(payee.money).deals().stream().map(Wallet.Deal::step).toList());
+                payee.money.wallet().deals().stream().map(Wallet.Deal::step).toList());
         assertEquals(
                 new Wallet.Trusted(at.peer(0), 0, 0, false, true, 0),
-                Wallet.of(payee.money).trusted().get(1));
+                payee.money.wallet().trusted().get(1));
         assertTrue(payee.sent.stream().anyMatch(message -> message.statements().size() == 2), "the proof is sent");
     }
 
@@ -106,7 +108,7 @@ class OwnerViewsTest {
                 List.of(
                         new Wallet.Trusted(at.peer(0), 30 * CR, 2 * CR, false, false, 0),
                         new Wallet.Trusted(at.peer(9), 20 * CR, 0, true, false, 0)),
-                Wallet.of(payee.money).trusted());
+                payee.money.wallet().trusted());
         assertEquals(at.peers(0, 9), payee.money.meters());
         assertEquals(at.peers(0, 9), payee.money.jurors());
         assertEquals(20 * CR, payee.money.weightMicros(at.peer(0)));
@@ -118,10 +120,10 @@ class OwnerViewsTest {
         payer.receive(lock);
         List<Struct> chain =
                 List.of((Struct) lock.get(0), (Struct) at.lock(0, lock, 1, CR).get(0));
-        assertEquals(new Wallet.Charges(1_000, 10_000), Wallet.Charges.of(payer.money, List.of()));
-        assertEquals(new Wallet.Charges(1_000, 20_000), Wallet.Charges.of(payer.money, chain));
+        assertEquals(new Wallet.Charges(1_000, 10_000), payer.money.charges(List.of()));
+        assertEquals(new Wallet.Charges(1_000, 20_000), payer.money.charges(chain));
         payer.skipSeconds(30L * DAY);
-        assertEquals(new Wallet.Charges(1_000, 0), Wallet.Charges.of(payer.money, chain));
+        assertEquals(new Wallet.Charges(1_000, 0), payer.money.charges(chain));
     }
 
     @Test

@@ -2,9 +2,9 @@ package io.omerta.protocol.money.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;

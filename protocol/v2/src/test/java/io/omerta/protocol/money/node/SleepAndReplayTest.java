@@ -4,9 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.StatementRefusal;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.ledger.Outcome;
-import io.omerta.protocol.money.ledger.StatementRefusal;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;

@@ -2,7 +2,7 @@ package io.omerta.protocol.money.node;
 
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

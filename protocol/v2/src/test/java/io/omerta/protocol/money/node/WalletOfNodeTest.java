@@ -3,6 +3,7 @@ package io.omerta.protocol.money.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.protocol.money.Claim;
+import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
 import io.omerta.protocol.money.statement.StatementReader;
@@ -57,8 +58,8 @@ class WalletOfNodeTest extends TwelveNodes {
     @Test
     void walletsShowWhatMetersHaveSigned() {
         metered(AMOUNT / 2);
-        assertEquals(AMOUNT / 2, Wallet.of(provider.money).incomingMicros());
-        assertEquals(AMOUNT / 2, Wallet.of(owner.money).lockedMicros());
+        assertEquals(AMOUNT / 2, provider.money.wallet().incomingMicros());
+        assertEquals(AMOUNT / 2, owner.money.wallet().lockedMicros());
     }
 
     @Test
@@ -67,11 +68,11 @@ class WalletOfNodeTest extends TwelveNodes {
         owner.hear(lock);
         mesh.runMinutes(1);
 
-        Wallet.Charges recorded = Wallet.Charges.of(owner.money, List.of((Struct) lock.get(0)));
+        Wallet.Charges recorded = owner.money.charges(List.of((Struct) lock.get(0)));
 
         assertEquals(mesh.terms.stampMicros(), recorded.depositsMicros());
-        assertEquals(recorded, Wallet.Charges.of(owner.money, List.of()));
-        assertEquals(new Wallet.Charges(0, 0), Wallet.Charges.of(provider.money, List.of()));
+        assertEquals(recorded, owner.money.charges(List.of()));
+        assertEquals(new Wallet.Charges(0, 0), provider.money.charges(List.of()));
     }
 
     @Test
@@ -84,11 +85,11 @@ class WalletOfNodeTest extends TwelveNodes {
         provider.hear(provider.money.signatures().claims().close(mesh.id(lock)).orElseThrow());
         mesh.runMinutes(5);
         assertEquals(
-                Wallet.Step.CLOSED, Wallet.of(provider.money).deals().get(0).step());
+                Wallet.Step.CLOSED, provider.money.wallet().deals().get(0).step());
         mesh.runMinutes(60);
         assertEquals(
-                Wallet.Step.COUNTS, Wallet.of(provider.money).deals().get(0).step());
-        assertEquals(0, Wallet.of(provider.money).incomingMicros());
+                Wallet.Step.COUNTS, provider.money.wallet().deals().get(0).step());
+        assertEquals(0, provider.money.wallet().incomingMicros());
     }
 
     @Test
@@ -104,14 +105,14 @@ class WalletOfNodeTest extends TwelveNodes {
         provider.isAsleep = false;
         mesh.runMinutes(5);
 
-        long minutes = (Wallet.of(provider.money).deals().get(0).countsFromSeconds() - mesh.nowMillis / 1_000) / 60;
+        long minutes = (provider.money.wallet().deals().get(0).countsFromSeconds() - mesh.nowMillis / 1_000) / 60;
 
         mesh.runMinutes((int) minutes - 1);
         assertEquals(
-                Wallet.Step.CLOSED, Wallet.of(provider.money).deals().get(0).step());
+                Wallet.Step.CLOSED, provider.money.wallet().deals().get(0).step());
         mesh.runMinutes(3);
         assertEquals(
-                Wallet.Step.COUNTS, Wallet.of(provider.money).deals().get(0).step());
+                Wallet.Step.COUNTS, provider.money.wallet().deals().get(0).step());
     }
 
     @Test
@@ -121,15 +122,15 @@ class WalletOfNodeTest extends TwelveNodes {
         Struct receipt = owner.writer().receipt(mesh.id(lock), AMOUNT);
         owner.hear(lock);
         mesh.runMinutes(119);
-        assertEquals(Wallet.Step.OPEN, Wallet.of(provider.money).deals().get(0).step());
+        assertEquals(Wallet.Step.OPEN, provider.money.wallet().deals().get(0).step());
         mesh.runMinutes(3);
         assertEquals(
-                Wallet.Step.LAPSED, Wallet.of(provider.money).deals().get(0).step());
+                Wallet.Step.LAPSED, provider.money.wallet().deals().get(0).step());
 
         provider.hear(receipt);
         provider.hear(provider.writer().closing(mesh.id(lock), AMOUNT, receipt));
 
-        assertEquals(0, Wallet.of(provider.money).deals().get(0).countsFromSeconds());
+        assertEquals(0, provider.money.wallet().deals().get(0).countsFromSeconds());
         mesh.runMinutes(70);
         assertEquals(0, books(provider).own().paidMicros(mesh.id(lock)));
     }
@@ -140,6 +141,6 @@ class WalletOfNodeTest extends TwelveNodes {
         owner.hear(lock);
         owner.hear(owner.writer().receipt(mesh.id(lock), 100 * AMOUNT));
         mesh.runMinutes(1);
-        assertEquals(AMOUNT, Wallet.of(provider.money).incomingMicros());
+        assertEquals(AMOUNT, provider.money.wallet().incomingMicros());
     }
 }

@@ -6,12 +6,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.Claim;
+import io.omerta.protocol.money.Decision;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.journal.RiskEntry;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

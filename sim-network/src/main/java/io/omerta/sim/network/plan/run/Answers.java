@@ -1,8 +1,8 @@
 package io.omerta.sim.network.plan.run;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.plan.run;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.wire.Hash;

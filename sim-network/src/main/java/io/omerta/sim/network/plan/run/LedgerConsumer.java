@@ -1,9 +1,9 @@
 package io.omerta.sim.network.plan.run;
 
+import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
-import io.omerta.protocol.money.node.MoneyChoices;
 import io.omerta.protocol.money.statement.MoneyForms;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.wire.Hash;

@@ -1,8 +1,8 @@
 package io.omerta.sim.network.plan.run;
 
-import io.omerta.protocol.money.Books;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.wire.Hash;
 import java.util.LinkedHashMap;
 import java.util.List;

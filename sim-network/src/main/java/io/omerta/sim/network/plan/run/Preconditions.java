@@ -1,7 +1,7 @@
 package io.omerta.sim.network.plan.run;
 
-import io.omerta.protocol.money.Jury;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.books.Jury;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.MoveKind;

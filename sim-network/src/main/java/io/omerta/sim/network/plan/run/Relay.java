@@ -1,7 +1,7 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.Decline;
-import io.omerta.protocol.money.node.MoneyObserver;
+import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.sim.network.plan.Challenge;

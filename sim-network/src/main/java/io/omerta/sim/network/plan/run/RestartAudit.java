@@ -2,11 +2,11 @@ package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.MoneyEffects;
+import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.node.MoneyEffects;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneyObserver;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.Hash;

@@ -1,6 +1,6 @@
 package io.omerta.sim.network.session.ledger;
 
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.wire.PeerId;

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.session.ledger;
 
 import io.omerta.protocol.language.model.ActorModel;
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.network.session.check.Interest;

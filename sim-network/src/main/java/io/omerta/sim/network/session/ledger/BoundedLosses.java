@@ -1,7 +1,7 @@
 package io.omerta.sim.network.session.ledger;
 
 import io.omerta.protocol.language.model.ActorModel;
-import io.omerta.protocol.money.Books;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;

@@ -5,10 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 
 import io.omerta.protocol.crypto.SimulatedHasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
+import io.omerta.protocol.money.MoneyChoices;
+import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.node.MoneyChoices;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneyObserver;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
+import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneyObserver;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;

@@ -1,0 +1,36 @@
+package io.omerta.protocol.money;
+
+import io.omerta.protocol.wire.PeerId;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
+
+/** An amount for each peer, halved every {@link Belief#HALVING_DAYS} at fixed days of the calendar. */
+final class HalvingAmounts {
+    private record Amount(long micros, long period) {}
+
+    private final Map<PeerId, Amount> amounts = new LinkedHashMap<>();
+
+    static long period(long seconds) {
+        return Math.floorDiv(seconds, (long) Belief.HALVING_DAYS * MoneyTerms.DAY);
+    }
+
+    void add(PeerId peer, long micros, long nowSeconds) {
+        amounts.put(peer, new Amount(Amounts.plus(micros(peer, nowSeconds), micros), period(nowSeconds)));
+    }
+
+    void remove(PeerId peer) {
+        amounts.remove(peer);
+    }
+
+    long micros(PeerId peer, long nowSeconds) {
+        Amount amount = amounts.get(peer);
+        return amount == null
+                ? 0
+                : amount.micros() >> Math.max(0, Math.min(Long.SIZE - 1, period(nowSeconds) - amount.period()));
+    }
+
+    Set<PeerId> peers() {
+        return amounts.keySet();
+    }
+}
