@@ -36,7 +36,7 @@ class ArchitectureTest {
     }
 
     @TestFactory
-    Stream<DynamicTest> sharedAndV2CodeNeverImportV1() {
+    Stream<DynamicTest> currentCodeNeverImportsFrozenCode() {
         return VersionSeam.rules().stream().map(ArchitectureTest::test);
     }
 

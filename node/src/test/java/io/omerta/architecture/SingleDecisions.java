@@ -4,10 +4,11 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.syntax.ArchRuleDefinition;
-import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Belief;
+import io.omerta.protocol.money.RiskAccount;
 import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.books.Inquiry;
+import io.omerta.protocol.money.books.LockChecks;
 import io.omerta.protocol.money.books.Testimony;
 import io.omerta.protocol.money.risk.ProviderPolicy;
 import java.util.Arrays;
@@ -20,7 +21,7 @@ final class SingleDecisions {
     static List<ArchRule> rules() {
         return List.of(
                 only(
-                        ProviderPolicy.class,
+                        List.of(RiskAccount.class, ProviderPolicy.class),
                         Belief.class,
                         "risk",
                         "riskWith",
@@ -32,14 +33,18 @@ final class SingleDecisions {
                         "lose",
                         "allow",
                         "exclude"),
-                only(ProviderPolicy.class, Beginning.class, "of", "ofNew", "riskMicros"),
+                only(ProviderPolicy.class, LockChecks.class, "beginning", "beginningOfNew", "refusal", "refusalOfNew", "riskMicros"),
                 only(ProviderPolicy.class, Books.class, "relies", "earnsBelief"),
                 only(Testimony.class, Books.class, "cannotJudge"),
                 only(Testimony.class, Inquiry.class, "hear", "abstain"));
     }
 
-    /** Covers calls and method references. */
     private static ArchRule only(Class<?> caller, Class<?> owner, String... methods) {
+        return only(List.of(caller), owner, methods);
+    }
+
+    /** Covers calls and method references. */
+    private static ArchRule only(List<Class<?>> callers, Class<?> owner, String... methods) {
         List<String> names = List.of(methods);
         for (String name : names) {
             if (Arrays.stream(owner.getMethods())
@@ -50,11 +55,12 @@ final class SingleDecisions {
         }
         return ArchRuleDefinition.noClasses()
                 .that()
-                .doNotBelongToAnyOf(caller, owner)
+                .doNotBelongToAnyOf(callers.toArray(Class<?>[]::new))
+.and().doNotBelongToAnyOf(owner)
                 .should()
                 .accessTargetWhere(DescribedPredicate.<JavaAccess<?>>describe(
                         names.toString(),
                         access -> access.getTargetOwner().isEquivalentTo(owner) && names.contains(access.getName())))
-                .as("only " + caller.getSimpleName() + " calls " + names + " of " + owner.getSimpleName());
+                .as("only " + callers.stream().map(Class::getSimpleName).toList() + " may call " + names + " of " + owner.getSimpleName());
     }
 }

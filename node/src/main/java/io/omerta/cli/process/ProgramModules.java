@@ -5,6 +5,7 @@ import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.ledger.Ledger;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.reports.RunReport;
@@ -26,6 +27,7 @@ public final class ProgramModules {
             Machine.class,
             TransactionSpec.class,
             Ledger.class,
+            PeerLedger.class,
             Books.class,
             Peer.class,
             EventKernel.class,

@@ -14,6 +14,7 @@ import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.MissingWitnesses;
+import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.wire.Value;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -175,7 +176,7 @@ class MachineRenewalIT {
             await(() -> devnet.members()
                     .get(CONSUMER)
                     .peer()
-                    .look(peer -> peer.money().flatMap(MissingWitnesses::of).isPresent())
+                    .look(peer -> ProtocolV2.money(peer).flatMap(MissingWitnesses::of).isPresent())
                     .get());
             assertTrue(omerta(3, "machine request").contains("five witnesses; not connected: "));
         }

@@ -15,6 +15,7 @@ import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.RunningNode;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.money.node.RestoredAccount;
+import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.rental.Parting;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
@@ -102,7 +103,7 @@ class ExpelIT {
         Hash session = SessionId.of(network.id(consumer), salt, new Sha256Hasher());
         SessionKey metering = new SessionKey(ShippedTransactions.METERING.id(), session, "Consumer");
         network.passUntil("both are online", () -> Stream.of(consumer, provider).allMatch(node -> network.running(node)
-                .look(own -> own.money().orElseThrow().isAwake())));
+                .look(own -> ProtocolV2.money(own).orElseThrow().isAwake())));
         peer.command(new SessionCommand.Trigger(
                 new SessionKey("00@2", session, "Consumer"),
                 "lock",
@@ -178,7 +179,7 @@ class ExpelIT {
         awaitKeyOf("bob", "lap");
         assertEquals(
                 List.of(),
-                network.running("lap").look(peer -> peer.money().orElseThrow().jurors()));
+                network.running("lap").look(peer -> ProtocolV2.money(peer).orElseThrow().jurors()));
         network.stop("lap");
         Files.move(network.folder("lap").root(), temporary.resolve("lost"));
         network.run("lap", "restore", backup).succeeded();
@@ -218,7 +219,7 @@ class ExpelIT {
                 () -> network.running("ann").peer().listening().isEmpty());
         network.run("ann", "restore", "--confirm").succeeded();
         network.await("it stops asking", () -> !network.running("ann")
-                .look(peer -> RestoredAccount.of(peer.money().orElseThrow()).isAsking()));
+                .look(peer -> RestoredAccount.of(ProtocolV2.money(peer).orElseThrow()).isAsking()));
         network.run("ann", "expel", network.key("bob")).succeeded();
         awaitKeyOf("ann", "lap");
         network.stop("ann");

@@ -130,6 +130,6 @@ class GraceIT {
     private long balance(String node, String account) {
         PeerId id = network.id(account);
         return network.running(node)
-                .look(peer -> peer.money().orElseThrow().books().own().freeMicros(id));
+                .look(peer -> peer.money().orElseThrow().counted().freeMicros(id));
     }
 }

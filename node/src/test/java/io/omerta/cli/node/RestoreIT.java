@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.service.NodeExamination;
+import io.omerta.protocol.peer.V2Reserve;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -68,7 +69,7 @@ class RestoreIT {
                     network.ask("founder", "supply").path("reserve_credits").asText());
             assertEquals(
                     List.of(network.id("laptop")),
-                    network.running("founder").look(peer -> peer.stewardship().admitted()));
+                    network.running("founder").look(peer -> V2Reserve.of(peer).admitted()));
             LocalNetwork.Result audit = network.run("server", "supply", "--audit", network.key("founder"));
             assertEquals(2, audit.status());
             assertTrue(audit.out().contains("gap from a restore"), audit.out());

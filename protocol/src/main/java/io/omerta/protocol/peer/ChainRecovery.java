@@ -10,7 +10,6 @@ import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.NoEffects;
-import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
@@ -86,7 +85,7 @@ public final class ChainRecovery implements Machine {
      * @param isCopy whether what the peer has may be older than what it has said
      * @param recalled what this peer answers to others who ask the same
      * @param allowsGap whether the peer may continue without all its blocks
-     * @param formerMillis see {@link RestoredAccount#formerMillis}
+     * @param formerMillis see {@link Recovery#formerMillis}
      * @param isForgottenLock whether a statement shows that the disk was put back, even if no head does
      */
     public record Setup(
@@ -127,9 +126,7 @@ public final class ChainRecovery implements Machine {
                     patience,
                     Recovery.allowsGap(peer, nowMillis),
                     Recovery.formerMillis(past),
-                    statement -> past.money()
-                            .filter(money -> RestoredAccount.of(money).isForgottenLock(statement))
-                            .isPresent());
+                    statement -> Recovery.isForgottenLock(past, statement));
         }
     }
 

@@ -2,7 +2,7 @@ package io.omerta.protocol.peer;
 
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.NoEffects;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.session.JournalCompaction;
 import java.util.List;
 
@@ -19,7 +19,7 @@ final class CompactedJournal {
                         restored.gossip().checkpoint(),
                         SeenHead.withoutTheMiddle(parts.heads()),
                         KeptBeacons.latest(parts.beacons()),
-                        restored.money().map(MoneyNode::lazyCheckpoint).orElse(parts.money()),
+                        restored.money().map(PeerLedger::lazyCheckpoint).orElse(parts.money()),
                         parts.raisedVersions(),
                         parts.members())
                 .joined();

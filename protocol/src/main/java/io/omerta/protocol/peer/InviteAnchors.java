@@ -2,9 +2,9 @@ package io.omerta.protocol.peer;
 
 import io.omerta.protocol.chain.PeerView;
 import io.omerta.protocol.chain.PeerViews;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Optional;
@@ -19,8 +19,8 @@ final class InviteAnchors {
     private InviteAnchors() {}
 
     /** The inviter's present anchors, founders first; empty if the founders that a newcomer would trust are all among them. */
-    static Optional<List<PeerId>> of(PeerId inviter, MoneyNode money, PeerViews views, Predicate<PeerId> isConnected) {
-        long nowMillis = 1_000 * money.books().nowSeconds();
+    static Optional<List<PeerId>> of(PeerId inviter, PeerLedger money, PeerViews views, Predicate<PeerId> isConnected) {
+        long nowMillis = 1_000 * money.nowSeconds();
         long joinedMillis = views.peers().stream()
                 .flatMap(peer -> views.view(peer).stream())
                 .mapToLong(PeerView::firstContactMillis)
@@ -34,15 +34,15 @@ final class InviteAnchors {
                                                 .orElse(joinedMillis)
                                 < SILENCE_MILLIS)
                 .toList();
-        List<PeerId> founders = MoneySetup.richestFirst(money.books().terms().grantsMicros())
+        List<PeerId> founders = Anchors.richestFirst(money.terms().grantsMicros())
                 .filter(founder -> !founder.equals(inviter))
-                .limit(MoneySetup.COMPANIONS - 1)
+                .limit(Anchors.COUNT - 1)
                 .toList();
         return present.containsAll(founders)
                 ? Optional.empty()
                 : Optional.of(Stream.concat(founders.stream().filter(present::contains), present.stream())
                         .distinct()
-                        .limit(MoneySetup.COMPANIONS - 1)
+                        .limit(Anchors.COUNT - 1)
                         .toList());
     }
 }

@@ -12,7 +12,7 @@ import java.util.function.LongPredicate;
 
 /**
  * Compacts everything in a journal but the ledger, with memory for what is kept and little more. Unlike {@link Peer#compacted} it
- * assumes no restart: what a running peer has written since may follow the result. {@link LedgerSnapshot} does the same for the ledger.
+ * assumes no restart: what a running peer has written since may follow the result. {@link V2Snapshot} does the same for the ledger.
  */
 public final class JournalThinning {
     private static final long BATCH_BYTES = 8 << 20;

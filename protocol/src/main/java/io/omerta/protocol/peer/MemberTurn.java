@@ -3,14 +3,13 @@ package io.omerta.protocol.peer;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.members.MemberEffects;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
-import java.util.TreeSet;
 
 /** Connects the member list to a peer's frames, journal, chain and ledger during one input. */
-record MemberTurn(PeerTurn turn, MoneyNode money) implements MemberEffects {
+record MemberTurn(PeerTurn turn, PeerLedger money) implements MemberEffects {
     @Override
     public void send(PeerId to, Parcel payload) {
         turn.send(to, Frame.Kind.MEMBERS, payload);
@@ -28,8 +27,7 @@ record MemberTurn(PeerTurn turn, MoneyNode money) implements MemberEffects {
 
     @Override
     public void changed(Membership membership) {
-        money.listMembers(new TreeSet<>(membership.listed()));
-        money.listExpelled(new TreeSet<>(membership.expelled()));
+        money.follow(membership);
     }
 
     @Override

@@ -4,22 +4,20 @@ import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.session.NodeIdentity;
-import io.omerta.protocol.steward.Stewardship;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
-import java.util.stream.Stream;
 
 /** Which blocks of its own chain a node decides by. The others are history, which only the archive keeps. An unknown type is needed. */
 final class NeededBlocks implements Predicate<Block> {
-    private final Stewardship stewardship;
+    private final V2Reserve reserve;
     private final Map<PeerId, Long> lastHeadHeights = new TreeMap<>();
 
     NeededBlocks(NodeIdentity identity, Chain chain) {
-        this.stewardship = new ReserveGuard(identity, () -> chain).stewardship();
+        this.reserve = new V2Reserve(identity, () -> chain);
         for (Block block : chain.heldFrom(0)) {
             PeerHead.in(block).ifPresent(seen -> lastHeadHeights.put(seen.head().owner(), block.height()));
         }
@@ -29,19 +27,14 @@ final class NeededBlocks implements Predicate<Block> {
     public boolean test(Block block) {
         return switch (block.type()) {
             case "LOCK_WITNESSED", "SESSION_ATTESTED", "MONEY_CLOSED", "AUDIT_RECORD", "CABAL_SILENCE" -> false;
-            case Stewardship.LOCK_BLOCK -> stewardship.locksIn(Stream.of(block)).stream()
-                    .anyMatch(this::isPayout);
+            case V2Reserve.LOCK_BLOCK -> reserve.locksPayout(block);
             case "MONEY_PAID" -> block.body().get("closing") instanceof Struct closing
                     && closing.get("lock") instanceof Hash lock
-                    && isPayout(lock);
+                    && reserve.isPayout(lock);
             case PeerHead.TYPE_NAME -> PeerHead.in(block)
                     .filter(seen -> lastHeadHeights.getOrDefault(seen.head().owner(), -1L) == block.height())
                     .isPresent();
             default -> true;
         };
-    }
-
-    private boolean isPayout(Hash lock) {
-        return stewardship.payout(lock).isPresent();
     }
 }

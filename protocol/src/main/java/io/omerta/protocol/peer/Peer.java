@@ -15,14 +15,12 @@ import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.MemberNode;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
-import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.money.LedgerSetup;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionHost;
-import io.omerta.protocol.steward.Stewardship;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.Fingerprint;
 import io.omerta.protocol.wire.PeerId;
@@ -56,7 +54,7 @@ public final class Peer implements Machine {
      * @param grantsMicros new money and whom the distribution gives it to; what else peers have, results and chains tell
      * @param compute machines that sessions are about
      * @param beacons that decide whose health is checked, and by whom
-     * @param money of version 2, for the transactions of that version; none for a peer that takes part in version 1 alone
+     * @param money its ledger; none for a peer that takes part in version 1 alone
      */
     public record Setup(
             NodeIdentity identity,
@@ -66,7 +64,7 @@ public final class Peer implements Machine {
             SortedMap<PeerId, Long> grantsMicros,
             ComputePort compute,
             BeaconPort beacons,
-            Optional<MoneySetup> money,
+            Optional<LedgerSetup> money,
             PeerLimits limits) {
         public Setup {
             transactions = List.copyOf(transactions);
@@ -86,8 +84,8 @@ public final class Peer implements Machine {
             this(identity, chain, transactions, addresses, grantsMicros, compute, beacons, Optional.empty(), limits);
         }
 
-        /** The same peer with money of version 2. */
-        public Setup with(MoneySetup ofVersion2) {
+        /** The same peer with a ledger. */
+        public Setup with(LedgerSetup ledger) {
             return new Setup(
                     identity,
                     chain,
@@ -96,7 +94,7 @@ public final class Peer implements Machine {
                     grantsMicros,
                     compute,
                     beacons,
-                    Optional.of(ofVersion2),
+                    Optional.of(ledger),
                     limits);
         }
 
@@ -151,9 +149,8 @@ public final class Peer implements Machine {
         return parts.sessions.chain();
     }
 
-    /** This peer's reserve, admissions and payouts. To be read between two inputs only. */
-    public Stewardship stewardship() {
-        return parts.reserve.stewardship();
+    V2Reserve reserve() {
+        return parts.reserve;
     }
 
     /** The verified blocks that this peer holds of another's chain; the oldest may have been dropped. */
@@ -173,9 +170,9 @@ public final class Peer implements Machine {
         return parts.gossip;
     }
 
-    /** The money of version 2, if this peer has any. */
-    public Optional<MoneyNode> money() {
-        return Optional.ofNullable(parts.v2).map(ProtocolV2::node);
+    /** The ledger, unless this peer runs only protocol v1. */
+    public Optional<PeerLedger> money() {
+        return Optional.ofNullable(parts.money).map(LedgerHost::ledger);
     }
 
     /** The member list in force here. */
@@ -183,9 +180,9 @@ public final class Peer implements Machine {
         return memberNode().map(MemberNode::membership).orElse(Membership.NONE);
     }
 
-    /** The part that compares member lists, if this peer runs protocol v2. To be read between two inputs only. */
+    /** The part that compares member lists, if this peer has a ledger. To be read between two inputs only. */
     public Optional<MemberNode> memberNode() {
-        return Optional.ofNullable(parts.v2).map(ProtocolV2::members);
+        return Optional.ofNullable(parts.money).map(LedgerHost::members);
     }
 
     /** The peers whose chains this one has seen, also before a restart. */
@@ -267,10 +264,7 @@ public final class Peer implements Machine {
      * @param statements as {@link #signedBy} of others gives them; verified when they are read
      */
     public static List<byte[]> journalOfSigned(List<byte[]> statements, long nowMillis) {
-        return statements.stream()
-                .filter(statement -> statement.length <= StatementReader.ENCODED_BYTES_MAX)
-                .map(statement -> PeerJournal.Part.MONEY.entry(MoneyNode.recalled(statement, nowMillis)))
-                .toList();
+        return Recovery.recalled(statements, nowMillis);
     }
 
     /**
@@ -286,7 +280,7 @@ public final class Peer implements Machine {
 
     /** Statements of money of version 2 that this peer holds and another has signed, for one that may have lost them. */
     public List<byte[]> signedBy(PeerId peer) {
-        return money().map(money -> money.signedBy(peer)).orElse(List.of());
+        return parts.recovery.signedBy(peer);
     }
 
     Recall.Answer recalled(PeerId asker) {
@@ -320,8 +314,8 @@ public final class Peer implements Machine {
             expire(fired.timer(), turn);
         } else if (own != null) {
             obey(own, turn);
-        } else if (ofList != null && parts.v2 != null) {
-            parts.v2.obey(ofList, turn);
+        } else if (ofList != null && parts.money != null) {
+            parts.money.obey(ofList, turn);
         } else {
             parts.sessions.on(turn.nowNanos, input, turn.ofSessions());
         }
@@ -380,12 +374,13 @@ public final class Peer implements Machine {
     }
 
     private void passToItsVersion(PeerId from, Frame frame, PeerTurn turn) {
+        boolean isTaken = false;
         for (ProtocolVersion version : parts.versions) {
-            if (version.onFrame(from, frame, turn)) {
-                return;
-            }
+            isTaken |= version.onFrame(from, frame, turn);
         }
-        observer.refused(PeerRefusal.NO_FRAME, "money of version 2");
+        if (!isTaken) {
+            observer.refused(PeerRefusal.NO_FRAME, "money of version 2");
+        }
     }
 
     private void expire(long timer, PeerTurn turn) {

@@ -2,7 +2,7 @@ package io.omerta.protocol.peer;
 
 import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.host.Parcel;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -17,7 +17,7 @@ import java.util.stream.IntStream;
  * @param gossip of the gossip
  * @param heads see {@link SeenHead}
  * @param beacons see {@link KeptBeacons}
- * @param money see {@link MoneyNode}; none in the journal of a peer without money of version 2
+ * @param money see {@link PeerLedger}; none in the journal of a peer without money of version 2
  * @param versions who may read the journal, see {@link #missing}
  * @param members the member list; each entry replaces the one before
  */
@@ -98,7 +98,7 @@ record PeerJournal(
         }
         if (parts.money.isEmpty()) {
             believedMicros.forEach(
-                    (peer, micros) -> missing.add(Part.MONEY.entry(MoneyNode.believed(peer, micros, nowMillis))));
+                    (peer, micros) -> missing.add(ProtocolV2.trustEntry(peer, micros, nowMillis)));
         }
         return missing;
     }

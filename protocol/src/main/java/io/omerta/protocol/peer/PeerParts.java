@@ -40,12 +40,14 @@ final class PeerParts {
     final Negotiation negotiation;
 
     final ProtocolV1 v1;
-    final @Nullable ProtocolV2 v2;
+
+    /** Null for a peer that runs only v1. */
+    final @Nullable LedgerHost money;
 
     /** The versions that this peer runs, oldest first. */
     final List<ProtocolVersion> versions;
 
-    final ReserveGuard reserve;
+    final V2Reserve reserve;
     final Recovery recovery;
 
     PeerParts(
@@ -72,14 +74,17 @@ final class PeerParts {
         this.views = new PeerViews(limits.peersMax(), identity.hasher(), identity.verifier());
         this.chains = new KnownChains(limits.chainsMax(), limits.chainBytesMax(), limits.chainsMemoryMax());
         this.results = new ResultWatch(forms, rules, observer);
-        this.reserve = new ReserveGuard(identity, this::ownChain);
+        this.reserve = new V2Reserve(identity, this::ownChain);
         this.exchange = new ChainExchange(limits, chains, views, identity.hasher(), identity.verifier());
         this.following = new ChainFollowing(setup.addresses(), rules, views, chains, exchange);
         this.v1 = new ProtocolV1(this);
-        this.v2 = setup.money().isEmpty()
-                ? null
-                : new ProtocolV2(setup, setup.money().get(), reserve, observer, ledger);
-        this.versions = v2 == null ? List.of(v1) : List.of(v1, v2);
+        this.money = setup.money().map(chosen -> new LedgerHost(setup, chosen, observer, ledger)).orElse(null);
+        List<ProtocolVersion> running = new ArrayList<>(List.of(v1));
+        if (money != null) {
+            running.add(money);
+            ProtocolV2.of(money.ledger(), setup, reserve, observer).ifPresent(running::add);
+        }
+        this.versions = List.copyOf(running);
         NativeLibrary natives = NativeLibrary.empty();
         Programs transactions = ShippedTransactions.withRoomForLocks(programs);
         for (ProtocolVersion version : versions) {

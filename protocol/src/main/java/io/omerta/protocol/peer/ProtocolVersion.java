@@ -24,12 +24,12 @@ interface ProtocolVersion {
     /** An input is about to reach its first session. */
     default void beforeSessions(PeerTurn turn) {}
 
-    void afterInput(PeerTurn turn);
+    default void afterInput(PeerTurn turn) {}
 
     /** Restores this version's state, before any session resumes. */
-    void start(PeerJournal journal, PeerTurn turn);
+    default void start(PeerJournal journal, PeerTurn turn) {}
 
-    /** Returns whether the frame belongs to this version. */
+    /** Every version sees each frame. Returns whether it belongs to this one. */
     default boolean onFrame(PeerId from, Frame frame, PeerTurn turn) {
         return false;
     }

@@ -7,7 +7,7 @@ import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.chain.PeerView;
 import io.omerta.protocol.chain.RecordCodec;
 import io.omerta.protocol.chain.SignedHeader;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -145,19 +145,22 @@ public final class Recall {
         return peer.recalled(asker);
     }
 
-    /** @param met peers that the ledger may not know */
-    static Answer of(@Nullable MoneyNode money, Optional<PeerView> view, PeerId asker, Collection<PeerId> met) {
+    /**
+     * @param signed the statements of the one who asks
+     * @param met peers that the ledger may not know
+     */
+    static Answer of(@Nullable PeerLedger money, Optional<PeerView> view, List<byte[]> signed, Collection<PeerId> met) {
         List<ByteString> entries = new ArrayList<>();
         if (money != null) {
-            money.signedBy(asker).forEach(statement -> entries.add(ByteString.of(statement)));
+            signed.forEach(statement -> entries.add(ByteString.of(statement)));
             entries.add(peerList(Stream.concat(met.stream(), peersOf(money))));
         }
         return new Answer(view.map(PeerView::head).orElse(null), entries);
     }
 
     /** The peers that a node trusts or has in its ledger. */
-    static Stream<PeerId> peersOf(MoneyNode money) {
-        return Stream.concat(money.belief().known().stream(), money.books().accounts());
+    static Stream<PeerId> peersOf(PeerLedger money) {
+        return Stream.concat(money.belief().known().stream(), money.accounts());
     }
 
     private static ByteString peerList(Stream<PeerId> peers) {

@@ -10,6 +10,7 @@ import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.RestoredAccount;
+import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.steward.Stewardship;
@@ -70,9 +71,40 @@ public final class Recovery {
 
     /** See {@link RestoredAccount#formerMillis}. */
     public static long formerMillis(Peer peer) {
-        return peer.money()
-                .map(money -> RestoredAccount.of(money).formerMillis())
-                .orElse(Long.MIN_VALUE);
+        return account(peer).map(RestoredAccount::formerMillis).orElse(Long.MIN_VALUE);
+    }
+
+    /** Whether a restored peer still waits for the answers of others. */
+    public static boolean isAsking(Peer peer) {
+        return account(peer).filter(RestoredAccount::isAsking).isPresent();
+    }
+
+    /** Whether one of these statements proves that another node has locked this peer's money since a time. */
+    public static boolean showAnotherSelf(Peer peer, List<byte[]> statements, long sinceMillis) {
+        return ProtocolV2.money(peer)
+                .filter(money -> statements.stream().anyMatch(each -> money.isOfAnotherSelf(each, sinceMillis)))
+                .isPresent();
+    }
+
+    static boolean isForgottenLock(Peer peer, byte[] statement) {
+        return account(peer).filter(account -> account.isForgottenLock(statement)).isPresent();
+    }
+
+    private static Optional<RestoredAccount> account(Peer peer) {
+        return ProtocolV2.money(peer).map(RestoredAccount::of);
+    }
+
+    /** The journal entries that tell a ledger that it was restored; see {@link RestoredAccount#journal}. */
+    static List<byte[]> restoreEntries(long nowMillis, long formerMillis, boolean hasGap, Collection<PeerId> met) {
+        return RestoredAccount.journal(nowMillis, formerMillis, hasGap, met).stream().map(PeerJournal.Part.MONEY::entry).toList();
+    }
+
+    /** See {@link Peer#journalOfSigned}. */
+    static List<byte[]> recalled(List<byte[]> statements, long nowMillis) {
+        return statements.stream()
+                .filter(statement -> statement.length <= StatementReader.ENCODED_BYTES_MAX)
+                .map(statement -> PeerJournal.Part.MONEY.entry(MoneyNode.recalled(statement, nowMillis)))
+                .toList();
     }
 
     /** The blocks with which a steward's admissions agree again with its member list, if a restore has lost some. */
@@ -84,7 +116,7 @@ public final class Recovery {
         }
         Set<PeerId> others = new TreeSet<>(members.listed());
         others.remove(self);
-        return peer.stewardship().readmissions(others);
+        return V2Reserve.of(peer).readmissions(others);
     }
 
     /** Whether a peer may continue without all its blocks. Protocol v1 reads money from whole chains. */
@@ -93,7 +125,7 @@ public final class Recovery {
     }
 
     private @Nullable MoneyNode money() {
-        return parts.v2 == null ? null : parts.v2.node();
+        return parts.money != null && parts.money.ledger() instanceof MoneyNode node ? node : null;
     }
 
     private @Nullable RestoredAccount restored() {
@@ -103,12 +135,17 @@ public final class Recovery {
 
     /** What this peer answers to one that asks what it has signed. */
     Recall.Answer answer(PeerId asker) {
-        return Recall.of(money(), parts.views.view(asker), asker, met());
+        return Recall.of(money(), parts.views.view(asker), signedBy(asker), met());
+    }
+
+    List<byte[]> signedBy(PeerId peer) {
+        MoneyNode money = money();
+        return money == null ? List.of() : money.signedBy(peer);
     }
 
     private List<PeerId> met() {
         List<PeerId> listed =
-                parts.v2 == null ? List.of() : parts.v2.members().membership().listed();
+                parts.money == null ? List.of() : parts.money.members().membership().listed();
         return Stream.of(listed, neighbours, parts.views.peers())
                 .flatMap(Collection::stream)
                 .toList();

@@ -4,7 +4,7 @@ import io.omerta.protocol.host.ForwardedEffects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.PeerLedger;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -14,7 +14,7 @@ import java.util.List;
  */
 public final class ReplayedPeer {
     /** @param entries how many of the journal's ledger entries it has replayed or written; 0 if it has not started */
-    record Handover(MoneyNode node, int entries) {}
+    record Handover(PeerLedger ledger, int entries) {}
 
     private final Peer peer;
     private final long startedNanos;
@@ -24,7 +24,7 @@ public final class ReplayedPeer {
     /** @param observer stays with the ledger */
     public ReplayedPeer(Peer.Setup setup, MoneyObserver observer, long nowNanos, List<byte[]> journal) {
         Handover empty = setup.money()
-                .map(money -> new Handover(new MoneyNode(setup.identity(), money, observer), 0))
+                .map(money -> new Handover(money.open(setup.identity(), observer), 0))
                 .orElse(null);
         this.peer = new Peer(setup, PeerObserver.none(), empty);
         this.startedNanos = nowNanos;

@@ -7,9 +7,8 @@ import io.omerta.protocol.chain.SignedHeader;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.host.NoEffects;
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
-import io.omerta.protocol.money.node.RestoredAccount;
+import io.omerta.protocol.money.Anchors;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionsLeftBehind;
@@ -46,8 +45,7 @@ public final class RestoredJournal {
             notes.add(PeerJournal.versionEntry());
             long formerMillis =
                     Math.max(nowMillis, highest == null ? 0 : highest.header().timeMillis());
-            RestoredAccount.journal(nowMillis, formerMillis, hasGap, done.met())
-                    .forEach(entry -> notes.add(PeerJournal.Part.MONEY.entry(entry)));
+            notes.addAll(Recovery.restoreEntries(nowMillis, formerMillis, hasGap, done.met()));
         }
         notes.addAll(Peer.journalOfSigned(done.statements(), nowMillis));
         return LazyEntries.concat(of(setup, nowNanos, journal, blocks), notes);
@@ -65,9 +63,9 @@ public final class RestoredJournal {
                 .ifPresent(money -> money.trust(
                         inviter,
                         Math.max(
-                                MoneySetup.INTRODUCED_MICROS,
+                                Anchors.INTRODUCED_MICROS,
                                 money.belief()
-                                        .believedMicros(inviter, money.books().nowSeconds()))));
+                                        .believedMicros(inviter, money.nowSeconds()))));
         return withoutSessions(restored, PeerJournal.split(journal), List.of());
     }
 
@@ -95,7 +93,7 @@ public final class RestoredJournal {
                         restored.gossip().checkpoint(),
                         SeenHead.withoutTheMiddle(parts.heads()),
                         KeptBeacons.latest(parts.beacons()),
-                        restored.money().map(MoneyNode::lazyCheckpoint).orElse(parts.money()),
+                        restored.money().map(PeerLedger::lazyCheckpoint).orElse(parts.money()),
                         parts.raisedVersions(),
                         parts.members())
                 .joined();

@@ -32,7 +32,7 @@ public final class Traffic {
 
     /** Any content makes a greeting longer than an empty one with the longest timestamp. */
     private static final int GREETING_BYTES_MAX =
-            MoneyFrames.greeting(Long.MAX_VALUE).length();
+            V2Frames.greeting(Long.MAX_VALUE).length();
 
     private final long[] messages = new long[Kind.values().length];
     private final long[] bytes = new long[Kind.values().length];

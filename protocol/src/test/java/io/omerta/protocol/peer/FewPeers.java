@@ -15,6 +15,7 @@ import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
@@ -129,7 +130,7 @@ final class FewPeers {
                             NodeLimits.V2.withIntervals(60_000, 600_000, 60_000))
                     .with(MoneySetup.ofNode(
                             MoneyTerms.of(grants).withGrace(14L * MoneyTerms.DAY, 0),
-                            MoneySetup.introductions(id, grants, List.of()),
+                            Anchors.introductions(id, grants, List.of()),
                             CREDIT,
                             MoneyChoices.DEFAULT));
             this.peer = new Peer(setup, PeerObserver.none());
@@ -206,7 +207,7 @@ final class FewPeers {
         void take(Input input) {
             if (running != null) {
                 running.on(nowNanos, input, this);
-                peer.money().ifPresent(money -> money.books().requireInvariants("a member"));
+                peer.money().ifPresent(money -> money.requireInvariants("a member"));
             }
         }
 
@@ -260,13 +261,13 @@ final class FewPeers {
         }
 
         RestoredAccount account() {
-            return RestoredAccount.of(peer.money().orElseThrow());
+            return RestoredAccount.of(ProtocolV2.money(peer).orElseThrow());
         }
 
         /** The free money of all members in this member's ledger. */
         List<Long> balances() {
             return members.stream()
-                    .map(member -> peer.money().orElseThrow().books().own().freeMicros(member.id))
+                    .map(member -> peer.money().orElseThrow().counted().freeMicros(member.id))
                     .toList();
         }
 

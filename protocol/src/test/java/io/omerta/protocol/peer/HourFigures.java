@@ -1,5 +1,6 @@
 package io.omerta.protocol.peer;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.session.SessionId;
@@ -33,7 +34,7 @@ final class HourFigures {
         ShippedTransactions.ofVersion(2).forEach(shipped -> mesh.transactions.add(shipped.compile()));
         TreeMap<PeerId, Long> believed = new TreeMap<>();
         for (int node = 0; node < PeerMesh.SIZE; node++) {
-            believed.put(mesh.peer(node), MoneySetup.INTRODUCED_MICROS);
+            believed.put(mesh.peer(node), Anchors.INTRODUCED_MICROS);
         }
         mesh.money = new MoneySetup(MoneyTerms.of(believed), believed, MoneySetup.COMPANIONS, 2_000_000);
         mesh.nodes.forEach(PeerNode::run);

@@ -52,7 +52,7 @@ class JournalThinningTest {
                 List.copyOf(node.timers.keySet()),
                 node.peer
                         .money()
-                        .map(money -> money.books().own().freeMicros(mesh.peer(PROVIDER)))
+                        .map(money -> money.counted().freeMicros(mesh.peer(PROVIDER)))
                         .orElse(0L));
     }
 

@@ -264,8 +264,8 @@ class LostDiskTest {
         founder.restore(backup, server);
         founder.start();
 
-        assertEquals(550 * FewPeers.CREDIT, founder.peer.stewardship().reserveMicros());
-        assertEquals(List.of(server.id), founder.peer.stewardship().admitted());
+        assertEquals(550 * FewPeers.CREDIT, V2Reserve.of(founder.peer).reserveMicros());
+        assertEquals(List.of(server.id), V2Reserve.of(founder.peer).admitted());
     }
 
     @ParameterizedTest

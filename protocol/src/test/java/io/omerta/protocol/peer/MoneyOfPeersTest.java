@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.money.node.MoneyNode;
@@ -42,7 +43,7 @@ class MoneyOfPeersTest {
         }
         TreeMap<PeerId, Long> introduced = new TreeMap<>();
         for (int node = 0; node < PeerMesh.SIZE; node++) {
-            introduced.put(mesh.peer(node), MoneySetup.INTRODUCED_MICROS);
+            introduced.put(mesh.peer(node), Anchors.INTRODUCED_MICROS);
         }
         MoneyTerms terms = MoneyTerms.of(new TreeMap<>(introduced));
         mesh.money = new MoneySetup(terms, introduced, MoneySetup.COMPANIONS, 2_000_000);
@@ -51,7 +52,7 @@ class MoneyOfPeersTest {
     }
 
     private static MoneyNode money(PeerMesh mesh, int node) {
-        return mesh.nodes.get(node).peer.money().orElseThrow();
+        return ProtocolV2.money(mesh.nodes.get(node).peer).orElseThrow();
     }
 
     @Test
@@ -161,11 +162,11 @@ class MoneyOfPeersTest {
         long believed = money(mesh, WATCHED).belief().believedMicros(mesh.peer(0), mesh.nowNanos / 1_000_000_000);
         node.journal.replace(Peer.compacted(node.setup(), mesh.nowNanos, node.journal.readAll()));
         node.run();
-        assertEquals(MoneySetup.INTRODUCED_MICROS, believed);
+        assertEquals(Anchors.INTRODUCED_MICROS, believed);
         assertEquals(
                 believed, money(mesh, WATCHED).belief().believedMicros(mesh.peer(0), mesh.nowNanos / 1_000_000_000));
         assertEquals(
-                MoneySetup.INTRODUCED_MICROS, money(mesh, WATCHED).books().own().freeMicros(mesh.peer(WATCHED)));
+                Anchors.INTRODUCED_MICROS, money(mesh, WATCHED).books().own().freeMicros(mesh.peer(WATCHED)));
     }
 
     @Test
@@ -176,7 +177,7 @@ class MoneyOfPeersTest {
         mesh.trigger(OWNER, gift, "pay", salt, mesh.peer(WATCHED), new Value.Int(5_000_000));
         mesh.runSeconds(4_000);
         long free = money(mesh, WATCHED).books().own().freeMicros(mesh.peer(WATCHED));
-        assertTrue(free >= MoneySetup.INTRODUCED_MICROS + 5_000_000);
+        assertTrue(free >= Anchors.INTRODUCED_MICROS + 5_000_000);
         PeerNode node = mesh.nodes.get(WATCHED);
         for (String from : List.of("its journal", "a compacted one")) {
             node.run();

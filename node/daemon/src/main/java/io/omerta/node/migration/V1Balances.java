@@ -29,6 +29,6 @@ public record V1Balances(
                 peer.v1().settledIncomes().openEscrows().values().stream()
                         .map(escrow -> new OpenEscrow(escrow.consumer(), escrow.provider(), escrow.micros()))
                         .toList(),
-                peer.money().orElseThrow().books().nowSeconds());
+                peer.money().orElseThrow().nowSeconds());
     }
 }

@@ -18,6 +18,7 @@ import io.omerta.protocol.health.FollowedBeacons;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.NoEffects;
 import io.omerta.protocol.money.MoneyChoices;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.statement.StatementStorage;
 import io.omerta.protocol.peer.AddressBook;
@@ -281,7 +282,7 @@ public final class LivePeer implements AutoCloseable {
 
     /** The time of a peer's last block or, if that is later, the one to which its books have come. */
     public static long writtenMillis(Peer peer) {
-        long books = peer.money().map(money -> money.books().nowSeconds()).orElse(0L);
+        long books = peer.money().map(PeerLedger::nowSeconds).orElse(0L);
         return Math.max(peer.chain().head().timeMillis(), 1_000 * books);
     }
 

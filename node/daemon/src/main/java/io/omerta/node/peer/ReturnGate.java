@@ -175,9 +175,7 @@ public final class ReturnGate<L extends Link> implements Link {
     }
 
     private CompletableFuture<Boolean> areOfAnother(List<byte[]> statements, long sinceMillis) {
-        return setup.peer().look(peer -> peer.money()
-                .filter(money -> statements.stream().anyMatch(each -> money.isOfAnotherSelf(each, sinceMillis)))
-                .isPresent());
+        return setup.peer().look(peer -> Recovery.showAnotherSelf(peer, statements, sinceMillis));
     }
 
     private synchronized void conclude(Inquiry.Finding finding, long absence) {

@@ -4,8 +4,8 @@ import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.protocol.host.LazyEntries;
 import io.omerta.protocol.peer.JournalThinning;
-import io.omerta.protocol.peer.LedgerSnapshot;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.V2Snapshot;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
@@ -31,7 +31,7 @@ final class Compaction implements AutoCloseable {
 
     private final ShrinkingJournal.Draft draft;
     private final long nowNanos;
-    private @Nullable LedgerSnapshot ledger;
+    private @Nullable V2Snapshot ledger;
     private boolean hasHeapToVerify;
     private boolean lacksHeapToThin;
 
@@ -49,7 +49,7 @@ final class Compaction implements AutoCloseable {
         Compaction compaction = new Compaction(draft, 1_000_000 * LivePeer.writtenMillis(peer));
         try {
             if (!keepsLedger && peer.money().isPresent()) {
-                compaction.ledger = LedgerSnapshot.take(peer.money().get(), draft::add);
+                compaction.ledger = V2Snapshot.take(peer, draft::add);
                 compaction.hasHeapToVerify = LedgerCapacity.of(peer).fitsTwice();
             }
             return compaction;

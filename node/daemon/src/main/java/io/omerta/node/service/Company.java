@@ -2,7 +2,7 @@ package io.omerta.node.service;
 
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.udp.UdpMesh;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
 import java.util.List;
@@ -20,9 +20,9 @@ final class Company {
     static Recurring keep(LivePeer peer, UdpMesh mesh, Neighbours neighbours) {
         return new Recurring("company", FIRST, PERIOD, () -> {
             var unused = peer.look(known -> {
-                List<PeerId> jurors = known.money().map(MoneyNode::jurors).orElse(List.of());
-                jurors.stream().filter(juror -> !neighbours.areConnected(juror)).forEach(juror -> call(mesh, juror));
-                return jurors;
+                List<PeerId> needed = known.money().map(PeerLedger::neededPeers).orElse(List.of());
+                needed.stream().filter(other -> !neighbours.areConnected(other)).forEach(other -> call(mesh, other));
+                return needed;
             });
         });
     }

@@ -1,7 +1,7 @@
 package io.omerta.node.service;
 
 import io.omerta.node.peer.NetworkTerms;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.wire.PeerId;
 import java.util.HexFormat;
 import java.util.Map;
@@ -14,7 +14,7 @@ final class Introductions {
     /** Inviters that are given without a full key are not trusted. */
     static SortedMap<PeerId, Long> of(PeerId self, NetworkTerms terms, NodeFolder folder) {
         NetworkTerms.Metered metered = terms.metered();
-        return MoneySetup.introductions(
+        return Anchors.introductions(
                 self,
                 metered == null ? Map.of() : metered.accountsMicros(),
                 folder.introduced().stream()

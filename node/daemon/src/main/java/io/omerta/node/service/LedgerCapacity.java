@@ -23,7 +23,7 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
         long heapBytes = Runtime.getRuntime().maxMemory();
         return peer.money()
                 .map(money -> new LedgerCapacity(
-                        money.heldLocks(), money.books().accounts().count(), heapBytes))
+                        money.heldLocks(), money.accounts().count(), heapBytes))
                 .orElse(new LedgerCapacity(0, 0, heapBytes));
     }
 

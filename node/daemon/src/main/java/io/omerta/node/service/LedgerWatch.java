@@ -3,8 +3,8 @@ package io.omerta.node.service;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
-import io.omerta.protocol.money.books.Invariant;
-import io.omerta.protocol.money.books.InvariantViolation;
+import io.omerta.protocol.money.Invariant;
+import io.omerta.protocol.money.InvariantViolation;
 import io.omerta.protocol.peer.Peer;
 import java.time.Duration;
 import java.util.List;
@@ -33,7 +33,7 @@ final class LedgerWatch {
     /** Checks now, between two inputs, and returns whether no invariant was ever broken. */
     boolean check(Peer peer) {
         try {
-            peer.money().ifPresent(money -> money.books().checkInvariants().forEach(this::report));
+            peer.money().ifPresent(money -> money.checkInvariants().forEach(this::report));
         } catch (RuntimeException e) {
             report(new InvariantViolation(Invariant.MONEY_ADDS_UP, "the ledger cannot be added up: " + e));
         }

@@ -134,7 +134,7 @@ final class NodeAdmin implements AdminSocket.Handler {
         if (node.access().out().isEmpty()) {
             node.connectivity().lines().forEach(connection::add);
         }
-        LedgerStatus.of(node).ifPresent(ledger -> answer.put("ledger", ledger.summary()));
+        V2Status.of(node).ifPresent(ledger -> answer.put("ledger", ledger.summary()));
         answer.put("chain_height", chain.height());
         answer.put("sessions_open", node.peer().book().open());
         answer.put("accusations_proved", node.peer().book().proofs());

@@ -10,6 +10,7 @@ import io.omerta.node.supply.SupplyState;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.steward.GrantBook;
 import io.omerta.protocol.steward.Stewardship;
 import io.omerta.protocol.supply.Grant;
@@ -130,7 +131,7 @@ final class NodeGrants {
                                         : !state.isOnline() || state.isWaiting()
                                                 ? NodeSupply.WAITING
                                                 : "each connected member gets a portion until its grant is complete"));
-        long taken = node.look(own -> own.stewardship().snapshot()).takenMicros();
+        long taken = node.look(own -> V2Reserve.of(own).snapshot()).takenMicros();
         if (taken > 0) {
             answer.put(
                     "warning",

@@ -12,8 +12,9 @@ import io.omerta.node.swarm.Preference;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.supply.SupplyPolicy;
@@ -82,8 +83,8 @@ final class NodeMarket {
         Optional<DailyPrice.Reading> due = peer.look(own -> own.money()
                         .filter(money -> money.isAwake()
                                 && daily.isDue(
-                                        SupplyPolicy.day(money.books().nowSeconds()),
-                                        own.stewardship().fundedMicros()))
+                                        SupplyPolicy.day(money.nowSeconds()),
+                                        V2Reserve.fundedMicros(own)))
                         .map(money -> DailyPrice.Reading.of(own, grantMicros(own))))
                 .join();
         if (due.isPresent()) {
@@ -102,7 +103,7 @@ final class NodeMarket {
     private static Predicate<PeerId> admitted(Peer peer) {
         Membership list = peer.members();
         PeerId self = peer.chain().owner();
-        List<PeerId> anchors = peer.money().map(MoneyNode::anchors).orElse(List.of());
+        List<PeerId> anchors = peer.money().map(PeerLedger::anchors).orElse(List.of());
         return provider ->
                 list.number() == 0 || list.isListed(provider) || provider.equals(self) || anchors.contains(provider);
     }

@@ -9,9 +9,9 @@ import io.omerta.protocol.members.KeyAccess;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.MemberNode;
 import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.RestoredAccount;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.Recovery;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -156,7 +156,7 @@ final class NodeMembers {
         }
         if (frozen(list).isEmpty()
                 && node.look(
-                        peer -> RestoredAccount.of(peer.money().orElseThrow()).isAsking())) {
+                        Recovery::isAsking)) {
             return Optional.of(
                     "this node was restored, and a peer that has not answered yet may hold a newer list. Repeat this command when all have answered, or after \"omerta node restore --confirm\"");
         }
@@ -232,7 +232,7 @@ final class NodeMembers {
 
     /** Anybody can claim a steward, so only trusted neighbours are reported. */
     private Optional<String> otherSteward(Membership list) {
-        List<PeerId> others = node.look(peer -> peer.money().map(MoneyNode::jurors).orElse(List.of()).stream()
+        List<PeerId> others = node.look(peer -> peer.money().map(PeerLedger::neededPeers).orElse(List.of()).stream()
                 .filter(juror -> peer.memberNode()
                         .flatMap(members -> members.appointmentOf(juror))
                         .filter(theirs -> !Optional.of(theirs).equals(list.appointment()))

@@ -3,7 +3,7 @@ package io.omerta.node.service;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.rent.api.RentalServices;
-import io.omerta.protocol.money.books.Invariant;
+import io.omerta.protocol.money.Invariant;
 import io.omerta.protocol.peer.Traffic;
 import io.prometheus.metrics.core.metrics.Counter;
 import io.prometheus.metrics.core.metrics.CounterWithCallback;

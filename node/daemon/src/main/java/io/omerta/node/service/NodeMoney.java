@@ -12,11 +12,10 @@ import io.omerta.node.wallet.WalletText;
 import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.Wallet;
-import io.omerta.protocol.money.node.DisputedIncome;
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.UnsignedLock;
 import io.omerta.protocol.peer.PeerCommand;
+import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
@@ -55,7 +54,7 @@ final class NodeMoney {
         return metered;
     }
 
-    private <T> T look(java.util.function.Function<MoneyNode, T> question) {
+    private <T> T look(java.util.function.Function<PeerLedger, T> question) {
         return node.look(peer -> peer.money().map(question))
                 .orElseThrow(
                         () -> new NodeRefusedException("this network's sessions are of protocol v1, without a wallet"));
@@ -63,8 +62,8 @@ final class NodeMoney {
 
     ObjectNode wallet() {
         terms();
-        DisputedIncome disputed = look(DisputedIncome::of);
-        Wallet wallet = look(MoneyNode::wallet);
+        V2Wallet ofV2 = look(V2Wallet::of);
+        Wallet wallet = look(PeerLedger::wallet);
         PaymentHistory.Totals totals = node.peer().payments().of(node.look(peer -> peer.chain()));
         Wallet.Charges charges = look(money -> money.charges(totals.locks()));
         ObjectNode answer = JSON.createObjectNode();
@@ -76,7 +75,7 @@ final class NodeMoney {
         answer.put("locked_credits", Amount.text(wallet.lockedMicros()));
         answer.put("deposit_credits", Amount.text(charges.depositsMicros()));
         answer.put("incoming_credits", Amount.text(wallet.incomingMicros()));
-        describe(disputed, answer);
+        ofV2.addDisputedSums(answer);
         answer.put("earned_credits", Amount.text(totals.earnedMicros()));
         answer.put("spent_credits", Amount.text(totals.spentMicros()));
         answer.put("fees_paid_credits", Amount.text(charges.feesMicros()));
@@ -84,10 +83,10 @@ final class NodeMoney {
         answer.put("risked_on_strangers_at_most", Amount.text(wallet.allowanceMicros()));
         if (!wallet.isAwake()) {
             answer.put(
-                    "note", node.look(peer -> NodeWarnings.offline(peer, node)).orElseGet(WalletText::notOnlineYet));
+                    "note", node.look(peer -> V2Warnings.offline(peer, node)).orElseGet(WalletText::notOnlineYet));
         }
-        node.look(peer -> NodeWarnings.missingWitnesses(peer, node)).ifPresent(why -> answer.put("waiting", why));
-        look(UnsignedLock::of).ifPresent(lock -> answer.put("waiting", WalletText.waiting(lock, away(lock))));
+        node.look(peer -> V2Warnings.missingWitnesses(peer, node)).ifPresent(why -> answer.put("waiting", why));
+        ofV2.waiting(node).ifPresent(why -> answer.put("waiting", why));
         if (!node.peer().terms().grantsMicros().isEmpty()
                 && AgreedTerms.carried(node.folder()).equals(CarriedBalances.NONE)) {
             answer.put(
@@ -107,14 +106,7 @@ final class NodeMoney {
                     .put("state", WalletText.state(deal, wallet.isAwake(), ZoneId.systemDefault()))
                     .put("locked_until", WalletText.lockedUntil(deal));
         });
-        if (!disputed.payments().isEmpty()) {
-            ArrayNode rows = answer.putArray("disputed");
-            disputed.payments().stream().limit(LISTED_MAX).forEach(payment -> rows.addObject()
-                    .put("payer", node.names().text(payment.payer()))
-                    .put("disputed_credits", Amount.text(payment.micros()))
-                    .put("disputed_by", new NodeMembers(node).names(payment.jurors()))
-                    .put("may_be_spent", payment.isReleased()));
-        }
+        ofV2.addDisputedPayments(answer, node, LISTED_MAX);
         ArrayNode trusted = answer.putArray("trust");
         wallet.trusted().stream().limit(LISTED_MAX).forEach(peer -> trusted.addObject()
                 .put("peer", node.names().text(peer.peer()))
@@ -138,26 +130,13 @@ final class NodeMoney {
     /** The part of the free money that is a steward's reserve. */
     private long reserveMicros(Wallet wallet) {
         return Math.min(
-                wallet.freeMicros(), node.look(peer -> peer.stewardship().reserveMicros()));
-    }
-
-    private static void describe(DisputedIncome income, ObjectNode answer) {
-        if (!income.payments().isEmpty()) {
-            answer.put("disputed_credits", Amount.text(income.micros()));
-        }
-        if (income.shortfallMicros() > 0) {
-            answer.put("shortfall_credits", Amount.text(income.shortfallMicros()));
-            income.deadlineSeconds()
-                    .ifPresent(seconds -> answer.put(
-                            "shortfall_due", Instant.ofEpochSecond(seconds).toString()));
-        }
-        WalletText.dispute(income).ifPresent(text -> answer.put("dispute", text));
+                wallet.freeMicros(), node.look(V2Reserve::micros));
     }
 
     /** Frees the income that is disputed now, and shows the wallet. */
     ObjectNode releaseDisputed() {
         requireActing();
-        if (look(DisputedIncome::of).payments().isEmpty()) {
+        if (!look(V2Wallet::of).hasDisputes()) {
             throw new NodeRefusedException(
                     "no income is disputed, so nothing was changed; \"omerta node wallet\" shows what is locked or on its way");
         }
@@ -165,13 +144,6 @@ final class NodeMoney {
             throw new NodeRefusedException(BUSY);
         }
         return wallet();
-    }
-
-    private List<String> away(UnsignedLock lock) {
-        return lock.witnesses().stream()
-                .filter(witness -> !node.isConnected(witness))
-                .map(node.names()::text)
-                .toList();
     }
 
     /** Those whom the node has dealt with or was introduced to, also if they have been away for long. */
@@ -193,12 +165,12 @@ final class NodeMoney {
                     node.names().text(peer) + " has provably equivocated, and cannot be trusted");
         }
         requireActing();
-        long lost = look(money -> money.belief().lostMicros(peer, money.books().nowSeconds()));
+        long lost = look(money -> money.belief().lostMicros(peer, money.nowSeconds()));
         if (!node.peer().trust(peer, micros)) {
             throw new NodeRefusedException(BUSY);
         }
         long now =
-                look(money -> money.belief().believedMicros(peer, money.books().nowSeconds()));
+                look(money -> money.belief().believedMicros(peer, money.nowSeconds()));
         ObjectNode answer = JSON.createObjectNode()
                 .put("peer", node.names().text(peer))
                 .put("trusted_for_credits", Amount.text(now));
@@ -237,7 +209,7 @@ final class NodeMoney {
             throw new NodeRefusedException("nothing can be paid with 0 credits");
         }
         requireActing();
-        node.look(own -> NodeWarnings.wrongClock(own, node))
+        node.look(own -> V2Warnings.wrongClock(own, node))
                 .filter(why -> WrongClock.isMeasured(node.clockOffsetNanos()))
                 .ifPresent(why -> {
                     throw new NodeRefusedException("nothing was paid: " + why);
@@ -252,7 +224,7 @@ final class NodeMoney {
         node.peer()
                 .book()
                 .conflict(peer)
-                .or(() -> node.look(own -> NodeWarnings.missingWitnesses(own, node)))
+                .or(() -> node.look(own -> V2Warnings.missingWitnesses(own, node)))
                 .ifPresent(why -> {
                     throw new NodeRefusedException("nothing was paid: " + why);
                 });
@@ -267,7 +239,7 @@ final class NodeMoney {
     }
 
     private void requireFunds(long micros, boolean fromReserve) {
-        Wallet wallet = look(MoneyNode::wallet);
+        Wallet wallet = look(PeerLedger::wallet);
         long reserve = reserveMicros(wallet);
         long spendable = fromReserve
                 ? Math.min(reserve, wallet.spendableMicros())
@@ -279,7 +251,7 @@ final class NodeMoney {
         if (fromReserve) {
             throw new NodeRefusedException("the reserve can pay " + amounts + "; \"omerta node supply\" shows it");
         }
-        long held = look(DisputedIncome::of).heldMicros();
+        long held = look(V2Wallet::of).heldMicros();
         if (held > 0 && micros <= spendable + held) {
             throw new NodeRefusedException("this node can spend " + amounts + ": " + WalletText.held(held));
         }
@@ -315,7 +287,7 @@ final class NodeMoney {
             return answer.put("state", "failed").put("why", WalletText.failure(why));
         }
         if (state.equals("GIVEN") && lock.orElseThrow().variable("lock_hash") instanceof Hash signed) {
-            look(money -> money.books().lock(signed))
+            look(money -> money.lock(signed))
                     .ifPresent(known -> answer.put(
                             "locked_until",
                             Instant.ofEpochSecond(known.releaseSeconds()).toString()));

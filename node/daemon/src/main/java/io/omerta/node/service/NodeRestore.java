@@ -13,6 +13,7 @@ import io.omerta.protocol.money.ledger.OwnClaims.HeldReceipt;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.peer.ChainRecovery;
+import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.peer.Recovery;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -42,13 +43,13 @@ final class NodeRestore {
 
     /** Why the node signs no lock although it runs. */
     private Optional<String> obstacle() {
-        return node.look(peer -> peer.money()
+        return node.look(peer -> ProtocolV2.money(peer)
                 .filter(NodeRestore::hasAccounts)
                 .flatMap(money -> RestoreText.obstacle(money, node.names()::text)));
     }
 
     private Optional<String> conflict() {
-        return node.look(peer -> peer.money().flatMap(RestoreText::conflict));
+        return node.look(peer -> ProtocolV2.money(peer).flatMap(RestoreText::conflict));
     }
 
     private static boolean hasAccounts(MoneyNode money) {
@@ -100,7 +101,7 @@ final class NodeRestore {
     }
 
     private <T> Optional<T> look(Function<RestoredAccount, T> question) {
-        return node.look(peer -> peer.money().map(RestoredAccount::of).map(question));
+        return node.look(peer -> ProtocolV2.money(peer).map(RestoredAccount::of).map(question));
     }
 
     /** The admin command: says what the node waits for, after the owner's confirmation if the request has one. */
@@ -196,6 +197,7 @@ final class NodeRestore {
         return PeerSetup.self(folder, folder.identity(passphrase, new SecureRandom()), NodeConfig.read(folder.config()))
                 .past(FileJournal.read(folder.journal(), folder.synced()))
                 .money()
+                .flatMap(MoneyNode::of)
                 .filter(NodeRestore::hasAccounts)
                 .flatMap(money ->
                         RestoreText.obstacle(money, folder.names()::text).or(() -> RestoreText.conflict(money)));

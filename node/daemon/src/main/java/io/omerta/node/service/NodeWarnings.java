@@ -1,13 +1,6 @@
 package io.omerta.node.service;
 
 import io.omerta.node.store.JournalException;
-import io.omerta.node.wallet.WalletText;
-import io.omerta.node.wallet.WrongClock;
-import io.omerta.protocol.money.node.DisputedIncome;
-import io.omerta.protocol.money.node.MissingWitnesses;
-import io.omerta.protocol.money.node.MoneyWarnings;
-import io.omerta.protocol.money.node.OfflineReason;
-import io.omerta.protocol.peer.Peer;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -22,34 +15,26 @@ final class NodeWarnings {
         List<String> warnings = new ArrayList<>(new NodeRestore(node).warnings());
         warnings.addAll(node.invariants().warnings());
         changedTerms(node)
-                .or(() -> missedSwitch(node))
+                .or(() -> V2Warnings.missedSwitch(node))
                 .ifPresentOrElse(warnings::add, () -> warnings.addAll(differences(node)));
         if (node.wrongClock().isEmpty() && node.access().out().isEmpty()) { // else it is among the troubles
-            node.look(peer -> offline(peer, node)).ifPresent(warnings::add);
+            node.look(peer -> V2Warnings.offline(peer, node)).ifPresent(warnings::add);
         }
-        node.look(peer -> peer.money().map(DisputedIncome::of))
-                .flatMap(WalletText::dispute)
+        node.look(peer -> peer.money().map(V2Wallet::of))
+                .flatMap(V2Wallet::disputeWarning)
                 .ifPresent(warnings::add);
         warnings.addAll(node.access().warnings());
         new NodeRekey(node).warning().ifPresent(warnings::add);
         new NodeMembers(node).warning().ifPresent(warnings::add);
         warnings.addAll(node.names().warnings());
-        node.look(peer -> missingWitnesses(peer, node)).ifPresent(warnings::add);
-        LedgerStatus.of(node).flatMap(LedgerStatus::warning).ifPresent(warnings::add);
+        node.look(peer -> V2Warnings.missingWitnesses(peer, node)).ifPresent(warnings::add);
+        V2Status.of(node).flatMap(V2Status::warning).ifPresent(warnings::add);
         node.look(LedgerCapacity::of).warning().ifPresent(warnings::add);
         warnings.addAll(node.journalCare().warnings());
         node.unconfined().ifPresent(warnings::add);
         warnings.addAll(node.providerWarnings());
         new NodeSupply(node).warning().ifPresent(warnings::add);
         return warnings;
-    }
-
-    private static Optional<String> missedSwitch(RunningNode node) {
-        return node.look(peer -> peer.money().map(MoneyWarnings::of))
-                .flatMap(MoneyWarnings::refusedGrace)
-                .map(lock ->
-                        "this node has missed a switch of the grace period, and refuses payments of its trusted peer "
-                                + node.names().text(lock.account()) + "; " + TermsDifference.TAKE_AN_INVITE);
     }
 
     private static List<String> differences(RunningNode node) {
@@ -70,39 +55,5 @@ final class NodeWarnings {
             return Optional.of(
                     node.folder().terms() + " cannot be read; copy it from another member before the next start");
         }
-    }
-
-    /** The message about the clock, if that keeps the node offline. Strangers with wrong clocks cannot cause it on a node that is online. */
-    static Optional<String> wrongClock(Peer peer, RunningNode node) {
-        return peer.money()
-                .filter(money -> !money.isAwake())
-                .flatMap(money -> money.whyOffline().equals(Optional.of(OfflineReason.CLOCK))
-                        ? Optional.of(WrongClock.text(node.clockOffsetNanos()))
-                        : node.wrongClock());
-    }
-
-    /** Why the node confirms no payments, unless that is about to end by itself or it has never met anybody. */
-    static Optional<String> offline(Peer peer, RunningNode node) {
-        return node.access().out().or(() -> wrongClock(peer, node)).or(() -> peer.money()
-                .filter(money -> !money.isAwake()
-                        && !money.isOnlineWith(node.connected())
-                        && !money.jurors().isEmpty())
-                .map(money -> WalletText.offline(
-                        MoneyWarnings.of(money).absentAnchors().stream()
-                                .map(node.names()::text)
-                                .toList(),
-                        peer.members()
-                                .steward()
-                                .map(steward -> steward.equals(node.peerId())
-                                        ? "this node"
-                                        : "the steward " + node.names().text(steward))
-                                .orElse("a steward, which \"omerta node rekey\" appoints"))));
-    }
-
-    static Optional<String> missingWitnesses(Peer peer, RunningNode node) {
-        return peer.money()
-                .flatMap(MissingWitnesses::of)
-                .map(missing -> WalletText.missingWitnesses(
-                        missing.absent().stream().map(node.names()::text).toList(), missing.untilSeconds()));
     }
 }

@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import io.omerta.node.config.PeerName;
 import io.omerta.node.identity.ShortPeerId;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -39,7 +40,7 @@ final class PeerLookup {
     }
 
     private static List<PeerId> accounts(Peer peer) {
-        return peer.money().stream().flatMap(money -> money.books().accounts()).toList();
+        return peer.money().stream().flatMap(PeerLedger::accounts).toList();
     }
 
     boolean isSelf(String text) {

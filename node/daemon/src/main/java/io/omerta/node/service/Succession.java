@@ -52,7 +52,7 @@ final class Succession {
     static long believedMicros(Peer known, PeerId neighbour) {
         return known.money()
                 .map(money ->
-                        money.belief().believedMicros(neighbour, money.books().nowSeconds()))
+                        money.belief().believedMicros(neighbour, money.nowSeconds()))
                 .orElse(0L);
     }
 }

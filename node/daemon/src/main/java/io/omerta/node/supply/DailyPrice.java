@@ -4,9 +4,10 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.Wallet;
-import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.steward.Stewardship;
 import io.omerta.protocol.supply.SupplyPolicy;
@@ -29,18 +30,18 @@ public final class DailyPrice {
      */
     public record Reading(long day, long holdingMicros, long grantMicros, long reservedMicros) {
         public static Reading of(Peer peer, long grantMicros) {
-            MoneyNode money = peer.money().orElseThrow();
+            PeerLedger money = peer.money().orElseThrow();
             Wallet wallet = money.wallet();
-            Stewardship own = peer.stewardship();
+            Stewardship own = V2Reserve.of(peer);
             long payouts = wallet.deals().stream()
                     .filter(deal -> own.payout(deal.lock().id()).isPresent())
                     .mapToLong(deal -> Math.max(
-                            0, money.books().own().capMicros(deal.lock().id()) - deal.claimedMicros()))
+                            0, money.counted().capMicros(deal.lock().id()) - deal.claimedMicros()))
                     .sum();
             long lost = wallet.deals().stream()
                     .filter(deal -> deal.isIncome()
                             && deal.step() == Wallet.Step.CONTESTED
-                            && !money.books().own().counts(deal.lock().id()))
+                            && !money.counted().counts(deal.lock().id()))
                     .mapToLong(Wallet.Deal::claimedMicros)
                     .sum();
             long holding = wallet.freeMicros()
@@ -50,7 +51,7 @@ public final class DailyPrice {
                     + wallet.incomingMicros()
                     - lost;
             return new Reading(
-                    SupplyPolicy.day(money.books().nowSeconds()),
+                    SupplyPolicy.day(money.nowSeconds()),
                     Math.max(0, holding),
                     grantMicros,
                     own.fundedMicros());

@@ -5,6 +5,8 @@ import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV2;
+import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.steward.GrantBook;
 import io.omerta.protocol.steward.Reserve;
 import io.omerta.protocol.steward.ReserveFinding;
@@ -75,7 +77,7 @@ public final class ReserveWatch {
         long now = peer.nowMillis() / 1_000;
         Membership list = look(Peer::members);
         PeerId self = look(own -> own.chain().owner());
-        long trigger = look(own -> own.stewardship().isSteward()) ? list.number() : 0;
+        long trigger = look(own -> V2Reserve.of(own).isSteward()) ? list.number() : 0;
         Map<PeerId, Holder> holders = new TreeMap<>();
         List<PeerId> wanted = look(this::reserves).holders();
         for (PeerId holder : wanted) {
@@ -104,7 +106,7 @@ public final class ReserveWatch {
             stored.fetch(known, others.chainOf(holder), nowSeconds, isConnected, trigger);
         }
         List<MoneyLock> unread = look(own -> {
-            Books books = own.money().orElseThrow().books();
+            Books books = ProtocolV2.money(own).orElseThrow().books();
             return books.lastLock(holder).stream()
                     .flatMap(books::line)
                     .takeWhile(lock -> !stored.audit.hasLock(lock.id()))
@@ -153,13 +155,13 @@ public final class ReserveWatch {
                 partial.add(id);
             }
         });
-        known.put(own.chain().owner(), own.stewardship().snapshot());
+        known.put(own.chain().owner(), V2Reserve.of(own).snapshot());
         Membership list = own.members();
         return new Reserves(
                 list.grantMicros(),
                 list.stewards(),
                 list::isListed,
-                own.money().orElseThrow().books().terms().grantsMicros(),
+                own.money().orElseThrow().terms().grantsMicros(),
                 known,
                 partial);
     }

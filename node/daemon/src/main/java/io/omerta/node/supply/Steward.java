@@ -7,7 +7,9 @@ import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.peer.Recovery;
+import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.steward.GrantBook;
 import io.omerta.protocol.steward.Reserve;
@@ -147,14 +149,14 @@ public final class Steward {
         return look(own ->
                         own.members().steward().equals(Optional.of(own.chain().owner()))
                                 && !own.members().hasConflict()
-                                && !RestoredAccount.of(own.money().orElseThrow())
+                                && !RestoredAccount.of(ProtocolV2.money(own).orElseThrow())
                                         .isAsking())
                 && peer.command(new MemberCommand.SetGrant(micros).toInput());
     }
 
     /** Pays by this grant from now on. Lost blocks may hold portions, so after a gap the open grants wait for the owner. */
     public synchronized void adoptGrant(Grant grant) {
-        Reserve own = look(self -> self.stewardship().snapshot());
+        Reserve own = look(self -> V2Reserve.of(self).snapshot());
         if (own.isBehindGap()) {
             look(Steward::entitled).stream()
                     .filter(member -> !own.suspended().contains(member))
@@ -172,12 +174,12 @@ public final class Steward {
 
     /** 0 while this node pays by the {@link SupplyPolicy}. */
     public long grantMicros() {
-        return look(own -> own.stewardship().grantMicros());
+        return look(own -> V2Reserve.of(own).grantMicros());
     }
 
     /** False while a restored node does not know its last lock. */
     public boolean maySign() {
-        return look(own -> own.money()
+        return look(own -> ProtocolV2.money(own)
                 .map(RestoredAccount::of)
                 .filter(RestoredAccount::maySign)
                 .isPresent());
@@ -283,11 +285,11 @@ public final class Steward {
     }
 
     public boolean hasReserve() {
-        return look(own -> own.stewardship().isSteward());
+        return look(own -> V2Reserve.of(own).isSteward());
     }
 
     public List<PeerId> admitted() {
-        return look(own -> own.stewardship().admitted());
+        return look(own -> V2Reserve.of(own).admitted());
     }
 
     public synchronized SupplyState state() {

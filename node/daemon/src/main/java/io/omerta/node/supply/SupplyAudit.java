@@ -17,6 +17,7 @@ import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.steward.Payout;
 import io.omerta.protocol.steward.Stewardship;
 import io.omerta.protocol.wire.Hash;
@@ -60,7 +61,7 @@ public final class SupplyAudit {
      */
     public record Known(PeerId steward, Optional<Checkpoint> head, Optional<Hash> lastLock, long balanceMicros) {
         public static Known of(Peer auditor, PeerId steward) {
-            Books books = auditor.money().orElseThrow().books();
+            Books books = ProtocolV2.money(auditor).orElseThrow().books();
             return new Known(
                     steward,
                     auditor.chainOf(steward).map(Chain::checkpoint),

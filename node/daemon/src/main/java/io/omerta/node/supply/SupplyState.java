@@ -8,6 +8,8 @@ import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.UnsignedLock;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV2;
+import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.steward.Payout;
 import io.omerta.protocol.steward.Stewardship;
 import io.omerta.protocol.supply.Admitted;
@@ -53,9 +55,9 @@ public record SupplyState(
     private static final long SIGNED_WITHIN_SECONDS = 2L * MoneyTerms.DAY;
 
     static SupplyState of(Peer peer, ToLongFunction<PeerId> seenSeconds, Predicate<PeerId> isSteward) {
-        MoneyNode money = peer.money().orElseThrow();
+        MoneyNode money = ProtocolV2.money(peer).orElseThrow();
         Books books = money.books();
-        Stewardship own = peer.stewardship();
+        Stewardship own = V2Reserve.of(peer);
         List<Payout> payouts = own.payouts();
         Map<PeerId, List<Payout>> portions =
                 payouts.stream().filter(Payout::isPortion).collect(Collectors.groupingBy(Payout::member));

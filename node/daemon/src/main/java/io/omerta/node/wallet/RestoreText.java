@@ -1,8 +1,8 @@
 package io.omerta.node.wallet;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Instant;
@@ -34,7 +34,7 @@ public final class RestoreText {
                                             .flatMap(own -> money.books().lastLock(own.account())),
                                     names) + "."
                             + " If they have missed the reported payment, paying now is a double spend, which can block the account for good."
-                            + " Run \"omerta node trust PEER=" + Amount.text(MoneySetup.INTRODUCED_MICROS)
+                            + " Run \"omerta node trust PEER=" + Amount.text(Anchors.INTRODUCED_MICROS)
                             + "\" for members that were online at that time, until they outweigh the peers"
                             + " that it trusts now, and stay online with them for a day."
                             + " If this message stays, accept the risk with \"omerta node restore --confirm\"");
@@ -43,7 +43,7 @@ public final class RestoreText {
                     + lastPayment(account, names)
                     + ". It gets that and its balance from a trusted peer, usually within two hours. Keep it online; if"
                     + " \"omerta node wallet\" shows no trusted peer that is connected, run \"omerta node trust PEER="
-                    + Amount.text(MoneySetup.INTRODUCED_MICROS)
+                    + Amount.text(Anchors.INTRODUCED_MICROS)
                     + "\". If this message stays for a day, its trusted peers may disagree;"
                     + " see \"Payments of one second\" in backup.md");
         }

@@ -2,17 +2,13 @@ package io.omerta.node.wallet;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Wallet;
-import io.omerta.protocol.money.node.DisputedIncome;
-import io.omerta.protocol.money.node.UnsignedLock;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.time.Instant;
 import java.time.ZoneId;
 import java.time.format.DateTimeFormatter;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.Optional;
 
 /** Why a payment is what it is, in words. */
 public final class WalletText {
@@ -104,28 +100,6 @@ public final class WalletText {
                 + steward;
     }
 
-    /** What disputed income means for its owner; empty if nothing is held back or missing. */
-    public static Optional<String> dispute(DisputedIncome income) {
-        List<String> steps = new ArrayList<>();
-        if (income.heldMicros() > 0) {
-            steps.add(held(income.heldMicros()));
-        }
-        if (income.shortfallMicros() > 0) {
-            steps.add("This node has spent " + Amount.text(income.shortfallMicros())
-                    + " credits of it, so those peers confirm none of its later payments. Ask any member to pay it that much"
-                    + (income.deadlineSeconds().isPresent()
-                            ? " well before "
-                                    + Instant.ofEpochSecond(
-                                            income.deadlineSeconds().getAsLong()) + ", or its payees stay unpaid there"
-                            : ""));
-        }
-        return steps.isEmpty()
-                ? Optional.empty()
-                : Optional.of("income of " + Amount.text(income.micros())
-                        + " credits is disputed: its payer spent it twice, and trusted peers confirm the other payment. "
-                        + String.join(". ", steps));
-    }
-
     /** How to spend disputed income, and at what risk. */
     public static String held(long micros) {
         return Amount.text(micros)
@@ -155,15 +129,6 @@ public final class WalletText {
                         || reason.equals("too few witnesses are connected")
                 ? reason + "; \"omerta node wallet\" shows for whom it waits"
                 : reason;
-    }
-
-    /** What a lock waits for, with those of its witnesses that cannot be reached. */
-    public static String waiting(UnsignedLock lock, List<String> away) {
-        return "a lock of " + Amount.text(lock.amountMicros())
-                + " credits waits for four of this node's five witnesses to sign, and nothing else is paid before it"
-                + (away.isEmpty() ? "" : "; not connected: " + String.join(", ", away))
-                + ". If they stay silent, the node signs in their place at "
-                + Instant.ofEpochSecond(lock.aloneFromSeconds());
     }
 
     /** How far it is. */

@@ -13,6 +13,7 @@ import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerRefusal;
+import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
@@ -152,7 +153,7 @@ class KilledNodeTest {
         long until = System.nanoTime() + 120_000_000_000L;
         for (Member member : network.members) {
             while (!member.peer()
-                    .look(peer -> peer.money().orElseThrow().witnesses().size() == MoneyLock.CABAL)
+                    .look(peer -> ProtocolV2.money(peer).orElseThrow().witnesses().size() == MoneyLock.CABAL)
                     .join()) {
                 assertTrue(System.nanoTime() - until < 0, member.name() + " lacks witnesses");
                 Thread.sleep(20);

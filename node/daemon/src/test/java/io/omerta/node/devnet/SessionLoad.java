@@ -20,7 +20,7 @@ import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
@@ -111,7 +111,7 @@ public final class SessionLoad {
                 new Sha256Hasher(),
                 System.currentTimeMillis());
         TreeMap<PeerId, Long> believed = new TreeMap<>();
-        signers.forEach(signer -> believed.put(signer.peerId(), MoneySetup.INTRODUCED_MICROS));
+        signers.forEach(signer -> believed.put(signer.peerId(), Anchors.INTRODUCED_MICROS));
         for (int node = 0; node < NODES; node++) {
             LivePeer.Self self = new LivePeer.Self(
                     ProtocolIdentities.of(signers.get(node)),

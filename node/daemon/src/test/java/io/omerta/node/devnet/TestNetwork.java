@@ -18,7 +18,7 @@ import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.ByteString;
@@ -65,7 +65,7 @@ public final class TestNetwork implements AutoCloseable {
         }
         founding = found.apply(signers);
         TreeMap<PeerId, Long> believed = new TreeMap<>();
-        signers.forEach(signer -> believed.put(signer.peerId(), MoneySetup.INTRODUCED_MICROS));
+        signers.forEach(signer -> believed.put(signer.peerId(), Anchors.INTRODUCED_MICROS));
         for (int i = 0; i < NODES; i++) {
             selves.add(new LivePeer.Self(
                     identity(signers.get(i)),

@@ -96,7 +96,7 @@ class UpgradeTest {
             // The money of version 2 is what the terms have granted, and it can be used at once.
             for (Member member : network.members) {
                 long free = Owners.look(
-                        member, peer -> peer.money().orElseThrow().books().own().freeMicros(provider));
+                        member, peer -> peer.money().orElseThrow().counted().freeMicros(provider));
                 assertEquals(GRANT, free, member.name());
             }
             new SessionLife(network.members, 100, 120_000, line -> {}).run();

@@ -8,6 +8,7 @@ import io.omerta.node.service.JournalClub.Member;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.ChainGap;
+import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.steward.Payout;
 import io.omerta.protocol.steward.SupplyBlocks;
@@ -115,7 +116,7 @@ class ArchivedChainIT {
         assertEquals(255, neighbour.peer.knows(node.id));
         assertEquals(
                 1_001 * JournalClub.CREDIT,
-                node.peer.money().orElseThrow().books().own().freeMicros(node.id));
+                node.peer.money().orElseThrow().counted().freeMicros(node.id));
     }
 
     @Test
@@ -128,13 +129,13 @@ class ArchivedChainIT {
         club.pass(Duration.ofMinutes(10));
         node.pay(neighbour, JournalClub.CREDIT);
         club.pass(Duration.ofHours(3));
-        List<Payout> payouts = node.peer.stewardship().payouts();
+        List<Payout> payouts = V2Reserve.of(node.peer).payouts();
         recordRoutine(20);
         compactAndRestart();
 
-        assertEquals(payouts, node.peer.stewardship().payouts());
-        assertEquals(99 * JournalClub.CREDIT, node.peer.stewardship().reserveMicros());
-        assertEquals(List.of(neighbour.id), node.peer.stewardship().admitted());
+        assertEquals(payouts, V2Reserve.of(node.peer).payouts());
+        assertEquals(99 * JournalClub.CREDIT, V2Reserve.of(node.peer).reserveMicros());
+        assertEquals(List.of(neighbour.id), V2Reserve.of(node.peer).admitted());
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.peer.ReplayedPeer;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -68,7 +69,7 @@ class CompactedFoldersIT {
     }
 
     private static List<Object> state(Peer peer) {
-        Books books = peer.money().orElseThrow().books();
+        Books books = ProtocolV2.money(peer).orElseThrow().books();
         Map<PeerId, List<Long>> balances = new TreeMap<>();
         Stream.concat(books.accounts(), books.terms().grantsMicros().keySet().stream())
                 .forEach(

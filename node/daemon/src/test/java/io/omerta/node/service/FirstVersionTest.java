@@ -141,7 +141,7 @@ class FirstVersionTest {
     }
 
     private static long change(RunningNode node, PeerId account) {
-        return node.look(peer -> peer.money().orElseThrow().books().own().freeMicros(account))
+        return node.look(peer -> peer.money().orElseThrow().counted().freeMicros(account))
                 - node.folder().networkTerms().grantsMicros().getOrDefault(account, 0L);
     }
 }

@@ -29,6 +29,7 @@ import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.wire.Hash;
@@ -85,7 +86,7 @@ class JournalCareIT {
     }
 
     private static MoneyNode money(Peer peer) {
-        return peer.money().orElseThrow();
+        return ProtocolV2.money(peer).orElseThrow();
     }
 
     private int ledgerEntries() {

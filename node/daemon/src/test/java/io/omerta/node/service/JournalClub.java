@@ -24,6 +24,7 @@ import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
@@ -37,6 +38,7 @@ import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.peer.ReplayedPeer;
+import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
@@ -152,7 +154,7 @@ final class JournalClub {
                             NodeLimits.V2.withIntervals(600_000, 6_000_000, 600_000))
                     .with(MoneySetup.ofNode(
                                     terms,
-                                    MoneySetup.introductions(id, grants, List.of()),
+                                    Anchors.introductions(id, grants, List.of()),
                                     CREDIT,
                                     MoneyChoices.DEFAULT)
                             .withFromMillis(nowNanos / 1_000_000));
@@ -160,7 +162,7 @@ final class JournalClub {
         }
 
         private MoneyNode emptyLedger() {
-            return new MoneyNode(setup.identity(), setup.money().orElseThrow(), MoneyObserver.none());
+            return MoneyNode.of(setup.money().orElseThrow().open(setup.identity(), MoneyObserver.none())).orElseThrow();
         }
 
         /** Starts as a live node does: one replay, and a handover of the ledger. */
@@ -179,7 +181,7 @@ final class JournalClub {
                 peer = new Peer(setup, this);
             }
             peer.on(nowNanos, new Input.Start(journal.readAll()), this);
-            peer.stewardship();
+            V2Reserve.of(peer);
             assertEquals(0, archiveReads, "a start reads no archived block");
             resume();
         }

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.service.JournalClub.Member;
 import io.omerta.protocol.money.node.LedgerProgress;
+import io.omerta.protocol.peer.ProtocolV2;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -16,20 +17,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LedgerStatusIT {
-    private static LedgerStatus status(Member member) {
-        return LedgerStatus.of(member.peer.money().orElseThrow(), peer -> "ann");
+    private static V2Status status(Member member) {
+        return V2Status.of(ProtocolV2.money(member.peer).orElseThrow(), peer -> "ann");
     }
 
     @Test
     void aLongWaitAndADisagreementAreWarningsEvenIfNoLockWaits() {
         LedgerProgress silent = new LedgerProgress(3, 3, 0, true, false);
-        assertTrue(new LedgerStatus(
+        assertTrue(new V2Status(
                         silent, 3_600, List.of("ann"), 1_700_000_000, List.of(), 0, 0, List.of(), Optional.empty())
                 .warning()
                 .orElseThrow()
                 .endsWith("itself until 2023-11-14T22:13:20Z"));
 
-        LedgerStatus differing = new LedgerStatus(
+        V2Status differing = new V2Status(
                 new LedgerProgress(3, 0, 0, true, true),
                 60,
                 List.of("ann"),
@@ -46,7 +47,7 @@ class LedgerStatusIT {
     @Test
     void aLoweredBalanceExcessMoneyAndBlockedMembersAreWarnings() {
         LedgerProgress progress = new LedgerProgress(3, 0, 1, true, true);
-        String warning = new LedgerStatus(
+        String warning = new V2Status(
                         progress,
                         9_000,
                         List.of("ann"),
@@ -63,7 +64,7 @@ class LedgerStatusIT {
         assertTrue(warning.contains("3 credits more than the money supply"), warning);
         assertEquals(
                 Optional.empty(),
-                new LedgerStatus(
+                new V2Status(
                                 progress,
                                 60,
                                 List.of("ann"),

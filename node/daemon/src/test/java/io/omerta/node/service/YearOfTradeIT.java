@@ -10,6 +10,7 @@ import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -219,7 +220,7 @@ class YearOfTradeIT {
 
     private void assertStoredAsUncompacted(Member member) {
         member.sync();
-        MoneyNode running = member.peer.money().orElseThrow();
+        MoneyNode running = ProtocolV2.money(member.peer).orElseThrow();
         long seconds = running.books().settledSeconds();
         MoneyNode stored = member.stored();
         for (Member other : club.members) {

@@ -1,7 +1,7 @@
 package io.omerta.sim.economics.nodes;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.Belief;
-import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.sim.economics.nodes.api.Trader;
 import io.omerta.sim.economics.nodes.api.TraderSpec;
 import io.omerta.sim.random.RandomStream;
@@ -109,7 +109,7 @@ final class Population {
                     .distinct()
                     .limit(anchors)
                     .forEach(anchor ->
-                            newcomer.belief.deal(anchor.id, MoneySetup.INTRODUCED_MICROS, ledger.nowSeconds()));
+                            newcomer.belief.deal(anchor.id, Anchors.INTRODUCED_MICROS, ledger.nowSeconds()));
         }
     }
 

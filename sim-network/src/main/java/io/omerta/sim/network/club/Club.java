@@ -1,9 +1,10 @@
 package io.omerta.sim.network.club;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.money.statement.StatementStorage;
@@ -136,7 +137,7 @@ final class Club implements AuditedNodes {
         int inviter = member(node).inviter;
         return MoneySetup.ofNode(
                         terms,
-                        MoneySetup.introductions(
+                        Anchors.introductions(
                                 peer(node),
                                 terms.grantsMicros(),
                                 inviter < 0 ? List.of() : List.of(peer(inviter)),
@@ -147,7 +148,7 @@ final class Club implements AuditedNodes {
     }
 
     @Override
-    public Optional<MoneyNode> money(int node) {
+    public Optional<PeerLedger> money(int node) {
         return Optional.ofNullable(member(node).peer).flatMap(Peer::money);
     }
 

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.club;
 
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.network.session.ledger.TrueLedger;
@@ -66,9 +66,9 @@ final class ClubAudit {
         for (int node : staying.stream()
                 .filter(member -> club.money(member).isPresent())
                 .toArray()) {
-            Books books = club.books(node);
+            PeerLedger ledger = club.ledger(node);
             // Deposits and unclosed locks are freed by time, so the truth is that of the ledger's own moment.
-            long readNanos = (books.nowSeconds() - club.clockSeconds(0)) * VirtualTime.SECOND;
+            long readNanos = (ledger.nowSeconds() - club.clockSeconds(0)) * VirtualTime.SECOND;
             long[] late = truth.freeMicros(staying, club.nowNanos(), readNanos);
             long[] early = truth.freeMicros(staying, club.nowNanos(), readNanos - VirtualTime.DAY);
             errors.put(
@@ -76,7 +76,7 @@ final class ClubAudit {
                     club.plan
                             .members()
                             .mapToLong(account -> {
-                                long held = books.own().freeMicros(club.peer(account));
+                                long held = ledger.counted().freeMicros(club.peer(account));
                                 return held > late[account] ? held - late[account] : Math.min(0, held - early[account]);
                             })
                             .toArray());
@@ -182,7 +182,7 @@ final class ClubAudit {
         MoneyLock lock = payment.lock;
         return lock != null
                 && club.money(payment.provider)
-                        .map(money -> money.books().own())
+                        .map(PeerLedger::counted)
                         .filter(own -> own.counts(lock.id()) && own.paidMicros(lock.id()) == payment.amountMicros)
                         .isPresent();
     }

@@ -44,7 +44,7 @@ final class ClubModel implements ReplicationModel {
     private final ClubKeys keys;
     private final ClubSteward steward;
     private final MembershipAudit membership;
-    private final ClubOwners owners;
+    private final V2Owners owners;
     private final ClubAudit audit;
     private final SimHost host;
     private final Deque<ClubPlan.Event> events;
@@ -63,7 +63,7 @@ final class ClubModel implements ReplicationModel {
         this.trade = new ClubTrade(club, this::command);
         this.keys = new ClubKeys(club, trade, this::command);
         this.steward = new ClubSteward(club, keys, trade, this::command, streams);
-        this.owners = new ClubOwners(club, steward, this::command);
+        this.owners = new V2Owners(club, steward, this::command);
         this.membership = new MembershipAudit(club, keys, steward);
         this.audit = new ClubAudit(club, trade, truth, membership);
         long epochNanos = SessionWorkload.clockMillis(0) * VirtualTime.MILLISECOND;

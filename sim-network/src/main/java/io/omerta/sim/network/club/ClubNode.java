@@ -84,7 +84,7 @@ final class ClubNode implements Machine {
     private Peer past(long nowNanos) {
         if (member.peer != null
                 && member.journal.size() > Math.max(COMPACTED_FROM_ENTRIES, 2 * member.compactedEntries)) {
-            long writtenNanos = club.books(member.node).nowSeconds() * VirtualTime.SECOND;
+            long writtenNanos = club.ledger(member.node).nowSeconds() * VirtualTime.SECOND;
             member.journal = new ArrayList<>(Peer.compacted(setup(), writtenNanos, member.journal));
             member.compactedEntries = member.journal.size();
         }

@@ -4,7 +4,6 @@ import io.omerta.protocol.host.Input;
 import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.node.RestoredAccount;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.Recovery;
 import io.omerta.protocol.rental.Parting;
@@ -90,10 +89,7 @@ final class ClubTrade {
     /** A restored node that lacks answers asks its owner, who waits or confirms the risk. */
     boolean decidesToPay(int node) {
         Member member = club.member(node);
-        if (club.money(node)
-                .map(RestoredAccount::of)
-                .filter(RestoredAccount::isAsking)
-                .isPresent()) {
+        if (member.peer != null && Recovery.isAsking(member.peer)) {
             if (member.isPatient && club.minute() < member.restoredMinute + PATIENCE_MINUTES) {
                 return false;
             }

@@ -1,5 +1,7 @@
 package io.omerta.sim.network.session;
 
+import io.omerta.protocol.money.Anchors;
+import io.omerta.protocol.money.LedgerSetup;
 import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
@@ -33,7 +35,7 @@ final class Acquaintances {
     private final Membership members;
     private final SessionsSpec spec;
     private final MoneyTerms terms;
-    private final MoneySetup[] setups;
+    private final LedgerSetup[] setups;
     private final StatementStorage storage = StatementStorage.shared();
 
     Acquaintances(SessionPopulation population, SessionsSpec spec, Overlay overlay) {
@@ -62,7 +64,7 @@ final class Acquaintances {
                 trust(traded.get(partner), node);
             }
         }
-        this.setups = new MoneySetup[population.nodes()];
+        this.setups = new LedgerSetup[population.nodes()];
         Arrays.setAll(setups, node -> setup(node, traded.get(node)));
     }
 
@@ -102,13 +104,13 @@ final class Acquaintances {
     }
 
     private SortedMap<PeerId, Long> introductions(int node) {
-        return MoneySetup.introductions(
+        return Anchors.introductions(
                 population.peer(node),
                 terms.grantsMicros(),
                 members.isOriginal(node) ? List.of() : List.of(population.peer(members.inviter(node))));
     }
 
-    MoneySetup of(int node) {
+    LedgerSetup of(int node) {
         return setups[node];
     }
 
@@ -129,7 +131,7 @@ final class Acquaintances {
                 linked.addAll(setups[node].introducedMicros().keySet().stream()
                         .map(anchor -> population.addressOr(anchor, -1))
                         .sorted(Comparator.comparing(anchor -> !linked.contains(anchor)))
-                        .limit(MoneySetup.COMPANIONS)
+                        .limit(Anchors.COUNT)
                         .toList());
             }
             for (int other : linked) {

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.session;
 
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.LedgerSetup;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -60,12 +60,12 @@ record FullNodeFacts(
     }
 
     @Override
-    public MoneySetup setup(int node) {
+    public LedgerSetup setup(int node) {
         return setups.of(node);
     }
 
     @Override
-    public Optional<MoneyNode> money(int node) {
+    public Optional<PeerLedger> money(int node) {
         return network.kernel().now() < population.members().joinNanos(node) ? Optional.empty() : peers.money(node);
     }
 

@@ -1,8 +1,7 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.money.Decline;
-import io.omerta.protocol.money.node.DisputedIncome;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
@@ -10,6 +9,7 @@ import io.omerta.sim.network.session.check.Absences;
 import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.network.session.ledger.LedgerAudit;
+import io.omerta.sim.network.session.ledger.V2Checks;
 import io.omerta.sim.study.Notice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,7 +35,7 @@ final class RentalFailures {
     /** By provider, those of the last minute. */
     private final Map<Integer, List<Declined>> declined = new LinkedHashMap<>();
 
-    private IntFunction<Optional<MoneyNode>> money = node -> Optional.empty();
+    private IntFunction<Optional<PeerLedger>> money = node -> Optional.empty();
     private String wrongClock = "";
 
     RentalFailures(Network network, SessionPopulation population, Absences absences) {
@@ -45,7 +45,7 @@ final class RentalFailures {
     }
 
     /** Gives it the ledgers of full nodes. */
-    void readLedgers(IntFunction<Optional<MoneyNode>> byNode) {
+    void readLedgers(IntFunction<Optional<PeerLedger>> byNode) {
         money = byNode;
     }
 
@@ -64,7 +64,7 @@ final class RentalFailures {
         String said = step.lockFailure();
         if (said.equals(NO_MONEY)
                 && money.apply(step.node())
-                        .filter(node -> DisputedIncome.of(node).heldMicros() > 0)
+                        .filter(V2Checks::holdsDisputedIncome)
                         .isPresent()) {
             return said + "; some of its income is disputed";
         }

@@ -11,7 +11,7 @@ import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.AddressBook;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
@@ -151,7 +151,7 @@ final class WholePeers {
     }
 
     /** The money of an honest node; empty if it is not honest, or has none. */
-    Optional<MoneyNode> money(int node) {
+    Optional<PeerLedger> money(int node) {
         return Optional.ofNullable(running[node]).flatMap(Peer::money);
     }
 

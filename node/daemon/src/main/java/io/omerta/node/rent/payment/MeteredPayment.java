@@ -1,18 +1,17 @@
 package io.omerta.node.rent.payment;
 
-import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.peer.StartCheck;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.swarm.Fleet;
-import io.omerta.node.wallet.RestoreText;
 import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.Price;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
@@ -125,7 +124,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     /** Five whom this node believes, those first who are there, or nobody: so many sign what is owed while it is away. */
     private List<PeerId> meters(PeerId provider) {
-        List<PeerId> believed = ofMoney(MoneyNode::meters).orElse(List.of()).stream()
+        List<PeerId> believed = ofMoney(PeerLedger::meters).orElse(List.of()).stream()
                 .filter(meter -> !meter.equals(provider))
                 .sorted(Comparator.comparing(meter -> !connected.test(meter)))
                 .limit(MoneyLock.CABAL)
@@ -137,16 +136,13 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     public String obstacle() {
         return StartCheck.await(peer)
                 .map(state -> "this node cannot pay yet: " + state.meaning())
-                .or(() -> ofMoney(money -> RestoreText.obstacle(
-                                money, other -> ShortPeerId.of(other).hex()))
-                        .flatMap(Function.identity()))
-                .or(() -> ofMoney(AbsentPeers::witnesses))
+                .or(() -> ofMoney(V2Advice::obstacle))
                 .orElse("");
     }
 
     @Override
     public Optional<String> shortfall(long amountMicros) {
-        long reserve = peer.look(own -> own.stewardship().reserveMicros())
+        long reserve = peer.look(V2Reserve::micros)
                 .exceptionally(stopped -> 0L)
                 .join();
         return ofMoney(money -> FundsForecast.shortfall(
@@ -160,10 +156,10 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     @Override
     public String unconfirmed() {
-        return ofMoney(LockAdvice::missingFunds).orElse("");
+        return ofMoney(V2Advice::missingFunds).orElse("");
     }
 
-    private <T> Optional<T> ofMoney(Function<MoneyNode, T> question) {
+    private <T> Optional<T> ofMoney(Function<PeerLedger, T> question) {
         try {
             return peer.look(known -> known.money().map(question)).get();
         } catch (InterruptedException e) {

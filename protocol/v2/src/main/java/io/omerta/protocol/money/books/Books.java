@@ -2,6 +2,8 @@ package io.omerta.protocol.money.books;
 
 import io.omerta.protocol.money.Amounts;
 import io.omerta.protocol.money.Claim;
+import io.omerta.protocol.money.Invariant;
+import io.omerta.protocol.money.InvariantViolation;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
@@ -86,10 +88,7 @@ public final class Books {
      * @throws IllegalStateException with the first violation
      */
     public void requireInvariants(String owner) {
-        List<InvariantViolation> violations = checkInvariants();
-        if (!violations.isEmpty()) {
-            throw new IllegalStateException(owner + ": " + violations.get(0).message());
-        }
+        InvariantViolation.requireNone(owner, checkInvariants());
     }
 
     // ---- What happens to the peer

@@ -1,5 +1,7 @@
 package io.omerta.protocol.money.books;
 
+import io.omerta.protocol.money.Invariant;
+import io.omerta.protocol.money.InvariantViolation;
 import io.omerta.protocol.money.MoneyRule;
 import java.util.ArrayList;
 import java.util.EnumMap;

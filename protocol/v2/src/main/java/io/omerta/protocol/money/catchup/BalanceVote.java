@@ -1,8 +1,8 @@
 package io.omerta.protocol.money.catchup;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.books.Jury;
 import io.omerta.protocol.money.ledger.Absences;
-import io.omerta.protocol.money.risk.Trust;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
@@ -19,7 +19,7 @@ import java.util.function.Predicate;
  */
 record BalanceVote(Jury jury, boolean isFounder, boolean hasGap) {
     /** No signature bounds a balance, so those who report it must be trusted for this much, however few peers a node knows. */
-    static final long TRUST_MICROS = Trust.INTRODUCED_MICROS / 4;
+    static final long TRUST_MICROS = Anchors.INTRODUCED_MICROS / 4;
 
     /** The highest balance that the jury finds after one and the same lock. */
     Optional<Balance> finding(Map<PeerId, Balance> answers) {

@@ -1,7 +1,7 @@
 package io.omerta.protocol.money.gossip;
 
 import io.omerta.protocol.crypto.SeededSampling;
-import io.omerta.protocol.money.risk.Trust;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -37,7 +37,7 @@ final class NeighbourDraws {
     List<Neighbour> partners(List<Neighbour> all) {
         Neighbour any = all.get((int) draws.nextBelow(all.size()));
         long weight = weightMicros.applyAsLong(any);
-        if (weight >= Trust.INTRODUCED_MICROS
+        if (weight >= Anchors.INTRODUCED_MICROS
                 || all.stream().mapToLong(weightMicros).noneMatch(other -> other > weight)) {
             return List.of(any);
         }

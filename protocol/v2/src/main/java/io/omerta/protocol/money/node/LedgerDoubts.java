@@ -30,7 +30,7 @@ public record LedgerDoubts(
     public static LedgerDoubts of(MoneyNode node) {
         long until = node.catchUp().staleUntilSeconds();
         return new LedgerDoubts(
-                until > node.nowSeconds() ? until : 0,
+                until > node.clockSeconds() ? until : 0,
                 node.catchUp().disagreements(),
                 node.catchUp().deductedMicros(),
                 node.catchUp().excessMicros(),
@@ -46,7 +46,7 @@ public record LedgerDoubts(
                 .filter(lock -> lock.before() != null
                         && !node.books().isKnown(lock.before())
                         && !waiting.contains(lock.before()))
-                .filter(lock -> node.nowSeconds() - lock.startSeconds() > BLOCKED_SECONDS)
+                .filter(lock -> node.clockSeconds() - lock.startSeconds() > BLOCKED_SECONDS)
                 .filter(lock -> node.books().lastLock(lock.account()).stream()
                         .allMatch(last -> last.startSeconds() < lock.startSeconds()))
                 .map(MoneyLock::account)

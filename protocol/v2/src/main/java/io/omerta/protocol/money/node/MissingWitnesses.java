@@ -23,9 +23,9 @@ public record MissingWitnesses(List<PeerId> absent, long untilSeconds) {
                 .lastLock(node.self())
                 .map(last -> new MissingWitnesses(
                         last.witnesses().stream()
-                                .filter(witness -> !node.risk().presence().maySign(witness, node.nowSeconds()))
+                                .filter(witness -> !node.risk().presence().maySign(witness, node.clockSeconds()))
                                 .toList(),
                         last.aloneFromSeconds() + Presence.CLOCK_SECONDS))
-                .filter(missing -> missing.absent.size() > 1 && node.nowSeconds() < missing.untilSeconds);
+                .filter(missing -> missing.absent.size() > 1 && node.clockSeconds() < missing.untilSeconds);
     }
 }

@@ -1,9 +1,13 @@
 package io.omerta.protocol.money.node;
 
-import io.omerta.protocol.money.Allowance;
-import io.omerta.protocol.money.Beginning;
+import static io.omerta.protocol.money.LedgerNatives.MONEY;
+import static io.omerta.protocol.money.LedgerNatives.optional;
+import static io.omerta.protocol.money.LedgerNatives.truth;
+
+import io.omerta.protocol.money.LedgerNatives;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.SessionCalls;
 import io.omerta.protocol.money.books.NextGrace;
 import io.omerta.protocol.money.catchup.Balance;
 import io.omerta.protocol.money.catchup.JurorAnswer;
@@ -32,15 +36,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 
-/** The native functions of {@code shared/money.omt}, as the money of one peer answers them. */
-public final class MoneyNatives {
-    private static final String MONEY = "omerta.money";
-
+/** The native functions of {@code shared/money.omt}, as the ledger of protocol v2 answers them. */
+public final class MoneyNatives implements SessionCalls {
     /** Own locks that are shown with the next one, for those who have not heard them. */
     private static final int LINE_MAX = 8;
-
-    /** Names in an offer whose signatures would let a provider begin sooner. */
-    private static final int BELIEVED_MAX = 20;
 
     /** Who keep receipts for a provider. */
     private static final int KEEPERS = 3;
@@ -66,156 +65,42 @@ public final class MoneyNatives {
         this.evidence = risk.evidence();
     }
 
-    /** A library with these functions added. */
+    @Override
     public NativeLibrary added(NativeLibrary library) {
-        return library.with(
-                        MONEY, "hear_lock", (at, arguments) -> truth(hearLock((Struct) arguments.get(0), at.session())))
-                .with(MONEY, "hear_line", (at, arguments) -> truth(hearLine((ValueList) arguments.get(0))))
-                .with(MONEY, "keep_receipt", (at, arguments) -> truth(claims.keep((Struct) arguments.get(0))))
-                .with(MONEY, "keep_metered", (at, arguments) -> truth(claims.keep((Struct) arguments.get(0))))
-                .with(MONEY, "keep_claim", (at, arguments) -> truth(keepClaim((Struct) arguments.get(0))))
-                .with(MONEY, "show_claim", (at, arguments) -> truth(showClaim((Hash) arguments.get(0))))
-                .with(
-                        MONEY,
-                        "hear_closing",
-                        (at, arguments) -> truth(hearClosing((Struct) arguments.get(0), at.session())))
-                .with(MONEY, "known_lock", (at, arguments) -> optional(knownLock((Hash) arguments.get(0))))
-                .with(MONEY, "newest_claim", (at, arguments) -> optional(newestClaim((Hash) arguments.get(0))))
-                .with(
-                        MONEY,
-                        "known_closing",
-                        (at, arguments) -> optional(Optional.ofNullable(ledger.held((Hash) arguments.get(0)))
-                                .flatMap(claims::receivedClosing)))
-                .with(MONEY, "last_lock", (at, arguments) -> lastLock((PeerId) arguments.get(0)))
-                .with(
-                        MONEY,
-                        "line_after",
-                        (at, arguments) -> ValueList.of(
-                                line((PeerId) arguments.get(0), (Hash) arguments.get(1), number(arguments.get(2)))))
-                .with(MONEY, "own_words", (at, arguments) -> ownWords((ValueList) arguments.get(0)))
-                .with(MONEY, "own_balances", (at, arguments) -> ownBalances((ValueList) arguments.get(0)))
-                .with(
-                        MONEY,
-                        "hear_word",
-                        (at, arguments) -> truth(hearWords(
-                                (PeerId) arguments.get(0), (ValueList) arguments.get(1), (ValueList) arguments.get(2))))
-                .with(
-                        MONEY,
-                        "held_locks",
-                        (at, arguments) ->
-                                ValueList.of(evidence.locks((PeerId) arguments.get(0), number(arguments.get(1)))))
-                .with(
-                        MONEY,
-                        "held_closings",
-                        (at, arguments) ->
-                                ValueList.of(evidence.closings((PeerId) arguments.get(0), number(arguments.get(1)))))
-                .with(
-                        MONEY,
-                        "held_totals",
-                        (at, arguments) ->
-                                ValueList.of(evidence.totals((PeerId) arguments.get(0), number(arguments.get(1)))))
-                .with(
-                        MONEY,
-                        "convicted_meters",
-                        (at, arguments) -> convicted((Hash) arguments.get(0), (ValueList) arguments.get(1)))
-                .with(
-                        MONEY,
-                        "hear_held",
-                        (at, arguments) ->
-                                truth(hearHeld((ValueList) arguments.get(0), (ValueList) arguments.get(1), (ValueList)
-                                        arguments.get(2))))
-                .with(
-                        MONEY,
-                        "contradictions",
-                        (at, arguments) ->
-                                ValueList.of(evidence.contradictions((PeerId) arguments.get(0), CONTRADICTIONS_MAX)))
-                .with(
-                        MONEY,
-                        "note_health",
-                        (at, arguments) -> ValueList.of(risk.presence()
-                                .checked(
-                                        peers(arguments.get(0)),
-                                        peers(arguments.get(1)),
-                                        number(arguments.get(2)),
-                                        node.nowSeconds())))
-                .with(
-                        MONEY,
-                        "recall_lock",
-                        (at, arguments) -> truth(node.routed(signatures.recallLock((Struct) arguments.get(0)))))
-                .with(
-                        MONEY,
-                        "hourly_rate",
-                        (at, arguments) -> new Value.Int(node.setup().rateMicros()))
-                .with(
-                        MONEY,
-                        "lock_grace",
-                        (at, arguments) -> new Value.Int(1000
-                                * NextGrace.seconds(
-                                        node.books(),
-                                        node.belief(),
-                                        risk.known()::isVouchedFor,
-                                        node.self(),
-                                        (PeerId) arguments.get(0),
-                                        number(arguments.get(1)),
-                                        ((Value.Timestamp) arguments.get(2)).millis() / 1000)))
-                .with(
-                        MONEY,
-                        "lacks_witnesses",
-                        (at, arguments) -> truth(signatures.pending().current() == null
-                                && MissingWitnesses.of(node).isPresent()))
-                .with(
-                        MONEY,
-                        "forgiven_percent",
-                        (at, arguments) -> new Value.Int(node.setup().choices().forgivenPercent()))
-                .with(MONEY, "next_lock", (at, arguments) -> optional(nextLock()))
-                .with(
-                        MONEY,
-                        "witness_lock",
-                        (at, arguments) -> optional(
-                                signatures.witness().sign(ledger.reader().lock((Struct) arguments.get(0)))))
-                .with(
-                        MONEY,
-                        "own_closing",
-                        (at, arguments) -> optional(close((Hash) arguments.get(0), number(arguments.get(1)))))
-                .with(
-                        MONEY,
-                        "would_begin",
-                        (at, arguments) -> beginning(wouldBegin(ledger.reader().lock((Struct) arguments.get(0)))))
-                .with(MONEY, "begins", (at, arguments) -> beginning(begins((Hash) arguments.get(0))))
-                .with(
-                        MONEY,
-                        "book_risk",
-                        (at, arguments) -> truth(risk.provider().risk((Hash) arguments.get(0))))
-                .with(
-                        MONEY,
-                        "ahead_asked",
-                        (at, arguments) -> aheadAsked((PeerId) arguments.get(0), number(arguments.get(1))))
-                .with(
-                        MONEY,
-                        "pays_ahead",
-                        (at, arguments) -> truth(risk.consumer()
-                                .mayPayAhead(
-                                        (PeerId) arguments.get(0),
-                                        number(arguments.get(1)),
-                                        number(arguments.get(2)) / 1000)))
-                .with(
-                        MONEY,
-                        "risk_ahead",
-                        (at, arguments) ->
-                                truth(risk.consumer().payAhead((Hash) arguments.get(0), number(arguments.get(1)))))
-                .with(
-                        MONEY,
-                        "settle_ahead",
-                        (at, arguments) -> new Value.Int(
-                                risk.consumer().settle((Hash) arguments.get(0), number(arguments.get(1)))))
-                .with(
-                        MONEY,
-                        "believed_peers",
-                        (at, arguments) -> ValueList.of(believed((PeerId) arguments.get(0), BELIEVED_MAX)))
-                .with(MONEY, "receipt_keepers", (at, arguments) -> ValueList.of(keepers((PeerId) arguments.get(0))));
+        return LedgerNatives.added(library, this, node.provider(), ledger.reader())
+.with(MONEY, "witness_lock", (at, in) -> optional(signatures.witness().sign(ledger.reader().lock((Struct) in.get(0)))))
+.with(MONEY, "lacks_witnesses", (at, in) -> truth(lacksWitnesses()))
+.with(MONEY, "own_words", (at, in) -> ownWords((ValueList) in.get(0)))
+.with(MONEY, "own_balances", (at, in) -> ownBalances((ValueList) in.get(0)))
+.with(MONEY, "hear_word", (at, in) -> truth(hearWords((PeerId) in.get(0), (ValueList) in.get(1), (ValueList) in.get(2))));
     }
 
-    private boolean hearLock(Struct signed, Hash session) {
+    private boolean lacksWitnesses() {
+        return signatures.pending().current() == null && MissingWitnesses.of(node).isPresent();
+    }
+
+    @Override
+    public long graceSeconds(PeerId provider, long amountMicros, long startSeconds) {
+        return NextGrace.seconds(node.books(), node.belief(), risk.known()::isVouchedFor, node.self(), provider, amountMicros, startSeconds);
+    }
+
+    @Override
+    public boolean recallLock(Struct signed) {
+        return node.routed(signatures.recallLock(signed));
+    }
+
+    @Override
+    public boolean keepReceipt(Struct receipt) {
+        return claims.keep(receipt);
+    }
+
+    @Override
+    public Optional<Struct> knownClosing(Hash lock) {
+        return Optional.ofNullable(ledger.held(lock)).flatMap(claims::receivedClosing);
+    }
+
+    @Override
+    public boolean hearLock(Struct signed, Hash session) {
         MoneyLock lock = ledger.reader().lock((Struct) signed.get(0));
         PeerId self = node.self();
         if (!lock.account().equals(self) && !lock.provider().equals(self)) {
@@ -228,19 +113,9 @@ public final class MoneyNatives {
         return isOfSession;
     }
 
-    private boolean hearClosing(Struct closing, Hash session) {
+    @Override
+    public boolean hearClosing(Struct closing, Hash session) {
         return isTaken(closing) && sessions.fit(StatementReader.lockOf(closing), session);
-    }
-
-    /** No receipt is worth anything after the closing. */
-    private Beginning begins(Hash lock) {
-        return claims.hasClosed(lock)
-                ? Beginning.NEVER
-                : node.routed(risk.provider().begins(lock));
-    }
-
-    private Beginning wouldBegin(MoneyLock next) {
-        return node.routed(risk.provider().wouldBegin(next));
     }
 
     private List<PeerId> convict(MoneyLock lock, List<Struct> totals) {
@@ -266,7 +141,8 @@ public final class MoneyNatives {
     }
 
     /** Locks that everybody else may know already: those that are no longer passed on may be forgotten here, and need not be taken. */
-    boolean hearLine(ValueList locks) {
+    @Override
+    public boolean hearLine(ValueList locks) {
         for (Value signed : locks.elements()) {
             Outcome result = node.hearRequested((Struct) signed);
             if (!result.isHeld() && !isOld((Struct) signed)) {
@@ -277,15 +153,42 @@ public final class MoneyNatives {
     }
 
     private boolean isOld(Struct signed) {
-        return ledger.reader().lock((Struct) signed.get(0)).keptUntilSeconds() < node.nowSeconds();
+        return ledger.reader().lock((Struct) signed.get(0)).keptUntilSeconds() < node.clockSeconds();
     }
 
-    private Value convicted(Hash lock, ValueList totals) {
+    @Override
+    public List<PeerId> convictMeters(Hash lock, List<Struct> totals) {
         Held on = ledger.held(lock);
-        return ValueList.of(on == null ? List.of() : convict(on.lock, totals.elements(Struct.class)));
+return on == null ? List.of() : convict(on.lock, totals);
     }
 
-    private boolean hearHeld(ValueList locks, ValueList closings, ValueList totals) {
+    @Override
+    public List<Struct> heldLocks(PeerId account, long most) {
+        return evidence.locks(account, most);
+    }
+
+    @Override
+    public List<Struct> heldClosings(PeerId account, long most) {
+        return evidence.closings(account, most);
+    }
+
+    @Override
+    public List<Struct> heldTotals(PeerId account, long most) {
+        return evidence.totals(account, most);
+    }
+
+    @Override
+    public List<Struct> contradictions(PeerId account) {
+        return evidence.contradictions(account, CONTRADICTIONS_MAX);
+    }
+
+    @Override
+    public List<PeerId> noteHealth(List<PeerId> answered, List<PeerId> silent, long misses) {
+        return risk.presence().checked(answered, silent, misses, node.clockSeconds());
+    }
+
+    @Override
+    public boolean hearHeld(ValueList locks, ValueList closings, ValueList totals) {
         boolean isAny = locks.size() + closings.size() + totals.size() == 0;
         for (ValueList list : List.of(locks, closings)) {
             for (Value statement : list.elements()) {
@@ -300,7 +203,8 @@ public final class MoneyNatives {
         return isAny;
     }
 
-    private boolean keepClaim(Struct proven) {
+    @Override
+    public boolean keepClaim(Struct proven) {
         Value receipt = proven.get(1);
         Value metered = proven.get(2);
         if (!isTaken((Struct) proven.get(0)) || receipt instanceof Struct && metered instanceof Struct) {
@@ -311,11 +215,13 @@ public final class MoneyNatives {
                 : !(metered instanceof Struct totals) || claims.keep(totals);
     }
 
-    private boolean showClaim(Hash lock) {
+    @Override
+    public boolean showClaim(Hash lock) {
         return claims.publishableReceipt(lock).map(this::isTaken).orElse(false);
     }
 
-    private Optional<Struct> knownLock(Hash lock) {
+    @Override
+    public Optional<Struct> knownLock(Hash lock) {
         Held on = ledger.held(lock);
         SignedLock open = signatures.pending().current();
         if (on == null) {
@@ -324,7 +230,8 @@ public final class MoneyNatives {
         return ledger.reader().parse(on.statement());
     }
 
-    private Optional<Struct> newestClaim(Hash lock) {
+    @Override
+    public Optional<Struct> newestClaim(Hash lock) {
         return knownLock(lock).map(signed -> {
             Value newest = optional(claims.publishableReceipt(lock));
             boolean isReceipt = newest instanceof Struct claim && claim.shape().equals(MoneyForms.RECEIPT.shape());
@@ -336,13 +243,15 @@ public final class MoneyNatives {
         });
     }
 
-    private Hash lastLock(PeerId account) {
+    @Override
+    public Hash lastLock(PeerId account) {
         return node.books().lastLock(account).map(MoneyLock::id).orElseGet(() -> ledger.reader()
                 .beginning(account));
     }
 
     /** The first so many locks of an account after one of its own that are known. */
-    private List<Struct> line(PeerId account, Hash after, long most) {
+    @Override
+    public List<Struct> line(PeerId account, Hash after, long most) {
         List<Held> line = newest(account, after, Integer.MAX_VALUE);
         return signed(line.subList(0, (int) Math.min(most, line.size())));
     }
@@ -400,14 +309,16 @@ public final class MoneyNatives {
     }
 
     /** What was served stays at risk until the lock can be relied on: a rival can still void it. */
-    private Optional<Struct> close(Hash lock, long owedMicros) {
+    @Override
+    public Optional<Struct> close(Hash lock, long owedMicros) {
         Optional<Struct> closing = node.routed(claims.close(lock));
         closing.ifPresent(signed -> risk.provider().served(lock, Math.max(owedMicros, number(signed.get(1)))));
         return closing;
     }
 
     /** Nothing until the last lock is whole, or nobody's signature is needed for the next one any more. */
-    private Optional<Struct> nextLock() {
+    @Override
+    public Optional<Struct> nextLock() {
         PeerId self = node.self();
         Optional<MoneyLock> last = node.books().lastLock(self);
         SignedLock open = signatures.pending().current();
@@ -442,35 +353,33 @@ public final class MoneyNatives {
                 .beginning(self));
     }
 
-    private Value aheadAsked(PeerId consumer, long rateMicros) {
-        return new Value.Int(1000 * Allowance.aheadSeconds(node.belief(), consumer, rateMicros, node.nowSeconds()));
+    @Override
+    public int forgivenPercent() {
+        return node.setup().choices().forgivenPercent();
     }
 
-    private List<PeerId> believed(PeerId other, int most) {
-        return node.belief().mostBelieved(node.nowSeconds()).stream()
-                .filter(name -> !name.equals(other) && !name.equals(node.self()))
-                .limit(most)
-                .toList();
+    @Override
+    public boolean mayPayAhead(PeerId provider, long rateMicros, long aheadSeconds) {
+        return risk.consumer().mayPayAhead(provider, rateMicros, aheadSeconds);
+    }
+
+    @Override
+    public boolean payAhead(Hash lock, long micros) {
+        return risk.consumer().payAhead(lock, micros);
+    }
+
+    @Override
+    public long settleAhead(Hash lock, long lostMicros) {
+        return risk.consumer().settle(lock, lostMicros);
     }
 
     /** Those first that are there: a receipt that is sent to a closed lid is kept by nobody. */
-    private List<PeerId> keepers(PeerId consumer) {
-        return believed(consumer, Integer.MAX_VALUE).stream()
-                .sorted(Comparator.comparing(name -> !risk.presence().mayAnswer(name, node.nowSeconds())))
+    @Override
+    public List<PeerId> keepers(PeerId consumer) {
+        return node.provider().trustedBesides(consumer).stream()
+                .sorted(Comparator.comparing(name -> !risk.presence().mayAnswer(name, node.clockSeconds())))
                 .limit(KEEPERS)
                 .toList();
-    }
-
-    private static Value beginning(Beginning beginning) {
-        return new Value.EnumMember(beginning.name());
-    }
-
-    private static Value truth(boolean is) {
-        return is ? Value.Bool.TRUE : Value.Bool.FALSE;
-    }
-
-    private static Value optional(Optional<? extends Value> value) {
-        return value.isPresent() ? value.get() : Value.Absent.INSTANCE;
     }
 
     private static List<PeerId> peers(Value value) {

@@ -3,11 +3,16 @@ package io.omerta.protocol.money.node;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.SeededSampling;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.Belief;
+import io.omerta.protocol.money.InvariantViolation;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyEffects;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyObserver;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.PeerLedger;
+import io.omerta.protocol.money.ProviderView;
 import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.StatementRefusal;
 import io.omerta.protocol.money.Wallet;
@@ -43,23 +48,20 @@ import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The money of one node, as a state machine without I/O: its behaviour follows from its inputs in their order, and its state after a
- * restart from its journal. The rules are in {@link Ledger}, {@link OwnSignatures}, {@link Risk}, {@link Gossip} and {@link CatchUp};
+ * The ledger of protocol v2 at one node. What it offers beyond {@link PeerLedger} is for v2's adapters only. The rules are in
+ * {@link Ledger}, {@link OwnSignatures}, {@link Risk}, {@link Gossip} and {@link CatchUp};
  * {@link Router} connects them. {@code protocol/docs/money.md} names the class of each rule.
- *
- * <p>Mutable; owned by one thread.
  */
-public final class MoneyNode {
-    /** How often the host calls {@link #tick}. */
+public final class MoneyNode implements PeerLedger {
+    /** The time between two ticks. */
     public static final long TICK_MILLIS = MoneyClock.TICK_MILLIS;
-
-    /** How long an announcement waits for more statements, so that one message carries them all. */
-    public static final long NEWS_MILLIS = 300;
 
     private static final HashDomain DRAWS = HashDomain.of("omerta.money.draws");
 
@@ -75,9 +77,10 @@ public final class MoneyNode {
     private final Router router;
     private @Nullable MoneyEffects effects;
     private long nowSeconds;
+    private long tickDueMillis = NO_TICK;
 
     public MoneyNode(NodeIdentity identity, MoneySetup setup, MoneyObserver observer) {
-        MoneyClock clock = this::nowSeconds;
+        MoneyClock clock = this::clockSeconds;
         Trust trust = new Trust(identity.peerId(), setup.terms(), setup.riskSettings(), journal, clock);
         StatementWriter writer = new StatementWriter(identity.signer(), identity.hasher());
         SeededSampling draws = new SeededSampling(identity.hasher().hash(DRAWS, ValueList.of(identity.secret())));
@@ -92,23 +95,37 @@ public final class MoneyNode {
         this.router = new Router(journal, ledger, signatures, risk, gossip, catchUp, observer, clock);
     }
 
+    /** Empty for the ledger of another protocol version. */
+    public static Optional<MoneyNode> of(PeerLedger ledger) {
+        return ledger instanceof MoneyNode node ? Optional.of(node) : Optional.empty();
+    }
+
     // ---- Inputs from the host
 
-    /** Sets where the effects of the next inputs go. */
+    @Override
     public void writeTo(MoneyEffects next) {
         effects = next;
         journal.writeTo(next);
     }
 
     /** Replays the journal and starts offline. With an empty journal, the node trusts its introducers. */
+    @Override
     public void start(List<byte[]> entries, long nowMillis) {
         replay(entries);
         router.restarted();
         advance(nowMillis);
+        tickDueMillis = nowMillis + TICK_MILLIS;
         ledger.carryOver();
         if (entries.isEmpty()) {
             setup.introducedMicros().forEach(risk.trust()::set);
         }
+    }
+
+    @Override
+    public void resume(List<byte[]> laterEntries, long nowMillis) {
+        replay(laterEntries);
+advance(nowMillis);
+tickDueMillis = nowMillis + TICK_MILLIS;
     }
 
     /** Applies journal entries without effects. An unreadable one is reported to the observer and skipped. */
@@ -122,18 +139,25 @@ public final class MoneyNode {
     }
 
     /** Confirms what is due. Time never goes back here, whatever the host's clock does. */
+    @Override
     public void advance(long nowMillis) {
         nowSeconds = Math.max(nowSeconds, Math.floorDiv(nowMillis, 1000));
         router.advance();
     }
 
-    /** Every {@link #TICK_MILLIS}. */
+    @Override
     public void tick(long nowMillis) {
         advance(nowMillis);
+        tickDueMillis = nowMillis + TICK_MILLIS;
         router.tick(nowMillis, effects != null);
     }
 
-    /** Once a day; see {@link OwnSignatures#forgetOld}. */
+    @Override
+    public long tickDueMillis() {
+        return tickDueMillis;
+    }
+
+    @Override
     public void forgetOld(Supplier<Set<Hash>> rememberedSessions) {
         signatures.forgetOld(rememberedSessions);
     }
@@ -148,6 +172,7 @@ public final class MoneyNode {
         return risk.evidence().nextAudit();
     }
 
+    @Override
     public void join(PeerId neighbour, long nowMillis) {
         advance(nowMillis);
         gossip.join(risk.presence().joined(neighbour, nowSeconds), nowMillis);
@@ -158,6 +183,7 @@ public final class MoneyNode {
         gossip.announceLazilyTo(peer);
     }
 
+    @Override
     public void leave(PeerId neighbour) {
         gossip.leave(neighbour);
         risk.presence().left(neighbour);
@@ -167,26 +193,30 @@ public final class MoneyNode {
         receive(from, new Parcel.Bytes(payload), nowMillis);
     }
 
+    @Override
     public void receive(PeerId from, Parcel payload, long nowMillis) {
         advance(nowMillis);
         router.receive(from, payload, nowMillis);
     }
 
-    /** Whether something waits to be announced or requested: then {@link #announce} is due {@link #NEWS_MILLIS} later. */
+    @Override
     public boolean hasNews() {
         return gossip.hasAnnouncements();
     }
 
+    @Override
     public void announce(long nowMillis) {
         advance(nowMillis);
         gossip.announce(nowMillis);
     }
 
-    /**
-     * Sets the identities on the network's member list. They are not journalled: the host sets them after each start.
-     *
-     * @param members must not change afterwards, so that simulated nodes can share one set
-     */
+    @Override
+    public void follow(Membership members) {
+        listMembers(new TreeSet<>(members.listed()));
+listExpelled(new TreeSet<>(members.expelled()));
+    }
+
+    @Override
     public void listMembers(Set<PeerId> members) {
         risk.known().list(members);
     }
@@ -201,7 +231,7 @@ public final class MoneyNode {
         risk.trades().exempt(locks);
     }
 
-    /** The owner replaces the trust limit of a peer. */
+    @Override
     public void trust(PeerId peer, long micros) {
         risk.trust().name(peer, micros);
         signatures.restore().juryChanged();
@@ -212,18 +242,64 @@ public final class MoneyNode {
         catchUp.disputes().release();
     }
 
-    /** The functions that the state machines of sessions call. */
+    @Override
     public MoneyNatives natives() {
         return new MoneyNatives(this);
     }
 
+    @Override
+    public ProviderView provider() {
+        return new NodeAsProvider(this);
+    }
+
     // ---- Queries
 
+    @Override
+    public MoneyTerms terms() {
+        return setup.terms();
+    }
+
+    @Override
+    public long nowSeconds() {
+        return books().nowSeconds();
+    }
+
+    @Override
+    public Settled counted() {
+        return books().own();
+    }
+
+    @Override
+    public Settled firm() {
+        return books().firm();
+    }
+
+    @Override
+    public Stream<PeerId> accounts() {
+        return books().accounts();
+    }
+
+    @Override
+    public Optional<MoneyLock> lock(Hash id) {
+        return books().lock(id);
+    }
+
+    @Override
+    public List<InvariantViolation> checkInvariants() {
+        return books().checkInvariants();
+    }
+
+    @Override
+    public List<PeerId> neededPeers() {
+        return jurors();
+    }
+
+    @Override
     public Wallet wallet() {
         return WalletReading.wallet(this);
     }
 
-    /** @param locks of this node's account, as its chain records them */
+    @Override
     public Wallet.Charges charges(List<Struct> locks) {
         return WalletReading.charges(this, locks);
     }
@@ -232,6 +308,7 @@ public final class MoneyNode {
         return ledger.books();
     }
 
+    @Override
     public Belief belief() {
         return risk.trust().limits();
     }
@@ -242,6 +319,7 @@ public final class MoneyNode {
     }
 
     /** Whether the node is online. */
+    @Override
     public boolean isAwake() {
         return risk.online().isOnline();
     }
@@ -268,6 +346,7 @@ public final class MoneyNode {
         return ledger.waiting().size();
     }
 
+    @Override
     public int heldLocks() {
         return ledger.held().size();
     }
@@ -280,11 +359,12 @@ public final class MoneyNode {
                 .orElseGet(this::candidates);
     }
 
-    /** The trusted peers, in the order in which they are fit to be meters. */
+    @Override
     public List<PeerId> meters() {
         return risk.presence().steadyFirst(risk.trust().mostTrusted(), this::weightMicros, nowSeconds);
     }
 
+    @Override
     public List<PeerId> anchors() {
         return risk.trust().anchors();
     }
@@ -293,7 +373,7 @@ public final class MoneyNode {
         return risk.trust().jurors();
     }
 
-    /** See {@link Trust#weightMicros}. */
+    @Override
     public long weightMicros(PeerId neighbour) {
         return risk.trust().weightMicros(neighbour);
     }
@@ -319,6 +399,7 @@ public final class MoneyNode {
     }
 
     /** Like {@link #checkpoint}, but statements stay in their store until they are read. Valid until the next input. */
+    @Override
     public List<byte[]> lazyCheckpoint() {
         books().fold();
         return snapshot();
@@ -403,7 +484,7 @@ public final class MoneyNode {
         return router;
     }
 
-    long nowSeconds() {
+    long clockSeconds() {
         return nowSeconds;
     }
 

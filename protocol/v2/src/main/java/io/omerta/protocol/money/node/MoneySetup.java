@@ -1,29 +1,28 @@
 package io.omerta.protocol.money.node;
 
 import io.omerta.protocol.money.CarriedBalances;
+import io.omerta.protocol.money.LedgerSetup;
 import io.omerta.protocol.money.MoneyChoices;
+import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.risk.RiskSettings;
-import io.omerta.protocol.money.risk.Trust;
 import io.omerta.protocol.money.statement.StatementStorage;
+import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collections;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.stream.Stream;
 
 /**
- * What the money of a peer begins with.
+ * What the ledger of protocol v2 begins with.
  *
  * @param terms that all members of the network agree on
  * @param introducedMicros whom this peer believes from the start, and for how much: who invited it, and whom that one named
  * @param companions how many jurors must answer
  * @param rateMicros price of an hour that it offers
  * @param isSmall whether the network may still be so small that a peer believes fewer than its companions: then these are enough,
- *     and so is one of its {@link Anchors}
+ *     and so is one of its anchors
  * @param fromMillis from when on no lock of version 1 begins at this peer
  * @param carried what sessions of version 1 have changed of the grants
  * @param provenSeconds for how long it must have listened to a neighbour before that one becomes its witness
@@ -42,12 +41,9 @@ public record MoneySetup(
         long provenSeconds,
         MoneyChoices choices,
         StatementStorage storage,
-        int neighbours) {
+        int neighbours) implements LedgerSetup {
     /** As many as it takes so that one liar among them does not decide what this peer hears. */
     public static final int COMPANIONS = 3;
-
-    /** What somebody is believed for who introduces a newcomer. */
-    public static final long INTRODUCED_MICROS = Trust.INTRODUCED_MICROS;
 
     /** With statements on the heap. */
     public MoneySetup(
@@ -219,34 +215,9 @@ public record MoneySetup(
                 neighbours);
     }
 
-    /**
-     * Whom a node trusts before it has traded. Founders trust each other. A later member trusts its inviters and then the founders with
-     * most money, three in all: a liar among them can take what it is trusted for, once.
-     */
-    public static SortedMap<PeerId, Long> introductions(
-            PeerId self, Map<PeerId, Long> grantsMicros, List<PeerId> inviters) {
-        return introductions(self, grantsMicros, inviters, Optional.empty());
-    }
-
-    /** @param named by the invite in place of the founders */
-    public static SortedMap<PeerId, Long> introductions(
-            PeerId self, Map<PeerId, Long> grantsMicros, List<PeerId> inviters, Optional<List<PeerId>> named) {
-        Stream<PeerId> founders = richestFirst(grantsMicros);
-        Stream<PeerId> anchors = grantsMicros.containsKey(self)
-                ? founders.filter(founder -> !founder.equals(self))
-                : Stream.concat(inviters.stream(), named.map(List::stream).orElse(founders))
-                        .distinct()
-                        .limit(COMPANIONS);
-        SortedMap<PeerId, Long> trusted = new TreeMap<>();
-        anchors.forEach(anchor -> trusted.put(anchor, INTRODUCED_MICROS));
-        return trusted;
-    }
-
-    public static Stream<PeerId> richestFirst(Map<PeerId, Long> grantsMicros) {
-        return new TreeMap<>(grantsMicros)
-                .entrySet().stream()
-                        .sorted(Map.Entry.<PeerId, Long>comparingByValue().reversed())
-                        .map(Map.Entry::getKey);
+    @Override
+    public MoneyNode open(NodeIdentity identity, MoneyObserver observer) {
+        return new MoneyNode(identity, this, observer);
     }
 
     RiskSettings riskSettings() {

@@ -23,7 +23,7 @@ public record MoneyWarnings(List<PeerId> absentAnchors, Optional<MoneyLock> refu
 
         return new MoneyWarnings(
                 node.risk().trust().anchors().stream()
-                        .filter(peer -> !node.risk().presence().isThere(peer, node.nowSeconds()))
+                        .filter(peer -> !node.risk().presence().isThere(peer, node.clockSeconds()))
                         .toList(),
                 node.router().refusedGrace());
     }

@@ -53,9 +53,9 @@ final class WalletReading {
                 locked,
                 incoming,
                 node.isAwake(),
-                node.belief().leftMicros(node.nowSeconds()),
+                node.belief().leftMicros(node.clockSeconds()),
                 deals,
-                Wallet.Trusted.all(node.belief(), node.risk().trust().anchors(), node.nowSeconds()));
+                Wallet.Trusted.all(node.belief(), node.risk().trust().anchors(), node.clockSeconds()));
     }
 
     private static Deal deal(MoneyNode node, Held held, boolean isIncome) {
@@ -63,7 +63,7 @@ final class WalletReading {
         Hash id = held.lock.id();
         Shown closing = held.claims().stream().filter(Shown::isLast).findFirst().orElse(null);
         if (closing == null) {
-            boolean isLapsed = node.nowSeconds() + MoneyTerms.HOUR > held.lock.deadlineSeconds();
+            boolean isLapsed = node.clockSeconds() + MoneyTerms.HOUR > held.lock.deadlineSeconds();
             return new Deal(
                     held.lock,
                     isIncome,
@@ -89,7 +89,7 @@ final class WalletReading {
         List<long[]> awake = node.books().awakeSpans();
         long wokeSeconds = awake.isEmpty() ? receivedSeconds : awake.get(awake.size() - 1)[0];
         long from = Math.max(receivedSeconds, wokeSeconds) + MoneyTerms.HOUR;
-        return from < node.nowSeconds() ? 0 : from;
+        return from < node.clockSeconds() ? 0 : from;
     }
 
         /**
@@ -110,7 +110,7 @@ final class WalletReading {
             long deposits = 0;
             for (MoneyLock lock : own.values()) {
                 fees += lock.feesMicros(node.setup().terms());
-                deposits += lock.holdsStamp(node.nowSeconds())
+                deposits += lock.holdsStamp(node.clockSeconds())
                         ? node.setup().terms().stampMicros()
                         : 0;
             }

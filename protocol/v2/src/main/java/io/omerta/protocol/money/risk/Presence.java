@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.risk;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
@@ -32,7 +33,7 @@ public final class Presence {
      * A peer with this much trust is a witness before any stranger, or two Sybil identities that are always there could block an
      * account again and again. It is one threshold, since witnesses vouch only while they stay the same.
      */
-    private static final long ACQUAINTED_MICROS = Trust.INTRODUCED_MICROS / 4;
+    private static final long ACQUAINTED_MICROS = Anchors.INTRODUCED_MICROS / 4;
 
     /** Only witnesses are checked, so who has missed a check and was replaced cannot make up for it: it is forgiven after so long. */
     private static final long GRUDGE_SECONDS = 86_400;

@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.risk;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyRule;
@@ -18,9 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Whom a node trusts: its trust limits, its anchors, and the jury that follows from both. */
 public final class Trust {
-    /** The trust in an introducer, and the most that one neighbour weighs. */
-    public static final long INTRODUCED_MICROS = 20_000_000;
-
     private final Set<PeerId> named = new LinkedHashSet<>();
 
     /** The anchors at {@link #revision} of the limits; null after the owner has named a peer. */
@@ -59,7 +57,7 @@ public final class Trust {
 
     /** A neighbour's weight among the others. It is capped, so that one large partner does not decide alone. */
     public long weightMicros(PeerId peer) {
-        return Math.min(limitMicros(peer), INTRODUCED_MICROS);
+        return Math.min(limitMicros(peer), Anchors.INTRODUCED_MICROS);
     }
 
     /** All trusted peers, the most trusted first. */

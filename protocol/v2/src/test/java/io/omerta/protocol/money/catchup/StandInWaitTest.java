@@ -2,6 +2,7 @@ package io.omerta.protocol.money.catchup;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.ledger.LedgerFixture;
 import io.omerta.protocol.money.risk.Risk;
@@ -24,7 +25,7 @@ class StandInWaitTest {
 
     @Test
     void aJurysSilenceBeforeALongAbsenceDoesNotShortenTheDayAfterIt() {
-        trust.set(at.peer(9), Trust.INTRODUCED_MICROS);
+        trust.set(at.peer(9), Anchors.INTRODUCED_MICROS);
         risk.known().list(Set.copyOf(at.peers(0, 5, 9)));
         at.ledger.onlineFrom(at.seconds(), 0);
         risk.online().begin();

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.node.HonestPayments.Payment;
 import io.omerta.protocol.money.node.MoneyMesh.Node;
@@ -201,7 +202,7 @@ class AncestorIncomeTest {
         runUntilDeadlinePlus(-60);
         holders.forEach(holder -> holder.side = holder.place);
         runUntilDeadlinePlus(120);
-        holders.forEach(holder -> holder.money.trust(mesh.peer(0), MoneySetup.INTRODUCED_MICROS));
+        holders.forEach(holder -> holder.money.trust(mesh.peer(0), Anchors.INTRODUCED_MICROS));
         holders.forEach(restart.action);
         holders.forEach(holder -> holder.side = 0);
         runWithoutExcess(6 * 60, restart);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.gossip.Mark;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.gossip.StatementMessage;
 import io.omerta.protocol.money.ledger.Outcome;
 import io.omerta.protocol.wire.Hash;
@@ -78,7 +79,7 @@ class DelayedNewsTest {
         MoneyNode node = mesh.nodes.get(0).money;
         node.belief().deal(mesh.peer(1), 1_000_000_000, node.nowSeconds());
         node.belief().deal(freeName(0), 1, node.nowSeconds());
-        assertEquals(MoneySetup.INTRODUCED_MICROS, node.weightMicros(mesh.peer(1)));
+        assertEquals(Anchors.INTRODUCED_MICROS, node.weightMicros(mesh.peer(1)));
         assertEquals(1, node.weightMicros(freeName(0)));
     }
 

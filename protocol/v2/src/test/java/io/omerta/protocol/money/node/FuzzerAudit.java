@@ -71,7 +71,7 @@ final class FuzzerAudit {
                                 + " instead of " + entry.paid + " at " + node.name);
                 assertTrue(own.capMicros(id) >= entry.paid, "money that is owed has returned to its payer");
                 assertTrue(
-                        node.money.nowSeconds() >= entry.lock.startSeconds() + HOUR,
+                        node.money.clockSeconds() >= entry.lock.startSeconds() + HOUR,
                         "a lock is confirmed within its hour");
             }
         }
@@ -150,7 +150,7 @@ final class FuzzerAudit {
         Map<String, Object> state = new LinkedHashMap<>();
         Books books = money.books();
         Belief trust = money.belief();
-        long now = money.nowSeconds();
+        long now = money.clockSeconds();
         List<PeerId> accounts = Stream.concat(
                         network.members.stream().map(FuzzedNetwork::peer),
                         network.truth.entries.stream().map(entry -> entry.lock.provider()))

@@ -3,6 +3,7 @@ package io.omerta.protocol.money.node;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.PeerId;
@@ -50,7 +51,7 @@ class LastingLossTest {
         serve(isPaid);
         restart.run();
         assertEquals(lost, atRiskAfterDays(31));
-        assertEquals(MoneySetup.INTRODUCED_MICROS, provider.money.weightMicros(consumer));
+        assertEquals(Anchors.INTRODUCED_MICROS, provider.money.weightMicros(consumer));
         restart.run();
         assertEquals(lost / 2, atRiskAfterDays(Belief.HALVING_DAYS));
 

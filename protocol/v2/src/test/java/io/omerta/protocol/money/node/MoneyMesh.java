@@ -5,6 +5,7 @@ import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyEffects;
@@ -116,13 +117,13 @@ final class MoneyMesh {
             TreeMap<PeerId, Long> introduced = new TreeMap<>();
             neighbours(place).stream()
                     .filter(other -> founders == 0 || other < founders)
-                    .forEach(other -> introduced.put(peer(other), MoneySetup.INTRODUCED_MICROS));
+                    .forEach(other -> introduced.put(peer(other), Anchors.INTRODUCED_MICROS));
             money = new MoneyNode(
                     identity,
                     isLive
                             ? MoneySetup.ofNode(
                                     terms,
-                                    MoneySetup.introductions(
+                                    Anchors.introductions(
                                             identity.peerId(), terms.grantsMicros(), List.of(peer(inviter))),
                                     2_000_000,
                                     choices)

@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.StatementRefusal;
@@ -241,10 +242,10 @@ class OwnerViewsTest {
         Map<PeerId, Long> grants = Map.of(at.peer(0), 1L, at.peer(1), 4L, at.peer(2), 3L, at.peer(3), 2L);
         assertEquals(
                 Set.copyOf(at.peers(7, 1, 2)),
-                MoneySetup.introductions(at.peer(8), grants, at.peers(7)).keySet());
+                Anchors.introductions(at.peer(8), grants, at.peers(7)).keySet());
         assertEquals(
                 Set.copyOf(at.peers(0, 2, 3)),
-                MoneySetup.introductions(at.peer(1), grants, at.peers(7)).keySet());
+                Anchors.introductions(at.peer(1), grants, at.peers(7)).keySet());
     }
 
     @Test

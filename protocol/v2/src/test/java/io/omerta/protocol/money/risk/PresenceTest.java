@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -52,7 +52,7 @@ class PresenceTest {
 
         assertEquals(
                 List.of(peer(2), peer(1), peer(3)),
-                presence.steadyFirst(three, peer -> peer.equals(peer(3)) ? 1 : MoneySetup.INTRODUCED_MICROS, now));
+                presence.steadyFirst(three, peer -> peer.equals(peer(3)) ? 1 : Anchors.INTRODUCED_MICROS, now));
     }
 
     @Test

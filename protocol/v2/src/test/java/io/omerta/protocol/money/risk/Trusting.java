@@ -1,5 +1,6 @@
 package io.omerta.protocol.money.risk;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.ledger.LedgerFixture;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -15,7 +16,7 @@ public final class Trusting {
         RiskSettings settings =
                 new RiskSettings(peers, 3, 1, true, 2 * LedgerFixture.CR, 0, LedgerFixture.FOUNDED_SECONDS);
         Trust trust = new Trust(at.ledger.self(), at.ledger.books().terms(), settings, at.disk.journal, at);
-        peers.forEach(peer -> trust.set(peer, Trust.INTRODUCED_MICROS));
+        peers.forEach(peer -> trust.set(peer, Anchors.INTRODUCED_MICROS));
         return trust;
     }
 }

@@ -18,11 +18,12 @@ import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.peer.AddressBook;
 import io.omerta.protocol.peer.Frame;
-import io.omerta.protocol.peer.MoneyFrames;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
+import io.omerta.protocol.peer.ProtocolV2;
+import io.omerta.protocol.peer.V2Frames;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionCommand;
@@ -175,7 +176,7 @@ final class FullNodeArena extends Arena {
 
     @Override
     MoneyNode money(int node) {
-        return Objects.requireNonNull(peers.get(node)).money().orElseThrow();
+        return ProtocolV2.money(Objects.requireNonNull(peers.get(node))).orElseThrow();
     }
 
     @Override
@@ -185,7 +186,7 @@ final class FullNodeArena extends Arena {
 
     @Override
     void tell(int node, Struct statement) {
-        send(nodes(), node, MoneyFrames.telling(1000 * clockSeconds(), List.of(statement)));
+        send(nodes(), node, V2Frames.telling(1000 * clockSeconds(), List.of(statement)));
     }
 
     @Override
@@ -237,8 +238,8 @@ final class FullNodeArena extends Arena {
             } else {
                 wire.send(
                         to,
-                        isDelayed && MoneyFrames.isMoney(payload)
-                                ? MoneyFrames.greeting(1000 * clockSeconds())
+                        isDelayed && V2Frames.isMoney(payload)
+                                ? V2Frames.greeting(1000 * clockSeconds())
                                 : payload);
             }
         }

@@ -1,8 +1,7 @@
 package io.omerta.sim.network.session.ledger;
 
-import io.omerta.protocol.money.books.Books;
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.LedgerSetup;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Optional;
 
@@ -30,14 +29,14 @@ public interface AuditedNodes {
     }
 
     /** What a node was configured with. */
-    MoneySetup setup(int node);
+    LedgerSetup setup(int node);
 
     /** Empty for a faulty node, and for one that has not joined. */
-    Optional<MoneyNode> money(int node);
+    Optional<PeerLedger> money(int node);
 
     /** The ledger of an honest node that has joined. */
-    default Books books(int node) {
-        return money(node).orElseThrow().books();
+    default PeerLedger ledger(int node) {
+        return money(node).orElseThrow();
     }
 
     /** Ends the run if a ledger is unsound. Larger networks are sampled at even steps. */
@@ -45,7 +44,7 @@ public interface AuditedNodes {
         int step = 1 + (count() - 1) / CHECKED_LEDGERS;
         for (int node = 0; node < count(); node += step) {
             if (money(node).isPresent()) {
-                books(node).requireInvariants(name(node));
+                ledger(node).requireInvariants(name(node));
             }
         }
     }

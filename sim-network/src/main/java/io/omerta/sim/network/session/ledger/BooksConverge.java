@@ -1,7 +1,7 @@
 package io.omerta.sim.network.session.ledger;
 
 import io.omerta.protocol.language.model.ActorModel;
-import io.omerta.protocol.money.books.Books;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.network.session.check.Interest;
@@ -146,13 +146,13 @@ final class BooksConverge implements SessionCheck {
     }
 
     private void compare(int node, BitSet accounts, long[] trueMicros, long nowNanos) {
-        Books books = nodes.books(node);
+        PeerLedger ledger = nodes.ledger(node);
         long lost = 0;
         long notFirm = 0;
         for (int account : accounts.stream().toArray()) {
-            long held = books.own().freeMicros(nodes.peer(account));
+            long held = ledger.counted().freeMicros(nodes.peer(account));
             lost += Math.max(0, trueMicros[account] - held);
-            notFirm += Math.max(0, held - books.firm().freeMicros(nodes.peer(account)));
+            notFirm += Math.max(0, held - ledger.firm().freeMicros(nodes.peer(account)));
             findings.expect(
                     held == trueMicros[account],
                     nowNanos,

@@ -1,8 +1,7 @@
 package io.omerta.sim.network.session.ledger;
 
 import io.omerta.protocol.language.model.ActorModel;
-import io.omerta.protocol.money.books.Books;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.LedgerSetup;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.session.check.Findings;
@@ -185,7 +184,7 @@ final class BoundedLosses implements SessionCheck {
                 && informed.contains(sale.provider)
                 && (isHonest
                         || informed.stream()
-                                .allMatch(node -> nodes.books(node).own().counts(sale.lock.id())));
+                                .allMatch(node -> nodes.ledger(node).counted().counts(sale.lock.id())));
         Judgement before = judged.get(sale);
         if (isViolation || missing == 0 || before == null || before.violation.isEmpty()) {
             judged.put(
@@ -207,15 +206,7 @@ final class BoundedLosses implements SessionCheck {
     }
 
     private String reason(int node, Hash lock) {
-        Books books = nodes.books(node);
-        return "for node " + node + " "
-                + (!books.isKnown(lock)
-                        ? "there is no such lock"
-                        : !books.isQuiet(lock)
-                                ? "the lock is contested, or was not known for an hour"
-                                : !books.own().counts(lock)
-                                        ? "the lock is not covered, or one before it is not confirmed"
-                                        : "only " + books.own().paidMicros(lock) + " were claimed in time");
+        return "for node " + node + " " + V2Checks.whyUnpaid(nodes.ledger(node), lock);
     }
 
     @Override
@@ -243,7 +234,7 @@ final class BoundedLosses implements SessionCheck {
             }
         });
         lost.forEach((provider, micros) -> {
-            MoneySetup setup = nodes.setup(provider);
+            LedgerSetup setup = nodes.setup(provider);
             long trusted = setup.introducedMicros().entrySet().stream()
                     .filter(limit -> !nodes.isHonest(limit.getKey()))
                     .mapToLong(Map.Entry::getValue)

@@ -1,7 +1,5 @@
 package io.omerta.sim.network.session.ledger;
 
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.OfflineReason;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NetworkObserver;
@@ -25,7 +23,7 @@ import java.util.stream.IntStream;
  * Which honest nodes can know all statements, going by the messages that the network delivers.
  *
  * <p>The <em>core</em> is the largest connected group of running honest nodes, without those that have a wrong clock, or whose
- * neighbours do not keep them {@linkplain MoneyNode#isOnlineWith online}.
+ * neighbours do not keep them {@linkplain V2Checks#isOnlineWith online}.
  */
 final class Connectivity implements NetworkObserver {
     static final long PERIOD_NANOS = TimeUnit.MINUTES.toNanos(1);
@@ -139,14 +137,12 @@ final class Connectivity implements NetworkObserver {
                 heard.add(nodes.peer(of.peers[i]));
             }
         }
-        return nodes.money(node).orElseThrow().isOnlineWith(heard);
+        return V2Checks.isOnlineWith(nodes.ledger(node), heard);
     }
 
     /** The wrong clock of an honest anchor takes others offline too. An attacker's must not, so it is no excuse. */
     private boolean isMisledByClock(int node) {
-        MoneyNode money = nodes.money(node).orElseThrow();
-        return !money.isAwake()
-                && money.whyOffline().equals(Optional.of(OfflineReason.CLOCK))
+        return V2Checks.isOfflineByClock(nodes.ledger(node))
                 && Arrays.stream(contacts[node].peers).anyMatch(peer -> nodes.isHonest(peer) && !hasCorrectClock(peer));
     }
 

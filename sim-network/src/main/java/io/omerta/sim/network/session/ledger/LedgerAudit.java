@@ -111,7 +111,7 @@ public final class LedgerAudit {
     private double differing(int ledgersMax) {
         List<Settled> ledgers = connectivity.online().stream()
                 .limit(ledgersMax)
-                .mapToObj(node -> nodes.books(node).own())
+                .mapToObj(node -> nodes.ledger(node).counted())
                 .toList();
         if (ledgers.size() < 2) {
             return Double.NaN;

@@ -204,7 +204,7 @@ final class Sales {
         if (trueMicros == null) {
             trueMicros = truth.freeMicros(online, nowNanos);
         }
-        return nodes.books(node).own().freeMicros(nodes.peer(sale.provider)) == trueMicros[sale.provider];
+        return nodes.ledger(node).counted().freeMicros(nodes.peer(sale.provider)) == trueMicros[sale.provider];
     }
 
     private boolean isYoungAndUnconfirmed(Sale sale, int node, long nowNanos) {
@@ -216,7 +216,7 @@ final class Sales {
         if (sale.byBalance.get(node) || (sale.isExpired && sale.confirming.get(node))) {
             return sale.earnedMicros;
         }
-        Settled own = nodes.books(node).own();
+        Settled own = nodes.ledger(node).counted();
         return own.counts(sale.lock.id()) ? own.paidMicros(sale.lock.id()) : 0;
     }
 

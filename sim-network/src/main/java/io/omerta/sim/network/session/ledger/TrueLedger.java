@@ -120,7 +120,7 @@ public final class TrueLedger {
 
     /** By how much the balances, open locks and deposits of a ledger exceed the money supply. Only the first are the ledger's own sums. */
     long excessMicros(int node, long nowNanos) {
-        Settled own = nodes.books(node).own();
+        Settled own = nodes.ledger(node).counted();
         long soon = nodes.clockSeconds(nowNanos + Connectivity.PERIOD_NANOS);
         long excess = active.stream()
                 .mapToObj(nodes::peer)

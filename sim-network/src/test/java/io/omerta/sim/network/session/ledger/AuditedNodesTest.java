@@ -5,8 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
+import io.omerta.protocol.money.LedgerSetup;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.session.NodeIdentity;
@@ -43,12 +45,12 @@ class AuditedNodesTest {
         }
 
         @Override
-        public MoneySetup setup(int node) {
+        public LedgerSetup setup(int node) {
             return setup;
         }
 
         @Override
-        public Optional<MoneyNode> money(int node) {
+        public Optional<PeerLedger> money(int node) {
             return node == place ? Optional.of(money) : Optional.empty();
         }
 
@@ -68,7 +70,7 @@ class AuditedNodesTest {
         AuditedNodes nodes = new OneLedger(
                 count, place, identity.peerId(), setup, new MoneyNode(identity, setup, MoneyObserver.none()));
         nodes.requireInvariants();
-        nodes.books(place).correct(identity.peerId(), Long.MAX_VALUE);
+        MoneyNode.of(nodes.ledger(place)).orElseThrow().books().correct(identity.peerId(), Long.MAX_VALUE);
         String message = assertThrows(IllegalStateException.class, nodes::requireInvariants)
                 .getMessage();
         assertTrue(message.startsWith("node_" + place + ": ledger invariant money_adds_up is broken"), message);

@@ -4,7 +4,7 @@ import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.Parcel;
-import io.omerta.protocol.peer.MoneyFrames;
+import io.omerta.protocol.peer.V2Frames;
 import java.util.concurrent.TimeUnit;
 
 /** Takes part in sessions, and tells its neighbours that it is there, but nothing of what it knows of others. */
@@ -25,13 +25,13 @@ final class Hushed implements Machine {
                 new FilteredEffects(
                         effects,
                         (to, payload) -> parts.mail(payload) != null
-                                || MoneyFrames.isMoney(payload) && passes(nowNanos, to, payload, effects)));
+                                || V2Frames.isMoney(payload) && passes(nowNanos, to, payload, effects)));
     }
 
     /** Lets a message pass that is not about money, and sends an empty one in place of one that is. */
     static boolean passes(long nowNanos, int to, Parcel payload, Effects effects) {
-        if (MoneyFrames.isMoney(payload)) {
-            effects.send(to, MoneyFrames.greeting(TimeUnit.NANOSECONDS.toMillis(nowNanos)));
+        if (V2Frames.isMoney(payload)) {
+            effects.send(to, V2Frames.greeting(TimeUnit.NANOSECONDS.toMillis(nowNanos)));
             return false;
         }
         return true;

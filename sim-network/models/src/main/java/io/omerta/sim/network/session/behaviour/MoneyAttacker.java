@@ -3,8 +3,8 @@ package io.omerta.sim.network.session.behaviour;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
-import io.omerta.protocol.peer.MoneyFrames;
 import io.omerta.protocol.peer.PeerCommand;
+import io.omerta.protocol.peer.V2Frames;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
@@ -108,7 +108,7 @@ final class MoneyAttacker implements Machine {
                 peer.on(nowNanos, new Input.TimerFired(TwinEffects.nameOf(fired.timer())), ofPeer);
             }
         } else {
-            if (input instanceof Input.MessageReceived message && MoneyFrames.isMoney(message.parcel())) {
+            if (input instanceof Input.MessageReceived message && V2Frames.isMoney(message.parcel())) {
                 neighbours.add(message.from());
             } else if (input instanceof Input.Command command
                     && PeerCommand.of(command) instanceof PeerCommand.NeighbourJoined neighbour) {
@@ -139,7 +139,7 @@ final class MoneyAttacker implements Machine {
 
     private void tell(Telling telling, long nowNanos, Effects effects) {
         parts.deviated();
-        byte[] message = MoneyFrames.telling(TimeUnit.NANOSECONDS.toMillis(nowNanos), telling.statements());
+        byte[] message = V2Frames.telling(TimeUnit.NANOSECONDS.toMillis(nowNanos), telling.statements());
         (neighbours.isEmpty() ? joined : neighbours)
                 .stream()
                         .filter(neighbour -> telling.neighbours().test(neighbour))

@@ -1,25 +1,45 @@
 package io.omerta.node.rent.payment;
 
 import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.wallet.RestoreText;
 import io.omerta.node.wallet.WalletText;
+import io.omerta.protocol.money.PeerLedger;
+import io.omerta.protocol.money.node.DisputedIncome;
 import io.omerta.protocol.money.node.MissingWitnesses;
 import io.omerta.protocol.money.node.MoneyNode;
 import io.omerta.protocol.money.node.MoneyWarnings;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 
-/** Names the witnesses and anchors whose absence keeps this node from renting. Each text is empty if there are none. */
-final class AbsentPeers {
-    private AbsentPeers() {}
+/** What the ledger of protocol v2 can tell a consumer that cannot rent. Each text is empty if there is nothing to say. */
+final class V2Advice {
+    private V2Advice() {}
 
-    static String witnesses(MoneyNode node) {
+    /** Why the node signs no lock: it was restored, or its witnesses are absent. */
+    static String obstacle(PeerLedger ledger) {
+        return MoneyNode.of(ledger)
+                .map(node -> RestoreText.obstacle(node, other -> ShortPeerId.of(other).hex()).orElseGet(() -> witnesses(node)))
+                .orElse("");
+    }
+
+    /** Why less money is free than the owner may expect. */
+    static String missingFunds(PeerLedger ledger) {
+        return MoneyNode.of(ledger)
+                .map(node -> {
+                    long held = DisputedIncome.of(node).heldMicros();
+                    return held > 0 ? WalletText.held(held) : anchors(node);
+                })
+                .orElse("");
+    }
+
+    private static String witnesses(MoneyNode node) {
         return MissingWitnesses.of(node)
                 .map(missing -> "nothing was locked: "
                         + WalletText.missingWitnesses(names(missing.absent()), missing.untilSeconds()))
                 .orElse("");
     }
 
-    static String anchors(MoneyNode node) {
+    private static String anchors(MoneyNode node) {
         List<PeerId> absent = MoneyWarnings.of(node).absentAnchors();
         return node.isAwake() || absent.isEmpty()
                 ? ""

@@ -12,7 +12,7 @@ import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Test;
 
-class LedgerSnapshotTest {
+class V2SnapshotTest {
     private static List<byte[]> without(Class<? extends JournalEntry> kind, List<byte[]> checkpoint) {
         return PeerJournal.split(checkpoint).money().stream()
                 .filter(entry -> !kind.isInstance(EntryCodec.decode(entry).orElseThrow()))
@@ -30,7 +30,7 @@ class LedgerSnapshotTest {
         mesh.runSeconds(120);
         PeerNode provider = mesh.nodes.get(JournalThinningTest.PROVIDER);
         List<byte[]> checkpoint = new ArrayList<>();
-        LedgerSnapshot snapshot = LedgerSnapshot.take(provider.peer.money().orElseThrow(), checkpoint::addAll);
+        V2Snapshot snapshot = V2Snapshot.take(provider.peer, checkpoint::addAll);
         mesh.runSeconds(120);
 
         assertEquals(Optional.empty(), snapshot.differenceFrom(provider.setup(), checkpoint));

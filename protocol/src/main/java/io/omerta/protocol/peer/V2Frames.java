@@ -6,8 +6,8 @@ import io.omerta.protocol.wire.Struct;
 import java.util.List;
 
 /** Statements of money as they travel, for somebody who speaks to peers and is none: an attacker, or a test. */
-public final class MoneyFrames {
-    private MoneyFrames() {}
+public final class V2Frames {
+    private V2Frames() {}
 
     /** A message that tells statements to a neighbour. */
     public static byte[] telling(long nowMillis, List<Struct> statements) {

@@ -1,8 +1,8 @@
-package io.omerta.protocol.money.books;
+package io.omerta.protocol.money;
 
 import java.util.Locale;
 
-/** What holds in every ledger, whatever its peers send. Each holds for the confirmed amounts and for the firm ones. */
+/** What a ledger checks of itself, whatever its peers send. Each ledger names those that hold by its rules. */
 public enum Invariant {
     /** What a provider has earned is never taken back. */
     PAID_ONLY_RISES,

@@ -1,7 +1,7 @@
 package io.omerta.sim.network.club;
 
+import io.omerta.protocol.money.Anchors;
 import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
 import io.omerta.protocol.money.node.OfflineReason;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.sim.stats.Observation;
@@ -14,7 +14,7 @@ import java.util.TreeMap;
  * Owners who follow the advice of {@code status} when their node has met only unknown peers for two days: they trust a connected member.
  * The node cannot do that by itself, because an eclipse by Sybil identities looks the same.
  */
-final class ClubOwners {
+final class V2Owners {
     private static final int PATIENCE_MINUTES = 2 * Habit.DAY;
     private static final int LOOK_MINUTES = 30;
 
@@ -27,7 +27,7 @@ final class ClubOwners {
 
     private int interventions;
 
-    ClubOwners(Club club, ClubSteward steward, ClubTrade.Commands commands) {
+    V2Owners(Club club, ClubSteward steward, ClubTrade.Commands commands) {
         this.club = club;
         this.steward = steward;
         this.commands = commands;
@@ -41,7 +41,7 @@ final class ClubOwners {
                     .filter(node -> club.network.isAwake(node)
                             && club.member(node).obstacle.isEmpty()
                             && !steward.isUnwanted(node))
-                    .forEach(node -> club.money(node).ifPresent(money -> look(node, money, minute)));
+                    .forEach(node -> club.money(node).flatMap(MoneyNode::of).ifPresent(money -> look(node, money, minute)));
         }
     }
 
@@ -60,7 +60,7 @@ final class ClubOwners {
 
     private void trust(int node, int other) {
         interventions++;
-        commands.give(node, new PeerCommand.Trust(club.peer(other), MoneySetup.INTRODUCED_MICROS).toInput(), 0);
+        commands.give(node, new PeerCommand.Trust(club.peer(other), Anchors.INTRODUCED_MICROS).toInput(), 0);
     }
 
     List<Observation> observations() {

@@ -5,6 +5,7 @@ import io.omerta.protocol.money.journal.CatchUpEntry.LateClaim;
 import io.omerta.protocol.money.node.LedgerDoubts;
 import io.omerta.protocol.money.node.LedgerProgress;
 import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -25,7 +26,7 @@ import java.util.stream.Stream;
  * @param blocked the names of {@link LedgerDoubts#blocked}
  * @param lateClaim the warning of a {@link LateClaim}
  */
-record LedgerStatus(
+record V2Status(
         LedgerProgress progress,
         long onlineSeconds,
         List<String> jurors,
@@ -43,14 +44,14 @@ record LedgerStatus(
 
     private static final int NAMED_MAX = 3;
 
-    static Optional<LedgerStatus> of(RunningNode node) {
-        return node.look(peer -> peer.money().map(money -> of(money, node.names()::text)));
+    static Optional<V2Status> of(RunningNode node) {
+        return node.look(peer -> ProtocolV2.money(peer).map(money -> of(money, node.names()::text)));
     }
 
-    static LedgerStatus of(MoneyNode money, Function<PeerId, String> names) {
+    static V2Status of(MoneyNode money, Function<PeerId, String> names) {
         List<long[]> spans = money.books().awakeSpans();
         LedgerDoubts doubts = LedgerDoubts.of(money);
-        return new LedgerStatus(
+        return new V2Status(
                 LedgerProgress.of(money),
                 money.isAwake() ? money.books().nowSeconds() - spans.get(spans.size() - 1)[0] : -1,
                 money.jurors().stream().limit(NAMED_MAX).map(names).toList(),

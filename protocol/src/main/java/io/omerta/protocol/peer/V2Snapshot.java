@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /** A running peer's accounts and own signatures at one moment, against which its checkpoint is verified before it replaces anything. */
-public final class LedgerSnapshot {
+public final class V2Snapshot {
     private record Account(long confirmedMicros, long firmMicros, long pendingMicros, Optional<Hash> lastLock) {
         static final Account EMPTY = new Account(0, 0, 0, Optional.empty());
 
@@ -39,7 +39,7 @@ public final class LedgerSnapshot {
     private final SignatureSnapshot signatures;
     private final long settledSeconds;
 
-    private LedgerSnapshot(Books books, SignatureSnapshot signatures) {
+    private V2Snapshot(Books books, SignatureSnapshot signatures) {
         Map<PeerId, Long> pending = books.pendingMicros();
         Stream.concat(books.accounts(), books.terms().grantsMicros().keySet().stream())
                 .toList()
@@ -53,14 +53,15 @@ public final class LedgerSnapshot {
      *
      * @param writer gets journal entries that replace all of the ledger's so far; they can be read only during the call
      */
-    public static LedgerSnapshot take(MoneyNode money, Consumer<List<byte[]>> writer) {
+    public static V2Snapshot take(Peer peer, Consumer<List<byte[]>> writer) {
+        MoneyNode money = ProtocolV2.money(peer).orElseThrow();
         writer.accept(LazyEntries.map(money.snapshot(), PeerJournal.Part.MONEY::entry));
-        return new LedgerSnapshot(money.books(), money.signatureSnapshot());
+        return new V2Snapshot(money.books(), money.signatureSnapshot());
     }
 
     /** Replays the written entries into a second ledger, on any thread, and describes the first difference. */
     public Optional<String> differenceFrom(Peer.Setup setup, List<byte[]> written) {
-        MoneyNode replayed = new MoneyNode(setup.identity(), setup.money().orElseThrow(), MoneyObserver.none());
+        MoneyNode replayed = MoneyNode.of(setup.money().orElseThrow().open(setup.identity(), MoneyObserver.none())).orElseThrow();
         replayed.replay(PeerJournal.split(written).money());
         Books books = replayed.books();
         books.advance(settledSeconds);

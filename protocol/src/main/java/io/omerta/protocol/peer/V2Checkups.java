@@ -22,7 +22,7 @@ import java.util.List;
  * them, and gathers what others hold of one peer that it believes, before it relies on him. After a nap it asks those that it
  * believes about what it has missed.
  */
-final class Checkups {
+final class V2Checkups {
     private static final long HOUR_MILLIS = 3_600_000;
 
     private static final HashDomain SALT = HashDomain.of("omerta.peer.checkup");
@@ -35,7 +35,7 @@ final class Checkups {
     private long lastHour;
 
     /** @param isQuiet whether an audit that finds nothing leaves the chain as it is */
-    Checkups(NodeIdentity identity, List<TransactionSpec> transactions, boolean isQuiet) {
+    V2Checkups(NodeIdentity identity, List<TransactionSpec> transactions, boolean isQuiet) {
         this.isQuiet = isQuiet;
         this.identity = identity;
         this.checksHealth = transactions.stream().anyMatch(ShippedTransactions.WITNESS_HEALTH::is);

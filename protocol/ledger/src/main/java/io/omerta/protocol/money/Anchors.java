@@ -1,0 +1,50 @@
+package io.omerta.protocol.money;
+
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+
+/** Whom a node trusts before it has traded. */
+public final class Anchors {
+    /** How many anchors a member has that is no founder. */
+    public static final int COUNT = 3;
+
+    /** The trust in an introducer, and the most that one neighbour weighs. */
+    public static final long INTRODUCED_MICROS = 20_000_000;
+
+    private Anchors() {}
+
+    /**
+     * The first trust limits. Founders trust each other. A later member trusts its inviters and then the founders with
+     * most money, three in all: a liar among them can take what it is trusted for, once.
+     */
+    public static SortedMap<PeerId, Long> introductions(
+            PeerId self, Map<PeerId, Long> grantsMicros, List<PeerId> inviters) {
+        return introductions(self, grantsMicros, inviters, Optional.empty());
+    }
+
+    /** @param named by the invite in place of the founders */
+    public static SortedMap<PeerId, Long> introductions(
+            PeerId self, Map<PeerId, Long> grantsMicros, List<PeerId> inviters, Optional<List<PeerId>> named) {
+        Stream<PeerId> founders = richestFirst(grantsMicros);
+        Stream<PeerId> anchors = grantsMicros.containsKey(self)
+                ? founders.filter(founder -> !founder.equals(self))
+                : Stream.concat(inviters.stream(), named.map(List::stream).orElse(founders))
+                        .distinct()
+                        .limit(COUNT);
+        SortedMap<PeerId, Long> trusted = new TreeMap<>();
+        anchors.forEach(anchor -> trusted.put(anchor, INTRODUCED_MICROS));
+        return trusted;
+    }
+
+    public static Stream<PeerId> richestFirst(Map<PeerId, Long> grantsMicros) {
+        return new TreeMap<>(grantsMicros)
+                .entrySet().stream()
+                        .sorted(Map.Entry.<PeerId, Long>comparingByValue().reversed())
+                        .map(Map.Entry::getKey);
+    }
+}
