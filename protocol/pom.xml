@@ -48,12 +48,17 @@
 
   <profiles>
     <profile>
-      <!-- Mutants of protocol/v2, see docs/mutants.md. They run here because the transactions' tests are its callers. -->
+      <!-- Mutants of protocol/ledger and protocol/v2, see docs/mutants.md. They run here because the transactions' tests are its callers. -->
       <id>mutants</id>
       <properties>
         <mutants.classes>io.omerta.protocol.money.*,io.omerta.protocol.members.*,io.omerta.protocol.steward.*,io.omerta.protocol.supply.*</mutants.classes>
         <mutants.tests>~io\.omerta\.protocol\.(?!.*(benchmark|Exploration|Drawn)).*(money|members|steward|supply|Money|LocksWithGrace|PausedSessions|SilentWitnesses|LostDisk).*Test</mutants.tests>
       </properties>
+      <!-- PIT takes classes and tests only from direct dependencies. -->
+      <dependencies>
+        <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId></dependency>
+        <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>

@@ -17,7 +17,8 @@ import java.util.stream.Stream;
 /** The table of parts in money.md. It has no cycle, and no part may use the package of the node that connects them. */
 final class LedgerParts {
     private static final String MONEY = "io.omerta.protocol.money";
-    private static final List<String> PACKAGES = List.of("books", "journal", "ledger", "risk", "gossip", "catchup", "node");
+    private static final List<String> PACKAGES =
+            List.of("books", "journal", "ledger", "risk", "gossip", "catchup", "node");
 
     /** The commands of {@link Books} that return a value. All its void methods are commands too. */
     private static final String LEDGER_COMMANDS = "hear|hearBeforeClaims|adopt";
@@ -31,7 +32,7 @@ final class LedgerParts {
     static List<ArchRule> rules() {
         return List.of(
                 uses("books"),
-uses("journal", "books"),
+                uses("journal", "books"),
                 uses("ledger", "books", "journal"),
                 uses("risk", "books", "journal", "ledger"),
                 uses("gossip", "books", "ledger", "risk"),

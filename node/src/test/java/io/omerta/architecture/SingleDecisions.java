@@ -33,7 +33,14 @@ final class SingleDecisions {
                         "lose",
                         "allow",
                         "exclude"),
-                only(ProviderPolicy.class, LockChecks.class, "beginning", "beginningOfNew", "refusal", "refusalOfNew", "riskMicros"),
+                only(
+                        ProviderPolicy.class,
+                        LockChecks.class,
+                        "beginning",
+                        "beginningOfNew",
+                        "refusal",
+                        "refusalOfNew",
+                        "riskMicros"),
                 only(ProviderPolicy.class, Books.class, "relies", "earnsBelief"),
                 only(Testimony.class, Books.class, "cannotJudge"),
                 only(Testimony.class, Inquiry.class, "hear", "abstain"));
@@ -56,11 +63,13 @@ final class SingleDecisions {
         return ArchRuleDefinition.noClasses()
                 .that()
                 .doNotBelongToAnyOf(callers.toArray(Class<?>[]::new))
-.and().doNotBelongToAnyOf(owner)
+                .and()
+                .doNotBelongToAnyOf(owner)
                 .should()
                 .accessTargetWhere(DescribedPredicate.<JavaAccess<?>>describe(
                         names.toString(),
                         access -> access.getTargetOwner().isEquivalentTo(owner) && names.contains(access.getName())))
-                .as("only " + callers.stream().map(Class::getSimpleName).toList() + " may call " + names + " of " + owner.getSimpleName());
+                .as("only " + callers.stream().map(Class::getSimpleName).toList() + " may call " + names + " of "
+                        + owner.getSimpleName());
     }
 }

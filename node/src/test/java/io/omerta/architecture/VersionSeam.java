@@ -9,7 +9,6 @@ import com.tngtech.archunit.base.DescribedPredicate;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.lang.ArchRule;
 import io.omerta.protocol.money.node.MoneySetup;
-import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.peer.Recovery;
 import java.util.List;
 
@@ -24,8 +23,13 @@ final class VersionSeam {
             ModuleArrows.named("Peer", "PeerParts", "SessionWorkload", "SessionNodes");
 
     private static final DescribedPredicate<JavaClass> V2_LEDGER = resideInAnyPackage(
-            "..protocol.money.books", "..protocol.money.journal", "..protocol.money.ledger", "..protocol.money.risk",
-            "..protocol.money.gossip", "..protocol.money.catchup", "..protocol.money.node");
+            "..protocol.money.books",
+            "..protocol.money.journal",
+            "..protocol.money.ledger",
+            "..protocol.money.risk",
+            "..protocol.money.gossip",
+            "..protocol.money.catchup",
+            "..protocol.money.node");
     private static final DescribedPredicate<JavaClass> V2_RESERVE = resideInAnyPackage("..protocol.steward");
 
     /** {@code ProtocolV2}, and the classes whose names begin with V2. */
@@ -33,21 +37,22 @@ final class VersionSeam {
             "are adapters of v2", type -> type.getName().matches(".*\\.(ProtocolV2|V2[A-Z]\\w*)(\\$.*)?"));
 
     /** Keeps a restored node from signing a second lock in one place, which only v2 punishes. */
-    private static final DescribedPredicate<JavaClass> RESTORE_GUARD = belongToAnyOf(Recovery.class)
-            .or(ModuleArrows.named("LockFetches", "NodeRestore", "RestoreText"));
+    private static final DescribedPredicate<JavaClass> RESTORE_GUARD =
+            belongToAnyOf(Recovery.class).or(ModuleArrows.named("LockFetches", "NodeRestore", "RestoreText"));
 
     /** A steward's payouts from its reserve, and their audit. */
     private static final DescribedPredicate<JavaClass> PAYOUTS = resideInAnyPackage("..node.supply");
 
-    private static final DescribedPredicate<JavaClass> RESERVE_COMMANDS =
-            ModuleArrows.named("NodeInitCommand", "NodeSupply", "NodeGrants", "ReserveStatus", "MarketStatus", "AuditReport");
+    private static final DescribedPredicate<JavaClass> RESERVE_COMMANDS = ModuleArrows.named(
+            "NodeInitCommand", "NodeSupply", "NodeGrants", "ReserveStatus", "MarketStatus", "AuditReport");
 
     /** Workloads that are built on v2's own classes: payments, attack plans and the economy of nodes. */
     private static final DescribedPredicate<JavaClass> V2_MODELS =
             resideInAnyPackage("..sim.network.payment", "..sim.network.plan.run", "..sim.economics.nodes");
 
     /** Choose a node's ledger by its setup. */
-    private static final DescribedPredicate<JavaClass> LEDGER_CHOICE = ModuleArrows.named("LivePeer", "Acquaintances", "Club");
+    private static final DescribedPredicate<JavaClass> LEDGER_CHOICE =
+            ModuleArrows.named("LivePeer", "Acquaintances", "Club");
 
     /** Names one class of every module, only to find its jar. */
     private static final DescribedPredicate<JavaClass> MODULE_LIST = ModuleArrows.named("ProgramModules");
@@ -55,7 +60,13 @@ final class VersionSeam {
     private VersionSeam() {}
 
     static List<ArchRule> rules() {
-        DescribedPredicate<JavaClass> ofV2 = V2_LEDGER.or(V2_RESERVE).or(V2_ADAPTERS).or(RESTORE_GUARD).or(PAYOUTS).or(V2_MODELS).or(MODULE_LIST);
+        DescribedPredicate<JavaClass> ofV2 = V2_LEDGER
+                .or(V2_RESERVE)
+                .or(V2_ADAPTERS)
+                .or(RESTORE_GUARD)
+                .or(PAYOUTS)
+                .or(V2_MODELS)
+                .or(MODULE_LIST);
         return List.of(
                 noClasses()
                         .that(not(ofV2.or(LEDGER_CHOICE)))

@@ -176,7 +176,8 @@ class MachineRenewalIT {
             await(() -> devnet.members()
                     .get(CONSUMER)
                     .peer()
-                    .look(peer -> ProtocolV2.money(peer).flatMap(MissingWitnesses::of).isPresent())
+                    .look(peer ->
+                            ProtocolV2.money(peer).flatMap(MissingWitnesses::of).isPresent())
                     .get());
             assertTrue(omerta(3, "machine request").contains("five witnesses; not connected: "));
         }

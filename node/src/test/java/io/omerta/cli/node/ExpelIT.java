@@ -177,9 +177,9 @@ class ExpelIT {
 
         network.start("lap");
         awaitKeyOf("bob", "lap");
-        assertEquals(
-                List.of(),
-                network.running("lap").look(peer -> ProtocolV2.money(peer).orElseThrow().jurors()));
+        assertEquals(List.of(), network.running("lap").look(peer -> ProtocolV2.money(peer)
+                .orElseThrow()
+                .jurors()));
         network.stop("lap");
         Files.move(network.folder("lap").root(), temporary.resolve("lost"));
         network.run("lap", "restore", backup).succeeded();
@@ -219,7 +219,8 @@ class ExpelIT {
                 () -> network.running("ann").peer().listening().isEmpty());
         network.run("ann", "restore", "--confirm").succeeded();
         network.await("it stops asking", () -> !network.running("ann")
-                .look(peer -> RestoredAccount.of(ProtocolV2.money(peer).orElseThrow()).isAsking()));
+                .look(peer ->
+                        RestoredAccount.of(ProtocolV2.money(peer).orElseThrow()).isAsking()));
         network.run("ann", "expel", network.key("bob")).succeeded();
         awaitKeyOf("ann", "lap");
         network.stop("ann");

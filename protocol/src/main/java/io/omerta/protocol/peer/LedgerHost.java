@@ -102,7 +102,8 @@ final class LedgerHost implements ProtocolVersion {
         if (replayedEntries == 0) {
             ledger.start(journal.money(), turn.nowMillis());
         } else {
-            ledger.resume(journal.money().subList(replayedEntries, journal.money().size()), turn.nowMillis());
+            ledger.resume(
+                    journal.money().subList(replayedEntries, journal.money().size()), turn.nowMillis());
         }
         members.start(journal.members(), new MemberTurn(turn, ledger));
         isStarted = true;

@@ -97,8 +97,7 @@ record PeerJournal(
             missing.add(versionEntry());
         }
         if (parts.money.isEmpty()) {
-            believedMicros.forEach(
-                    (peer, micros) -> missing.add(ProtocolV2.trustEntry(peer, micros, nowMillis)));
+            believedMicros.forEach((peer, micros) -> missing.add(ProtocolV2.trustEntry(peer, micros, nowMillis)));
         }
         return missing;
     }

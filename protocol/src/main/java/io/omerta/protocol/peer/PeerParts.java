@@ -78,7 +78,9 @@ final class PeerParts {
         this.exchange = new ChainExchange(limits, chains, views, identity.hasher(), identity.verifier());
         this.following = new ChainFollowing(setup.addresses(), rules, views, chains, exchange);
         this.v1 = new ProtocolV1(this);
-        this.money = setup.money().map(chosen -> new LedgerHost(setup, chosen, observer, ledger)).orElse(null);
+        this.money = setup.money()
+                .map(chosen -> new LedgerHost(setup, chosen, observer, ledger))
+                .orElse(null);
         List<ProtocolVersion> running = new ArrayList<>(List.of(v1));
         if (money != null) {
             running.add(money);

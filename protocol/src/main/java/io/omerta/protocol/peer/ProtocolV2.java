@@ -30,7 +30,10 @@ public final class ProtocolV2 implements ProtocolVersion {
     private ProtocolV2(MoneyNode node, Peer.Setup setup, V2Reserve reserve, PeerObserver observer) {
         this.node = node;
         this.observer = observer;
-        this.checkups = new V2Checkups(setup.identity(), setup.transactions(), setup.limits().features().contains(Feature.QUIET_CHAINS));
+        this.checkups = new V2Checkups(
+                setup.identity(),
+                setup.transactions(),
+                setup.limits().features().contains(Feature.QUIET_CHAINS));
         this.reserve = reserve;
         node.exemptFromTrust(lock -> reserve.stewardship().isPortion(lock));
     }

@@ -87,7 +87,9 @@ public final class Recovery {
     }
 
     static boolean isForgottenLock(Peer peer, byte[] statement) {
-        return account(peer).filter(account -> account.isForgottenLock(statement)).isPresent();
+        return account(peer)
+                .filter(account -> account.isForgottenLock(statement))
+                .isPresent();
     }
 
     private static Optional<RestoredAccount> account(Peer peer) {
@@ -96,7 +98,9 @@ public final class Recovery {
 
     /** The journal entries that tell a ledger that it was restored; see {@link RestoredAccount#journal}. */
     static List<byte[]> restoreEntries(long nowMillis, long formerMillis, boolean hasGap, Collection<PeerId> met) {
-        return RestoredAccount.journal(nowMillis, formerMillis, hasGap, met).stream().map(PeerJournal.Part.MONEY::entry).toList();
+        return RestoredAccount.journal(nowMillis, formerMillis, hasGap, met).stream()
+                .map(PeerJournal.Part.MONEY::entry)
+                .toList();
     }
 
     /** See {@link Peer#journalOfSigned}. */
@@ -144,8 +148,9 @@ public final class Recovery {
     }
 
     private List<PeerId> met() {
-        List<PeerId> listed =
-                parts.money == null ? List.of() : parts.money.members().membership().listed();
+        List<PeerId> listed = parts.money == null
+                ? List.of()
+                : parts.money.members().membership().listed();
         return Stream.of(listed, neighbours, parts.views.peers())
                 .flatMap(Collection::stream)
                 .toList();

@@ -64,8 +64,7 @@ public final class RestoredJournal {
                         inviter,
                         Math.max(
                                 Anchors.INTRODUCED_MICROS,
-                                money.belief()
-                                        .believedMicros(inviter, money.nowSeconds()))));
+                                money.belief().believedMicros(inviter, money.nowSeconds()))));
         return withoutSessions(restored, PeerJournal.split(journal), List.of());
     }
 

@@ -61,7 +61,8 @@ public final class V2Snapshot {
 
     /** Replays the written entries into a second ledger, on any thread, and describes the first difference. */
     public Optional<String> differenceFrom(Peer.Setup setup, List<byte[]> written) {
-        MoneyNode replayed = MoneyNode.of(setup.money().orElseThrow().open(setup.identity(), MoneyObserver.none())).orElseThrow();
+        MoneyNode replayed = MoneyNode.of(setup.money().orElseThrow().open(setup.identity(), MoneyObserver.none()))
+                .orElseThrow();
         replayed.replay(PeerJournal.split(written).money());
         Books books = replayed.books();
         books.advance(settledSeconds);

@@ -8,6 +8,7 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.Anchors;
+import io.omerta.protocol.money.LedgerSetup;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.money.node.MoneyNode;
@@ -190,7 +191,7 @@ class MoneyOfPeersTest {
     @ValueSource(booleans = {true, false})
     void aNeighbourThatSaysNothingOfMoneyIsNoticedUntilItDoes(boolean connectsAnew) {
         PeerMesh mesh = mesh();
-        MoneySetup money = mesh.money;
+        LedgerSetup money = mesh.money;
         int neighbour = WATCHED + 1;
         mesh.money = null;
         mesh.nodes.get(neighbour).run();

@@ -9,7 +9,7 @@ import io.omerta.protocol.crypto.SimulatedIdentities;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.health.BeaconPort;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.LedgerSetup;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
@@ -79,7 +79,7 @@ final class PeerMesh {
 
     /** Money of version 2 of all peers that start from now on; null for none. */
     @Nullable
-    MoneySetup money;
+    LedgerSetup money;
 
     /** Makes what each peer knows of beacons when it begins. */
     Supplier<BeaconPort> beacons = BeaconPort::none;

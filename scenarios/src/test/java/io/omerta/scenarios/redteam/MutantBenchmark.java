@@ -28,6 +28,7 @@ public final class MutantBenchmark {
     static final String UNCHANGED = "unchanged";
 
     private static final Path MODULE = Path.of("protocol/v2").toAbsolutePath();
+    private static final List<Path> MUTATED = List.of(MODULE, MODULE.resolveSibling("ledger"));
     private static final Path ATTACKS = Path.of("scenarios/attacks");
     private static final Path HUNTS = Path.of("scenarios/hunts");
     private static final String DONE = "done";
@@ -42,14 +43,14 @@ public final class MutantBenchmark {
     private MutantBenchmark(List<String> arguments) throws IOException {
         MutantOptions options = MutantOptions.parse(arguments);
         List<MutationDetails> all = sample.shuffled(ledgerClasses(), options.seed());
-        requireWork(options, all.size(), classes(MODULE.resolve("target/test-classes"), "io/omerta/protocol"));
+        requireWork(options, all.size(), classes("target/test-classes", "io/omerta/protocol"));
         AttackFolder.load(ATTACKS, List.of(), options.attacks()); // a worker's error would reach only its log
         this.arguments = arguments;
         this.mutants = all.stream().skip(options.skip()).limit(options.count()).toList();
         this.classPath = Stream.concat(
                         Stream.of(System.getProperty("java.class.path").split(File.pathSeparator, -1))
                                 .map(entry -> Path.of(entry).toAbsolutePath()),
-                        Stream.of(MODULE.resolve("target/test-classes")))
+                        MUTATED.stream().map(module -> module.resolve("target/test-classes")))
                 .toList();
         this.folder = options.out()
                 .toAbsolutePath()
@@ -75,15 +76,23 @@ public final class MutantBenchmark {
         if (testClasses.stream().noneMatch(name -> name.matches(options.tests()))) {
             throw new InvalidInputException(
                     "tests=" + options.tests()
-                            + " matches no test of protocol/v2; it must match a whole class name with its package, as .*DisputesTest does");
+                            + " matches no test of protocol/ledger or protocol/v2; it must match a whole class name with its package, as .*DisputesTest does");
         }
     }
 
     /** The invariants judge the ledger, and are no part of it. */
     private static List<String> ledgerClasses() throws IOException {
-        return classes(MODULE.resolve("target/classes"), "io/omerta/protocol/money").stream()
+        return classes("target/classes", "io/omerta/protocol/money").stream()
                 .filter(name -> !name.contains("Invariant"))
                 .toList();
+    }
+
+    private static List<String> classes(String output, String folder) throws IOException {
+        List<String> names = new ArrayList<>();
+        for (Path module : MUTATED) {
+            names.addAll(classes(module.resolve(output), folder));
+        }
+        return names;
     }
 
     private static List<String> classes(Path root, String folder) throws IOException {

@@ -22,8 +22,8 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
     static LedgerCapacity of(Peer peer) {
         long heapBytes = Runtime.getRuntime().maxMemory();
         return peer.money()
-                .map(money -> new LedgerCapacity(
-                        money.heldLocks(), money.accounts().count(), heapBytes))
+                .map(money ->
+                        new LedgerCapacity(money.heldLocks(), money.accounts().count(), heapBytes))
                 .orElse(new LedgerCapacity(0, 0, heapBytes));
     }
 

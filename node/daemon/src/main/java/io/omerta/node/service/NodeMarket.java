@@ -82,9 +82,7 @@ final class NodeMarket {
         }
         Optional<DailyPrice.Reading> due = peer.look(own -> own.money()
                         .filter(money -> money.isAwake()
-                                && daily.isDue(
-                                        SupplyPolicy.day(money.nowSeconds()),
-                                        V2Reserve.fundedMicros(own)))
+                                && daily.isDue(SupplyPolicy.day(money.nowSeconds()), V2Reserve.fundedMicros(own)))
                         .map(money -> DailyPrice.Reading.of(own, grantMicros(own))))
                 .join();
         if (due.isPresent()) {

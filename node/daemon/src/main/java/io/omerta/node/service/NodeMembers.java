@@ -154,9 +154,7 @@ final class NodeMembers {
                             + " signs it; ask its owner to run this command")
                     .orElse(NO_STEWARD));
         }
-        if (frozen(list).isEmpty()
-                && node.look(
-                        Recovery::isAsking)) {
+        if (frozen(list).isEmpty() && node.look(Recovery::isAsking)) {
             return Optional.of(
                     "this node was restored, and a peer that has not answered yet may hold a newer list. Repeat this command when all have answered, or after \"omerta node restore --confirm\"");
         }

@@ -82,8 +82,7 @@ final class NodeMoney {
         node.peer().archiveWarning().ifPresent(text -> answer.put("history", text));
         answer.put("risked_on_strangers_at_most", Amount.text(wallet.allowanceMicros()));
         if (!wallet.isAwake()) {
-            answer.put(
-                    "note", node.look(peer -> V2Warnings.offline(peer, node)).orElseGet(WalletText::notOnlineYet));
+            answer.put("note", node.look(peer -> V2Warnings.offline(peer, node)).orElseGet(WalletText::notOnlineYet));
         }
         node.look(peer -> V2Warnings.missingWitnesses(peer, node)).ifPresent(why -> answer.put("waiting", why));
         ofV2.waiting(node).ifPresent(why -> answer.put("waiting", why));
@@ -129,8 +128,7 @@ final class NodeMoney {
 
     /** The part of the free money that is a steward's reserve. */
     private long reserveMicros(Wallet wallet) {
-        return Math.min(
-                wallet.freeMicros(), node.look(V2Reserve::micros));
+        return Math.min(wallet.freeMicros(), node.look(V2Reserve::micros));
     }
 
     /** Frees the income that is disputed now, and shows the wallet. */
@@ -169,8 +167,7 @@ final class NodeMoney {
         if (!node.peer().trust(peer, micros)) {
             throw new NodeRefusedException(BUSY);
         }
-        long now =
-                look(money -> money.belief().believedMicros(peer, money.nowSeconds()));
+        long now = look(money -> money.belief().believedMicros(peer, money.nowSeconds()));
         ObjectNode answer = JSON.createObjectNode()
                 .put("peer", node.names().text(peer))
                 .put("trusted_for_credits", Amount.text(now));

@@ -51,8 +51,7 @@ final class Succession {
     /** The trust limit for a neighbour. */
     static long believedMicros(Peer known, PeerId neighbour) {
         return known.money()
-                .map(money ->
-                        money.belief().believedMicros(neighbour, money.nowSeconds()))
+                .map(money -> money.belief().believedMicros(neighbour, money.nowSeconds()))
                 .orElse(0L);
     }
 }

@@ -51,7 +51,12 @@ record V2Wallet(Optional<DisputedIncome> disputed, Optional<UnsignedLock> unsign
 
     /** What the account's next lock waits for. */
     Optional<String> waiting(RunningNode node) {
-        return unsigned.map(lock -> waiting(lock, lock.witnesses().stream().filter(witness -> !node.isConnected(witness)).map(node.names()::text).toList()));
+        return unsigned.map(lock -> waiting(
+                lock,
+                lock.witnesses().stream()
+                        .filter(witness -> !node.isConnected(witness))
+                        .map(node.names()::text)
+                        .toList()));
     }
 
     private static void describe(DisputedIncome income, ObjectNode answer) {
@@ -97,5 +102,4 @@ record V2Wallet(Optional<DisputedIncome> disputed, Optional<UnsignedLock> unsign
                 + ". If they stay silent, the node signs in their place at "
                 + Instant.ofEpochSecond(lock.aloneFromSeconds());
     }
-
 }

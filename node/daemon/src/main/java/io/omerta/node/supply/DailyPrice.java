@@ -35,8 +35,8 @@ public final class DailyPrice {
             Stewardship own = V2Reserve.of(peer);
             long payouts = wallet.deals().stream()
                     .filter(deal -> own.payout(deal.lock().id()).isPresent())
-                    .mapToLong(deal -> Math.max(
-                            0, money.counted().capMicros(deal.lock().id()) - deal.claimedMicros()))
+                    .mapToLong(deal ->
+                            Math.max(0, money.counted().capMicros(deal.lock().id()) - deal.claimedMicros()))
                     .sum();
             long lost = wallet.deals().stream()
                     .filter(deal -> deal.isIncome()
@@ -51,10 +51,7 @@ public final class DailyPrice {
                     + wallet.incomingMicros()
                     - lost;
             return new Reading(
-                    SupplyPolicy.day(money.nowSeconds()),
-                    Math.max(0, holding),
-                    grantMicros,
-                    own.fundedMicros());
+                    SupplyPolicy.day(money.nowSeconds()), Math.max(0, holding), grantMicros, own.fundedMicros());
         }
     }
 

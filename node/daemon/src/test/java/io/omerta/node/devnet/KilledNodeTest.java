@@ -153,7 +153,8 @@ class KilledNodeTest {
         long until = System.nanoTime() + 120_000_000_000L;
         for (Member member : network.members) {
             while (!member.peer()
-                    .look(peer -> ProtocolV2.money(peer).orElseThrow().witnesses().size() == MoneyLock.CABAL)
+                    .look(peer ->
+                            ProtocolV2.money(peer).orElseThrow().witnesses().size() == MoneyLock.CABAL)
                     .join()) {
                 assertTrue(System.nanoTime() - until < 0, member.name() + " lacks witnesses");
                 Thread.sleep(20);

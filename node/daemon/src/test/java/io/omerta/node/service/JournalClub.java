@@ -153,16 +153,14 @@ final class JournalClub {
                             this,
                             NodeLimits.V2.withIntervals(600_000, 6_000_000, 600_000))
                     .with(MoneySetup.ofNode(
-                                    terms,
-                                    Anchors.introductions(id, grants, List.of()),
-                                    CREDIT,
-                                    MoneyChoices.DEFAULT)
+                                    terms, Anchors.introductions(id, grants, List.of()), CREDIT, MoneyChoices.DEFAULT)
                             .withFromMillis(nowNanos / 1_000_000));
             this.uncompacted = emptyLedger();
         }
 
         private MoneyNode emptyLedger() {
-            return MoneyNode.of(setup.money().orElseThrow().open(setup.identity(), MoneyObserver.none())).orElseThrow();
+            return MoneyNode.of(setup.money().orElseThrow().open(setup.identity(), MoneyObserver.none()))
+                    .orElseThrow();
         }
 
         /** Starts as a live node does: one replay, and a handover of the ledger. */

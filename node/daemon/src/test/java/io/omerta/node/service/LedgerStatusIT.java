@@ -24,11 +24,11 @@ class LedgerStatusIT {
     @Test
     void aLongWaitAndADisagreementAreWarningsEvenIfNoLockWaits() {
         LedgerProgress silent = new LedgerProgress(3, 3, 0, true, false);
-        assertTrue(new V2Status(
-                        silent, 3_600, List.of("ann"), 1_700_000_000, List.of(), 0, 0, List.of(), Optional.empty())
-                .warning()
-                .orElseThrow()
-                .endsWith("itself until 2023-11-14T22:13:20Z"));
+        assertTrue(
+                new V2Status(silent, 3_600, List.of("ann"), 1_700_000_000, List.of(), 0, 0, List.of(), Optional.empty())
+                        .warning()
+                        .orElseThrow()
+                        .endsWith("itself until 2023-11-14T22:13:20Z"));
 
         V2Status differing = new V2Status(
                 new LedgerProgress(3, 0, 0, true, true),
@@ -64,16 +64,7 @@ class LedgerStatusIT {
         assertTrue(warning.contains("3 credits more than the money supply"), warning);
         assertEquals(
                 Optional.empty(),
-                new V2Status(
-                                progress,
-                                60,
-                                List.of("ann"),
-                                0,
-                                List.of(),
-                                0,
-                                3_000_000,
-                                List.of("bob"),
-                                Optional.empty())
+                new V2Status(progress, 60, List.of("ann"), 0, List.of(), 0, 3_000_000, List.of("bob"), Optional.empty())
                         .warning());
     }
 

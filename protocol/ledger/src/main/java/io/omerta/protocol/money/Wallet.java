@@ -61,25 +61,25 @@ public record Wallet(
     public record Trusted(
             PeerId peer, long believedMicros, long atRiskMicros, boolean isAnchor, boolean isLiar, long lostMicros) {
         /** The trusted peers, the most trusted first, and then the convicted ones. */
-    public static List<Trusted> all(Belief belief, List<PeerId> anchors, long nowSeconds) {
-        List<Trusted> trusted = new ArrayList<>();
-        for (PeerId peer : belief.known()) {
-            long believed = belief.believedMicros(peer, nowSeconds);
-            if (believed > 0) {
-                long atRisk = believed - belief.spareMicros(peer, nowSeconds);
-                trusted.add(new Trusted(
-                        peer,
-                        believed,
-                        atRisk,
-                        anchors.contains(peer),
-                        false,
-                        Math.min(atRisk, belief.lostMicros(peer, nowSeconds))));
+        public static List<Trusted> all(Belief belief, List<PeerId> anchors, long nowSeconds) {
+            List<Trusted> trusted = new ArrayList<>();
+            for (PeerId peer : belief.known()) {
+                long believed = belief.believedMicros(peer, nowSeconds);
+                if (believed > 0) {
+                    long atRisk = believed - belief.spareMicros(peer, nowSeconds);
+                    trusted.add(new Trusted(
+                            peer,
+                            believed,
+                            atRisk,
+                            anchors.contains(peer),
+                            false,
+                            Math.min(atRisk, belief.lostMicros(peer, nowSeconds))));
+                }
             }
+            trusted.sort(Comparator.comparingLong((Trusted peer) -> -peer.believedMicros()));
+            belief.excluded().forEach(liar -> trusted.add(new Trusted(liar, 0, 0, false, true, 0)));
+            return trusted;
         }
-        trusted.sort(Comparator.comparingLong((Trusted peer) -> -peer.believedMicros()));
-        belief.excluded().forEach(liar -> trusted.add(new Trusted(liar, 0, 0, false, true, 0)));
-        return trusted;
-    }
     }
 
     /**

@@ -108,8 +108,7 @@ final class Population {
                     .filter(anchor -> anchor != newcomer)
                     .distinct()
                     .limit(anchors)
-                    .forEach(anchor ->
-                            newcomer.belief.deal(anchor.id, Anchors.INTRODUCED_MICROS, ledger.nowSeconds()));
+                    .forEach(anchor -> newcomer.belief.deal(anchor.id, Anchors.INTRODUCED_MICROS, ledger.nowSeconds()));
         }
     }
 

@@ -41,7 +41,8 @@ final class V2Owners {
                     .filter(node -> club.network.isAwake(node)
                             && club.member(node).obstacle.isEmpty()
                             && !steward.isUnwanted(node))
-                    .forEach(node -> club.money(node).flatMap(MoneyNode::of).ifPresent(money -> look(node, money, minute)));
+                    .forEach(node ->
+                            club.money(node).flatMap(MoneyNode::of).ifPresent(money -> look(node, money, minute)));
         }
     }
 

@@ -142,9 +142,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     @Override
     public Optional<String> shortfall(long amountMicros) {
-        long reserve = peer.look(V2Reserve::micros)
-                .exceptionally(stopped -> 0L)
-                .join();
+        long reserve = peer.look(V2Reserve::micros).exceptionally(stopped -> 0L).join();
         return ofMoney(money -> FundsForecast.shortfall(
                         money.wallet().without(reserve),
                         amountMicros,

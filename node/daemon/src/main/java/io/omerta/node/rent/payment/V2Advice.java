@@ -18,7 +18,9 @@ final class V2Advice {
     /** Why the node signs no lock: it was restored, or its witnesses are absent. */
     static String obstacle(PeerLedger ledger) {
         return MoneyNode.of(ledger)
-                .map(node -> RestoreText.obstacle(node, other -> ShortPeerId.of(other).hex()).orElseGet(() -> witnesses(node)))
+                .map(node -> RestoreText.obstacle(
+                                node, other -> ShortPeerId.of(other).hex())
+                        .orElseGet(() -> witnesses(node)))
                 .orElse("");
     }
 

@@ -68,20 +68,35 @@ public final class MoneyNatives implements SessionCalls {
     @Override
     public NativeLibrary added(NativeLibrary library) {
         return LedgerNatives.added(library, this, node.provider(), ledger.reader())
-.with(MONEY, "witness_lock", (at, in) -> optional(signatures.witness().sign(ledger.reader().lock((Struct) in.get(0)))))
-.with(MONEY, "lacks_witnesses", (at, in) -> truth(lacksWitnesses()))
-.with(MONEY, "own_words", (at, in) -> ownWords((ValueList) in.get(0)))
-.with(MONEY, "own_balances", (at, in) -> ownBalances((ValueList) in.get(0)))
-.with(MONEY, "hear_word", (at, in) -> truth(hearWords((PeerId) in.get(0), (ValueList) in.get(1), (ValueList) in.get(2))));
+                .with(
+                        MONEY,
+                        "witness_lock",
+                        (at, in) -> optional(
+                                signatures.witness().sign(ledger.reader().lock((Struct) in.get(0)))))
+                .with(MONEY, "lacks_witnesses", (at, in) -> truth(lacksWitnesses()))
+                .with(MONEY, "own_words", (at, in) -> ownWords((ValueList) in.get(0)))
+                .with(MONEY, "own_balances", (at, in) -> ownBalances((ValueList) in.get(0)))
+                .with(
+                        MONEY,
+                        "hear_word",
+                        (at, in) -> truth(hearWords((PeerId) in.get(0), (ValueList) in.get(1), (ValueList) in.get(2))));
     }
 
     private boolean lacksWitnesses() {
-        return signatures.pending().current() == null && MissingWitnesses.of(node).isPresent();
+        return signatures.pending().current() == null
+                && MissingWitnesses.of(node).isPresent();
     }
 
     @Override
     public long graceSeconds(PeerId provider, long amountMicros, long startSeconds) {
-        return NextGrace.seconds(node.books(), node.belief(), risk.known()::isVouchedFor, node.self(), provider, amountMicros, startSeconds);
+        return NextGrace.seconds(
+                node.books(),
+                node.belief(),
+                risk.known()::isVouchedFor,
+                node.self(),
+                provider,
+                amountMicros,
+                startSeconds);
     }
 
     @Override
@@ -159,7 +174,7 @@ public final class MoneyNatives implements SessionCalls {
     @Override
     public List<PeerId> convictMeters(Hash lock, List<Struct> totals) {
         Held on = ledger.held(lock);
-return on == null ? List.of() : convict(on.lock, totals);
+        return on == null ? List.of() : convict(on.lock, totals);
     }
 
     @Override

@@ -124,8 +124,8 @@ public final class MoneyNode implements PeerLedger {
     @Override
     public void resume(List<byte[]> laterEntries, long nowMillis) {
         replay(laterEntries);
-advance(nowMillis);
-tickDueMillis = nowMillis + TICK_MILLIS;
+        advance(nowMillis);
+        tickDueMillis = nowMillis + TICK_MILLIS;
     }
 
     /** Applies journal entries without effects. An unreadable one is reported to the observer and skipped. */
@@ -213,7 +213,7 @@ tickDueMillis = nowMillis + TICK_MILLIS;
     @Override
     public void follow(Membership members) {
         listMembers(new TreeSet<>(members.listed()));
-listExpelled(new TreeSet<>(members.expelled()));
+        listExpelled(new TreeSet<>(members.expelled()));
     }
 
     @Override

@@ -41,7 +41,8 @@ public record MoneySetup(
         long provenSeconds,
         MoneyChoices choices,
         StatementStorage storage,
-        int neighbours) implements LedgerSetup {
+        int neighbours)
+        implements LedgerSetup {
     /** As many as it takes so that one liar among them does not decide what this peer hears. */
     public static final int COMPANIONS = 3;
 

@@ -23,7 +23,9 @@ record NodeAsProvider(MoneyNode node) implements ProviderView {
     /** No receipt is worth anything after the closing. */
     @Override
     public Beginning begins(Hash lock) {
-        return node.signatures().claims().hasClosed(lock) ? Beginning.NEVER : node.routed(node.risk().provider().begins(lock));
+        return node.signatures().claims().hasClosed(lock)
+                ? Beginning.NEVER
+                : node.routed(node.risk().provider().begins(lock));
     }
 
     @Override
@@ -38,7 +40,8 @@ record NodeAsProvider(MoneyNode node) implements ProviderView {
 
     @Override
     public List<PeerId> trustedBesides(PeerId consumer) {
-        return node.risk().trust().mostTrusted().stream().filter(peer -> !peer.equals(consumer) && !peer.equals(node.self())).toList();
+        return node.risk().trust().mostTrusted().stream()
+                .filter(peer -> !peer.equals(consumer) && !peer.equals(node.self()))
+                .toList();
     }
-
 }

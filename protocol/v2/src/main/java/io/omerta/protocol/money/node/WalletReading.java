@@ -92,28 +92,27 @@ final class WalletReading {
         return from < node.clockSeconds() ? 0 : from;
     }
 
-        /**
-         * Those in the books count too: a restored chain may lack its last blocks, whose locks others have told of.
-         *
-         * @param locks of the peer's own account, as its chain records them
-         */
-        static Charges charges(MoneyNode node, List<Struct> locks) {
-            Map<Hash, MoneyLock> own = new LinkedHashMap<>();
-            locks.stream().map(node.ledger().reader()::lock).forEach(lock -> own.putIfAbsent(lock.id(), lock));
-            for (Held held : node.ledger().held().all()) {
-                Hash id = held.lock.id();
-                if (held.lock.account().equals(node.self()) && node.books().isUncontested(id)) {
-                    own.putIfAbsent(id, held.lock);
-                }
+    /**
+     * Those in the books count too: a restored chain may lack its last blocks, whose locks others have told of.
+     *
+     * @param locks of the peer's own account, as its chain records them
+     */
+    static Charges charges(MoneyNode node, List<Struct> locks) {
+        Map<Hash, MoneyLock> own = new LinkedHashMap<>();
+        locks.stream().map(node.ledger().reader()::lock).forEach(lock -> own.putIfAbsent(lock.id(), lock));
+        for (Held held : node.ledger().held().all()) {
+            Hash id = held.lock.id();
+            if (held.lock.account().equals(node.self()) && node.books().isUncontested(id)) {
+                own.putIfAbsent(id, held.lock);
             }
-            long fees = 0;
-            long deposits = 0;
-            for (MoneyLock lock : own.values()) {
-                fees += lock.feesMicros(node.setup().terms());
-                deposits += lock.holdsStamp(node.clockSeconds())
-                        ? node.setup().terms().stampMicros()
-                        : 0;
-            }
-            return new Charges(fees, deposits);
         }
+        long fees = 0;
+        long deposits = 0;
+        for (MoneyLock lock : own.values()) {
+            fees += lock.feesMicros(node.setup().terms());
+            deposits +=
+                    lock.holdsStamp(node.clockSeconds()) ? node.setup().terms().stampMicros() : 0;
+        }
+        return new Charges(fees, deposits);
+    }
 }

@@ -57,7 +57,8 @@ public final class ProviderPolicy {
     public Decision offer(MoneyLock draft, Books books, Settled settled) {
         Beginning beginning = LockChecks.beginningOfNew(draft, books, settled, trust);
         if (beginning == Beginning.NEVER) {
-            return Decision.refuse(LockChecks.refusalOfNew(draft, books, settled, trust).orElseThrow());
+            return Decision.refuse(
+                    LockChecks.refusalOfNew(draft, books, settled, trust).orElseThrow());
         }
         return books.followsRivals(draft)
                 ? Decision.refuse(Decline.EARLIER_CONFLICT)
@@ -142,7 +143,12 @@ public final class ProviderPolicy {
             riskWithJurors(view);
         } else {
             MoneyLock lock = view.lock();
-account.risk(lock, RiskAccount.firstHourMicros(lock), books.vouching(lock), view.earnedMicros() > 0, view.nowSeconds());
+            account.risk(
+                    lock,
+                    RiskAccount.firstHourMicros(lock),
+                    books.vouching(lock),
+                    view.earnedMicros() > 0,
+                    view.nowSeconds());
         }
     }
 

@@ -84,11 +84,9 @@ class WalletOfNodeTest extends TwelveNodes {
         mesh.runMinutes(1);
         provider.hear(provider.money.signatures().claims().close(mesh.id(lock)).orElseThrow());
         mesh.runMinutes(5);
-        assertEquals(
-                Wallet.Step.CLOSED, provider.money.wallet().deals().get(0).step());
+        assertEquals(Wallet.Step.CLOSED, provider.money.wallet().deals().get(0).step());
         mesh.runMinutes(60);
-        assertEquals(
-                Wallet.Step.COUNTS, provider.money.wallet().deals().get(0).step());
+        assertEquals(Wallet.Step.COUNTS, provider.money.wallet().deals().get(0).step());
         assertEquals(0, provider.money.wallet().incomingMicros());
     }
 
@@ -108,11 +106,9 @@ class WalletOfNodeTest extends TwelveNodes {
         long minutes = (provider.money.wallet().deals().get(0).countsFromSeconds() - mesh.nowMillis / 1_000) / 60;
 
         mesh.runMinutes((int) minutes - 1);
-        assertEquals(
-                Wallet.Step.CLOSED, provider.money.wallet().deals().get(0).step());
+        assertEquals(Wallet.Step.CLOSED, provider.money.wallet().deals().get(0).step());
         mesh.runMinutes(3);
-        assertEquals(
-                Wallet.Step.COUNTS, provider.money.wallet().deals().get(0).step());
+        assertEquals(Wallet.Step.COUNTS, provider.money.wallet().deals().get(0).step());
     }
 
     @Test
@@ -124,8 +120,7 @@ class WalletOfNodeTest extends TwelveNodes {
         mesh.runMinutes(119);
         assertEquals(Wallet.Step.OPEN, provider.money.wallet().deals().get(0).step());
         mesh.runMinutes(3);
-        assertEquals(
-                Wallet.Step.LAPSED, provider.money.wallet().deals().get(0).step());
+        assertEquals(Wallet.Step.LAPSED, provider.money.wallet().deals().get(0).step());
 
         provider.hear(receipt);
         provider.hear(provider.writer().closing(mesh.id(lock), AMOUNT, receipt));

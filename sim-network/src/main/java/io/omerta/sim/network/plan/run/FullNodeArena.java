@@ -238,9 +238,7 @@ final class FullNodeArena extends Arena {
             } else {
                 wire.send(
                         to,
-                        isDelayed && V2Frames.isMoney(payload)
-                                ? V2Frames.greeting(1000 * clockSeconds())
-                                : payload);
+                        isDelayed && V2Frames.isMoney(payload) ? V2Frames.greeting(1000 * clockSeconds()) : payload);
             }
         }
     }

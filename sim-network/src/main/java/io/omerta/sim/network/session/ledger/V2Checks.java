@@ -24,13 +24,16 @@ public final class V2Checks {
     }
 
     public static boolean holdsDisputedIncome(PeerLedger ledger) {
-        return MoneyNode.of(ledger).filter(node -> DisputedIncome.of(node).heldMicros() > 0).isPresent();
+        return MoneyNode.of(ledger)
+                .filter(node -> DisputedIncome.of(node).heldMicros() > 0)
+                .isPresent();
     }
 
     /** Why a lock has not paid all that was served. */
     static String whyUnpaid(PeerLedger ledger, Hash lock) {
         Optional<Books> books = MoneyNode.of(ledger).map(MoneyNode::books);
-        if (!books.map(own -> own.isKnown(lock)).orElseGet(() -> ledger.lock(lock).isPresent())) {
+        if (!books.map(own -> own.isKnown(lock))
+                .orElseGet(() -> ledger.lock(lock).isPresent())) {
             return "there is no such lock";
         }
         if (books.filter(own -> !own.isQuiet(lock)).isPresent()) {
