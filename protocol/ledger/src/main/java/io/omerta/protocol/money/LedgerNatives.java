@@ -1,6 +1,5 @@
 package io.omerta.protocol.money;
 
-import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -9,6 +8,7 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Function;
 
 /**
  * Binds the native functions of {@code shared/money.omt} that all ledgers share. A ledger adds the others if its transactions call
@@ -24,11 +24,15 @@ public final class LedgerNatives {
 
     private LedgerNatives() {}
 
-    /** A library with these functions added. */
+    /**
+     * A library with these functions added.
+     *
+     * @param readLock {@code StatementReader.lock}, which needs the network's hash function
+     */
     public static NativeLibrary added(
-            NativeLibrary library, SessionCalls calls, ProviderView provider, StatementReader reader) {
+            NativeLibrary library, SessionCalls calls, ProviderView provider, Function<Struct, MoneyLock> readLock) {
         NativeLibrary statements = claims(locks(library, calls), calls);
-        return provider(consumer(evidence(statements, calls), calls), provider, reader);
+        return provider(consumer(evidence(statements, calls), calls), provider, readLock);
     }
 
     private static NativeLibrary locks(NativeLibrary library, SessionCalls calls) {
@@ -89,9 +93,10 @@ public final class LedgerNatives {
                         (at, in) -> ValueList.of(calls.noteHealth(peers(in, 0), peers(in, 1), number(in, 2))));
     }
 
-    private static NativeLibrary provider(NativeLibrary library, ProviderView provider, StatementReader reader) {
+    private static NativeLibrary provider(
+            NativeLibrary library, ProviderView provider, Function<Struct, MoneyLock> readLock) {
         return library.with(MONEY, "hourly_rate", (at, in) -> new Value.Int(provider.hourlyMicros()))
-                .with(MONEY, "would_begin", (at, in) -> member(provider.wouldBegin(reader.lock(struct(in, 0)))))
+                .with(MONEY, "would_begin", (at, in) -> member(provider.wouldBegin(readLock.apply(struct(in, 0)))))
                 .with(MONEY, "begins", (at, in) -> member(provider.begins(hash(in, 0))))
                 .with(MONEY, "book_risk", (at, in) -> truth(provider.bookRisk(hash(in, 0))))
                 .with(

@@ -1,6 +1,7 @@
 package io.omerta.sim.network.club;
 
 import io.omerta.protocol.money.Anchors;
+import io.omerta.protocol.money.LedgerSetup;
 import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.money.MoneyTerms;
@@ -133,7 +134,7 @@ final class Club implements AuditedNodes {
     }
 
     @Override
-    public MoneySetup setup(int node) {
+    public LedgerSetup setup(int node) {
         int inviter = member(node).inviter;
         return MoneySetup.ofNode(
                         terms,

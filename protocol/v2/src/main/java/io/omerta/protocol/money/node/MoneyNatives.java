@@ -67,7 +67,7 @@ public final class MoneyNatives implements SessionCalls {
 
     @Override
     public NativeLibrary added(NativeLibrary library) {
-        return LedgerNatives.added(library, this, node.provider(), ledger.reader())
+        return LedgerNatives.added(library, this, node.provider(), ledger.reader()::lock)
                 .with(
                         MONEY,
                         "witness_lock",
