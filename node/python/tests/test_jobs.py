@@ -41,6 +41,53 @@ def test_a_task_without_a_result_fails_the_job_and_the_others_are_downloaded(fak
     assert (tmp_path / "got/0/out/a").read_text() == "0/out/a"
 
 
+def test_a_download_reports_stale_files_keeps_them_and_writes_the_table(fake, view, tmp_path):
+    view["ends"][1] |= {"argument": "=1+1", "provider_name": "lab", "problem": "a, b"}
+    view["ends"][0] |= {"argument": "-3 dB"}
+    got = tmp_path / "got"
+    for name in ("0.out", "0.err", "0/result", "got/0/deep/partial", "got/1.out", "got/notes.txt"):
+        (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
+        (tmp_path / name).write_text(name)
+
+    with pytest.warns(UserWarning, match="deep/partial"):
+        stale = Node(fake.folder).job("a").download(got)
+
+    assert stale == [got / "0/deep/partial", got / "1.out"]
+    assert all(each.exists() for each in stale)
+    assert (got / "tasks.csv").read_text().splitlines() == [
+        "task,exit_code,seconds,begun,machine,provider,provider_name,argument,problem",
+        '0,0,1,,,p,lab,\'=1+1,"a, b"',
+        "1,,1,,,p,,-3 dB,",
+    ]
+
+
+def test_a_retry_warns_of_changed_inputs(fake, view):
+    view["changed_inputs"] = ["work.sh"]
+    with pytest.warns(UserWarning, match=r"work\.sh.*inputs="):
+        Node(fake.folder).job("a").retry()
+
+
+def test_jobs_are_listed_and_offers_and_results_name_a_provider_alike(fake, view):
+    lab = {"provider_id": "00112233aabbccdd", "provider_name": "lab"}
+    offer = {"provider": "ab" * 32, "free": 1, "cpus": 1, "memory_bytes": 2**30, "credits_per_hour": "1"} | lab
+    view["ends"][1] |= lab
+    fake.answers["job_list"] = lambda request: [{"done": {"jobs": [view]}}]
+    fake.answers["offers"] = lambda request: [{"done": {"offers": [offer]}}]
+    node = Node(fake.folder)
+
+    [job] = node.jobs()
+
+    for each in (node.offers()[0], job.status().results[0]):
+        assert (each.provider_id, each.provider_name) == ("00112233aabbccdd", "lab")
+
+
+def test_a_repeated_line_of_progress_is_logged_once(fake, view, caplog):
+    fake.answers["job"] = lambda request: [{"say": "waiting"}, {"say": "waiting"}, {"say": "boots"}, {"done": view}]
+    with caplog.at_level("INFO"):
+        Node(fake.folder).job("a")
+    assert caplog.messages == ["waiting", "boots"]
+
+
 def test_waiting_times_out(fake, view):
     view["state"] = "running"
     with pytest.raises(TimeoutError):

@@ -33,6 +33,7 @@ class Connection:
         self._socket = socket.socket(socket.AF_UNIX)
         self._socket.settimeout(None)
         self._lines = self._socket.makefile("rb")
+        self._said = ""
         try:
             self._connect(path)
             self._socket.sendall(request.encode() + b"\n")
@@ -62,7 +63,9 @@ class Connection:
                 raise OmertaError(_printable(message["error"]))
             if "say" not in message:
                 return message
-            log.info("%s", _printable(message["say"]))
+            if message["say"] != self._said:  # the node repeats what it waits for
+                self._said = message["say"]
+                log.info("%s", _printable(self._said))
 
     def result(self, on_event: Callable[[Json], None] = lambda event: None) -> Json:
         while "done" not in (message := self.receive()):
@@ -79,6 +82,11 @@ class Connection:
 def ask(path: Path, command: str, /, **fields: object) -> Json:
     with closing(Connection(path, command, **fields)) as connection:
         return connection.result()
+
+
+def provider_names(answer: Json) -> tuple[str, str]:
+    """Return a provider's short id and name, which a node of an earlier release does not send."""
+    return answer.get("provider_id", ""), answer.get("provider_name", "")
 
 
 def _printable(text: str) -> str:

@@ -1,19 +1,20 @@
 """Batch jobs, which belong to the node and outlive this program."""
 
 import os
-import shutil
 import time
+import warnings
 from collections.abc import Mapping, Sequence
 from dataclasses import dataclass
 from decimal import Decimal
 from pathlib import Path
 from typing import Literal, Unpack, cast
 
-from omerta import _options
-from omerta._connection import Json, ask
+from omerta import _options, _results
+from omerta._connection import Json, ask, log, provider_names
 from omerta._options import Credits, VMOptions
 
 _POLL_SECONDS = 0.5
+_NAMED_MAX = 8
 _NO_LISTS = {"ends": 2**31 - 1, "lines": 2**63 - 1}
 _VM_FIELDS = {
     "memory_mib": "memory_bytes",
@@ -60,6 +61,8 @@ class TaskResult:
     problem: str
     provider: str
     seconds: float
+    provider_id: str = ""
+    provider_name: str = ""
 
     @property
     def succeeded(self) -> bool:
@@ -76,6 +79,8 @@ class ProviderSummary:
     wrong: int
     median_seconds: float
     credits: Decimal
+    provider_id: str = ""
+    provider_name: str = ""
 
 
 @dataclass(frozen=True)
@@ -102,6 +107,9 @@ class Job:
         self._socket = socket
         self.id = id
 
+    def __repr__(self) -> str:
+        return f"Job({self.id!r})"
+
     def status(self) -> JobStatus:
         view = ask(self._socket, "job", id=self.id)
         results = [
@@ -112,6 +120,7 @@ class Job:
                 each["problem"],
                 each["provider"],
                 each["seconds"],
+                *provider_names(each),
             )
             for each in sorted(view["ends"], key=lambda each: each["task"])
         ]
@@ -123,6 +132,7 @@ class Job:
                 each["wrong"],
                 each["median_seconds"],
                 Decimal(each["credits"]),
+                *provider_names(each),
             )
             for each in view["providers"]
         ]
@@ -132,38 +142,44 @@ class Job:
     def wait(self, timeout: float | None = None) -> JobStatus:
         """Wait until the job is over. After `timeout` seconds, raise TimeoutError and leave it running."""
         began = time.monotonic()
-        while ask(self._socket, "job", id=self.id, **_NO_LISTS)["state"] == "running":
+        reason = ""
+        while (view := ask(self._socket, "job", id=self.id, **_NO_LISTS))["state"] == "running":
+            if "waiting_since" in view and view["waiting_for"] != reason:
+                reason = view["waiting_for"]
+                log.info("job %s: %s", self.id, reason)
             if timeout is not None and time.monotonic() - began >= timeout:
                 raise TimeoutError(f"the job {self.id} still runs after {timeout} s")
             time.sleep(_POLL_SECONDS)
         return self.status()
 
-    def download(self, folder: str | os.PathLike[str]) -> None:
-        """Copy TASK.out, TASK.err and the files in TASK/ of every task that has ended."""
-        view = ask(self._socket, "job", id=self.id)
-        source, target = Path(view["results"]), Path(folder)
-        for task in (each["task"] for each in view["ends"] if not each["given_up"]):
-            for path in [source / f"{task}.out", source / f"{task}.err", *(source / str(task)).rglob("*")]:
-                if not path.is_dir():
-                    _copy(path, target / path.relative_to(source))
+    def download(self, folder: str | os.PathLike[str]) -> list[Path]:
+        """Copy TASK.out, TASK.err and the files in TASK/ of every task that has ended, and write tasks.csv.
+
+        Files of an earlier run or job that lie among them are kept. They are returned, and named in a warning.
+        """
+        stale = _results.download(ask(self._socket, "job", id=self.id), Path(folder))
+        if stale:
+            warnings.warn(f"these files are not results of the job {self.id}: {_some(stale)}", stacklevel=2)
+        return stale
 
     def retry(self, command: str | Sequence[str] | None = None, **options: Unpack[JobOptions]) -> None:
-        """Run the failed and unfinished tasks again. What is left out keeps its value."""
-        ask(self._socket, "job_retry", id=self.id, **_fields(command, options))
+        """Run the failed and unfinished tasks again. What is left out keeps its value, and so do the inputs."""
+        view = ask(self._socket, "job_retry", id=self.id, **_fields(command, options))
+        if changed := view.get("changed_inputs"):
+            warnings.warn(
+                f"the retry uses the old copies of inputs that have changed: {_some(changed)}; "
+                "to send the new ones, call end() and then retry(inputs=[...]) with all inputs",
+                stacklevel=2,
+            )
 
     def end(self) -> None:
         """Release the job's VMs. Finished results are kept."""
         ask(self._socket, "job_end", id=self.id)
 
 
-def _copy(source: Path, target: Path) -> None:
-    target.parent.mkdir(parents=True, exist_ok=True)
-    draft = target.with_name(f".omerta-{os.getpid()}.part")
-    try:
-        shutil.copy2(source, draft)
-        draft.replace(target)
-    finally:
-        draft.unlink(missing_ok=True)
+def _some(names: Sequence[object]) -> str:
+    more = f" and {len(names) - _NAMED_MAX} more" if len(names) > _NAMED_MAX else ""
+    return ", ".join(repr(str(each)) for each in names[:_NAMED_MAX]) + more
 
 
 def submission(command: str | Sequence[str], options: JobOptions) -> Json:

@@ -8,7 +8,7 @@ from pathlib import Path
 from typing import Unpack
 
 from omerta import _options
-from omerta._connection import API_VERSION, Connection, NodeUnavailableError, OmertaError, ask
+from omerta._connection import API_VERSION, Connection, NodeUnavailableError, OmertaError, ask, provider_names
 from omerta._job import Job, JobOptions, submission
 from omerta._options import Credits, VMOptions
 from omerta._pool import Pool
@@ -17,13 +17,18 @@ from omerta._vm import VM
 
 @dataclass(frozen=True)
 class Offer:
-    """What a provider rents out: `available` VMs of up to this size."""
+    """What a provider rents out: `available` VMs of up to this size.
+
+    `provider` is its key. `provider_id` and `provider_name` are the same in all answers, and `providers` takes either.
+    """
 
     provider: str
     available: int
     cpus: int
     memory_mib: int
     credits_per_hour: Decimal
+    provider_id: str = ""
+    provider_name: str = ""
 
 
 @dataclass(frozen=True)
@@ -35,6 +40,8 @@ class Rental:
     state: str
     credits_paid: Decimal
     problem: str
+    provider_id: str = ""
+    provider_name: str = ""
 
 
 class Node:
@@ -61,6 +68,7 @@ class Node:
                 each["cpus"],
                 each["memory_bytes"] >> 20,
                 Decimal(each["credits_per_hour"]),
+                *provider_names(each),
             )
             for each in ask(self._socket, "offers")["offers"]
         ]
@@ -72,7 +80,14 @@ class Node:
     def rentals(self) -> list[Rental]:
         """Return the node's rentals, including those that ended in the last day."""
         return [
-            Rental(each["id"], each["provider"], each["state"], Decimal(each["credits_paid"]), each["problem"])
+            Rental(
+                each["id"],
+                each["provider"],
+                each["state"],
+                Decimal(each["credits_paid"]),
+                each["problem"],
+                *provider_names(each),
+            )
             for each in ask(self._socket, "list")["machines"]
         ]
 
@@ -96,6 +111,10 @@ class Node:
     def job(self, id: str) -> Job:
         """Find a job by the start of its id."""
         return Job(self._socket, ask(self._socket, "job", id=id)["id"])
+
+    def jobs(self) -> list[Job]:
+        """Return the jobs of the last 30 days, in the order in which they were submitted."""
+        return [Job(self._socket, each["id"]) for each in ask(self._socket, "job_list")["jobs"]]
 
     def pool(
         self,

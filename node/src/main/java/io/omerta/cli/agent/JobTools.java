@@ -1,6 +1,6 @@
 package io.omerta.cli.agent;
 
-import static io.omerta.cli.swarm.ResultFiles.copyAll;
+import static io.omerta.node.swarm.ResultFiles.copyAll;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -10,6 +10,7 @@ import io.omerta.node.rent.shell.Uninterrupted;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.JobFolder;
+import io.omerta.node.swarm.Submission;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.nio.channels.ClosedByInterruptException;
@@ -54,7 +55,7 @@ final class JobTools {
                         this::run),
                 new AgentTool(
                         "swarm_retry",
-                        "Runs the failed and unfinished tasks of a job again, and keeps finished tasks and checkpoints. An argument that is left out keeps the job's value, not its default.",
+                        "Runs the failed and unfinished tasks of a job again, and keeps finished tasks and checkpoints. An argument that is left out keeps the job's value, not its default; so give inputs again after changing a file.",
                         false,
                         JobArguments.addTo(
                                 new ToolInput()
@@ -147,6 +148,7 @@ final class JobTools {
             if (!arguments.texts("inputs").isEmpty()) {
                 pack(arguments.texts("inputs"), archive);
                 order.put("inputs", archive.toString());
+                order.set("sources", Submission.sources(out.results(), arguments.texts("inputs")));
             }
             spending.reserveSum(reservation, micros);
             String job = node.ask(order, line -> {}).path("id").asText();
@@ -169,7 +171,9 @@ final class JobTools {
     }
 
     private ObjectNode request(ToolArguments arguments, long micros) throws IOException {
-        ObjectNode machine = DeskClient.request(rentals.wish(arguments, arguments.number("minutes", 15) * 60));
+        ObjectNode machine =
+                DeskClient.request(rentals.wish(arguments, List.of(), arguments.number("minutes", 15) * 60));
+        arguments.texts("providers").forEach(machine.putArray("from")::add); // the node knows names of offline ones too
         if (!arguments.has("job")) {
             // An older node would ignore the policy; it refuses job_submit.
             return DeskClient.command(JobArguments.policy(arguments).hasOptions() ? "job_submit" : "swarm_submit")
@@ -187,6 +191,9 @@ final class JobTools {
         long began = System.nanoTime();
         String said = "";
         JsonNode view = ask("swarm_view", job);
+        if (!view.path("changed_inputs").isEmpty()) {
+            say.accept(changedInputs(view));
+        }
         while (!isOver(view) && System.nanoTime() - began < TimeUnit.SECONDS.toNanos(seconds)) {
             String progress = "job " + job + ": " + view.path("ends").size() + " of " + view.path("tasks")
                     + " tasks done. " + view.path("waiting_for").asText();
@@ -200,12 +207,23 @@ final class JobTools {
         return report(view);
     }
 
+    private static String changedInputs(JsonNode view) {
+        return "the retry uses the old copies of inputs that have changed: " + view.path("changed_inputs")
+                + "; to send the new ones, call swarm_retry with all of \"inputs\", after swarm_end if the job still runs";
+    }
+
     private synchronized String report(JsonNode view) throws IOException {
         settle(view);
         String job = view.path("id").asText();
         ObjectNode answer = rentals.withMoney().put("job", job);
         Stream.of("state", "tasks", "running", "machines", "waiting_for", "credits", "settled", "providers")
                 .forEach(key -> answer.set(key, view.get(key)));
+        if (view.has("waiting_since")) {
+            answer.set("waiting_since", view.get("waiting_since"));
+        }
+        if (!view.path("changed_inputs").isEmpty()) {
+            answer.put("warning", changedInputs(view)).set("changed_inputs", view.get("changed_inputs"));
+        }
         List<JsonNode> failed = view.path("ends")
                 .valueStream()
                 .filter(end -> end.path("exit_code").asInt() != 0

@@ -14,7 +14,6 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -130,11 +129,14 @@ public final class MachineTools {
                 .optionalNumber("cpus", 1, 256, "Processors (default: 1).")
                 .optionalNumber("memory_mib", 128, 1 << 20, "Memory, which also holds its files (default: 512).")
                 .optionalNumber("disk_mib", 0, 1 << 24, "An encrypted disk at /scratch (default: none).")
-                .optionalTexts("providers", "Only these providers, by their ids from machine_offers (default: any).")
+                .optionalTexts(
+                        "providers",
+                        "Only these providers, by provider_name or provider_id from machine_offers (default: any).")
                 .optionalText("price_max", "Most credits per hour, such as 2 or 0.25; 0 takes only a free VM.");
     }
 
-    Wish wish(ToolArguments arguments, long seconds) throws IOException {
+    /** For any provider if the list is empty. */
+    Wish wish(ToolArguments arguments, List<PeerId> providers, long seconds) throws IOException {
         String image = arguments.text("image", DEFAULT_IMAGE);
         if (!image.equals(DEFAULT_IMAGE)) {
             List<String> names = images().findValuesAsText("name");
@@ -144,7 +146,7 @@ public final class MachineTools {
             }
         }
         return new Wish(
-                providers(arguments.texts("providers")),
+                providers,
                 image,
                 new MachineSize(
                         (int) arguments.number("cpus", 1),
@@ -156,14 +158,16 @@ public final class MachineTools {
                 "");
     }
 
-    private static List<PeerId> providers(List<String> ids) {
-        for (String id : ids) {
-            if (!id.matches("[0-9a-f]{64}")) {
-                throw new ToolException(
-                        "providers: \"" + id + "\" is not an id; copy a whole \"provider\" from machine_offers");
+    private List<PeerId> providers(List<String> namesOrIds) throws IOException {
+        List<PeerId> providers = new ArrayList<>();
+        for (String each : namesOrIds) {
+            String key = each.matches("[0-9a-f]{64}") ? each : machines.providerKey(each);
+            if (key.isEmpty()) {
+                throw new ToolException("providers: \"" + each + "\" is not known; see machine_offers");
             }
+            providers.add(PeerId.ofHex(key));
         }
-        return ids.stream().map(id -> PeerId.of(HexFormat.of().parseHex(id))).toList();
+        return providers;
     }
 
     /** The default image need not be stored: providers have it. */
@@ -190,7 +194,7 @@ public final class MachineTools {
     private String rent(ToolArguments arguments, Consumer<String> say) throws IOException {
         long seconds = arguments.number("minutes", 1) * 60;
         String reservation = "reserved " + UUID.randomUUID();
-        Wish asked = wish(arguments, seconds);
+        Wish asked = wish(arguments, providers(arguments.texts("providers")), seconds);
         // No more is set aside than it may cost, so that something is left for other calls meanwhile.
         long priceMax = spending.leftMicros() == 0 ? 0 : machines.microsPerHourMax(asked);
         long microsPerHour = spending.reserve(reservation, seconds, priceMax);

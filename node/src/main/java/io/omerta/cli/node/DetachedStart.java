@@ -20,6 +20,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 
 /** Starts a node in a process that outlives the terminal, and waits until it takes commands. */
 record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal terminal) {
@@ -40,9 +41,9 @@ record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal termi
         Path log = folder.root().resolve("node.log");
         try {
             Process process = spawn(log);
-            boolean ready = await(process, START_SECONDS, folder.socket());
+            boolean ready = await(process, START_SECONDS, () -> listens(folder.socket()));
             if (ready && (folder.wasInvited() || config.get(ConfigKey.MACHINES) == ConfigKey.MachineKind.QEMU)) {
-                ready = await(process, JOIN_SECONDS, folder.machineSocket());
+                ready = await(process, JOIN_SECONDS, () -> canRent(folder.machineSocket()));
             }
             if (!process.isAlive()) {
                 terminal.err().println(Files.readString(log).strip());
@@ -81,16 +82,33 @@ record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal termi
         return process;
     }
 
-    /** Whether the node comes to listen on a socket. The file alone may be left from a crash. */
-    private boolean await(Process process, long seconds, Path socket) throws InterruptedException {
+    /** The file alone may be left from a crash. */
+    private static boolean listens(Path socket) {
+        try {
+            DeskClient.open(socket).close();
+            return true;
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private static boolean canRent(Path socket) {
+        try {
+            return DeskClient.ask(socket, DeskClient.command("version"))
+                    .path("ready")
+                    .asBoolean();
+        } catch (IOException notYet) {
+            return false;
+        }
+    }
+
+    private boolean await(Process process, long seconds, BooleanSupplier condition) throws InterruptedException {
         for (int tenth = 1; tenth <= seconds * 10 && !process.waitFor(100, TimeUnit.MILLISECONDS); tenth++) {
-            try {
-                DeskClient.open(socket).close();
+            if (condition.getAsBoolean()) {
                 return true;
-            } catch (IOException notYet) {
-                if (tenth % 100 == 0) {
-                    terminal.err().println("waiting for the node to start and reach its network");
-                }
+            }
+            if (tenth == 100) {
+                terminal.err().println("waiting up to " + seconds + " s for the node to start and reach its network");
             }
         }
         return false;

@@ -7,6 +7,7 @@ import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import java.io.IOException;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import picocli.CommandLine.Mixin;
 
@@ -34,7 +35,28 @@ public final class MachineDeskOptions {
 
     /** The same for the node of any folder. */
     public static JsonNode ask(NodeFolder folder, JsonNode command, Consumer<String> say) {
-        return withClient(folder, client -> client.ask(command, say));
+        return withClient(folder, client -> client.ask(command, once(say)));
+    }
+
+    /** A node repeats what it waits for, to learn whether anybody still listens. */
+    private static Consumer<String> once(Consumer<String> say) {
+        AtomicReference<String> last = new AtomicReference<>("");
+        return line -> {
+            if (!line.equals(last.getAndSet(line))) {
+                say.accept(line);
+            }
+        };
+    }
+
+    /** What is done while the connection of a request stays open. */
+    public interface Holding {
+        /** Gives the exit code. */
+        int of(DeskClient connection, JsonNode answer) throws InterruptedException;
+    }
+
+    /** Has a command carried out, and keeps its connection until the work is done. */
+    public int hold(JsonNode command, Holding work) throws InterruptedException {
+        return withClient(folder(), client -> work.of(client, client.ask(command, line -> {})));
     }
 
     /** What is done with a machine that is lent. */
@@ -45,7 +67,7 @@ public final class MachineDeskOptions {
 
     /** Rents a machine which the node gives back after its use, or when this program ends in whatever way, unless it is kept. */
     public int borrow(ObjectNode request, Consumer<String> say, Use use) throws InterruptedException {
-        return withClient(folder(), client -> use.of(client.borrow(request, say)));
+        return withClient(folder(), client -> use.of(client.borrow(request, once(say))));
     }
 
     /** Lets a borrowed machine outlast this program. */

@@ -9,6 +9,7 @@ import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.JobPolicy;
+import io.omerta.node.swarm.Submission;
 import io.omerta.node.swarm.TaskPlan;
 import io.omerta.node.wallet.Amount;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -158,6 +159,13 @@ final class JobOptions {
         return out;
     }
 
+    /** Tells the node where the results go, for a job that outlives this command. */
+    void addOut(ObjectNode request) {
+        if (out != null) {
+            request.put("out", out.toAbsolutePath().toString());
+        }
+    }
+
     /** The request for a new job, without its inputs. */
     ObjectNode submission(List<String> command, NodeFolder node, Consumer<String> warn) {
         String line = line(command);
@@ -278,6 +286,7 @@ final class JobOptions {
         ObjectNode filter = request.putObject("filter")
                 .put("exclude_ignored", spec.findOption("--exclude-ignored").<Boolean>getValue());
         spec.findOption("--exclude").<List<String>>getValue().forEach(filter.putArray("exclude")::add);
+        request.set("sources", Submission.sources(base, tasks.inputs()));
         request.put("inputs", archive.toString());
         return Optional.of(archive);
     }

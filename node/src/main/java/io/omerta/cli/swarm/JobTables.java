@@ -2,7 +2,7 @@ package io.omerta.cli.swarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.service.PeerNames;
-import io.omerta.reports.data.CsvWriter;
+import io.omerta.node.swarm.TaskTable;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -11,31 +11,14 @@ import java.util.List;
 
 /** What each task and each provider of a job did. */
 final class JobTables {
-    /** New columns go last: programs may read the others by position. */
-    private static final List<String> COLUMNS = List.of(
-            "task", "exit_code", "seconds", "begun", "machine", "provider", "provider_name", "argument", "problem");
-
     private JobTables() {}
 
     static void writeTasks(Path file, Collection<JsonNode> ends, PeerNames names) {
-        try (CsvWriter csv = CsvWriter.create(file, COLUMNS)) {
-            for (JsonNode end : ends) {
-                csv.row(COLUMNS.stream()
-                        .map(column -> field(end, column, names))
-                        .toList());
-            }
+        try {
+            TaskTable.write(file, ends.stream(), names::ofShortId);
         } catch (IOException e) {
             throw InvalidInputException.ofFile(file + " cannot be written", e);
         }
-    }
-
-    private static String field(JsonNode end, String column, PeerNames names) {
-        if (column.equals("provider_name")) {
-            return names.ofShortId(end.path("provider").asText());
-        }
-        return column.equals("exit_code") && end.path("given_up").asBoolean()
-                ? ""
-                : end.path(column).asText();
     }
 
     /** One line for each provider. */

@@ -7,8 +7,10 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
 import io.omerta.node.rent.socket.DeskClient;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -32,7 +34,8 @@ final class SwarmListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode jobs = desk.ask(DeskClient.command("swarm_list")).path("jobs");
+        JsonNode jobs =
+                desk.ask(DeskClient.command("swarm_list").put("brief", !json)).path("jobs");
         if (json) {
             terminal.out().println(jobs.toPrettyString());
         } else if (jobs.isEmpty()) {
@@ -54,8 +57,23 @@ final class SwarmListCommand implements Callable<Integer> {
             }
             new TextTable(rows, List.of(false, false, true, true, true, true, true, false, false))
                     .print(terminal.out(), TextTable.widthColumns(terminal));
+            tellWaits(jobs);
         }
         return CliExit.HELD.code();
+    }
+
+    /** One line for each reason, with the first job that waits for it. */
+    private void tellWaits(JsonNode jobs) {
+        jobs.valueStream()
+                .filter(job -> job.has("waiting_since"))
+                .collect(Collectors.groupingBy(
+                        job -> job.path("waiting_for").asText(), LinkedHashMap::new, Collectors.toList()))
+                .forEach((why, waiting) -> terminal.err()
+                        .println(waiting.get(0).path("id").asText()
+                                + (waiting.size() == 1 ? " waits" : " and " + (waiting.size() - 1) + " more wait")
+                                + " since "
+                                + waiting.get(0).path("waiting_since").asText().substring(0, 19) + ": "
+                                + DeskClient.printable(why)));
     }
 
     /** A command can be a whole program, as a Dask worker's is. */

@@ -6,6 +6,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.JobFolder;
+import io.omerta.node.swarm.TaskLog;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.io.InputStream;

@@ -11,12 +11,14 @@ import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.PeerNames;
 import io.omerta.node.swarm.JobFolder;
 import io.omerta.node.swarm.JobOrder;
+import io.omerta.node.swarm.KeptJob;
+import io.omerta.node.swarm.ResultFiles;
+import io.omerta.node.swarm.TaskTable;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
@@ -44,6 +46,8 @@ final class SwarmResults {
     private final PeerNames names;
     private long lines;
     private int printed;
+    private String shown = "";
+    private String toldWait = "";
 
     /** @param out folder for the results; null if they are printed */
     SwarmResults(Terminal terminal, MachineDeskOptions desk, @Nullable Path out) {
@@ -98,11 +102,23 @@ final class SwarmResults {
                 DeskClient.printable(names.annotate(view.path("waiting_for").asText()));
         int machines = view.path("machines").asInt();
         int coming = view.path("machines_coming").asInt();
-        progress.update(() -> ends.size() + " of " + view.path("tasks").asInt() + " tasks done, "
+        boolean isQueued = view.has("waiting_since");
+        String text = ends.size() + " of " + view.path("tasks").asInt() + " tasks done, "
                 + view.path("running").asInt() + " running on "
                 + machines + (machines == 1 ? " VM" : " VMs")
                 + (coming == 0 ? "" : ", " + coming + " more on their way")
-                + (waitingFor.isEmpty() ? "" : "; " + waitingFor));
+                + (waitingFor.isEmpty() || isQueued ? "" : "; " + waitingFor);
+        // A wait can last for days, and its reason is longer than a terminal's line.
+        if (isQueued && !waitingFor.equals(toldWait) && !waitingFor.equals(KeptJob.UNDECIDED)) {
+            toldWait = waitingFor;
+            progress.println(waitingFor);
+        }
+        if (terminal.err().interactive() || !text.equals(shown)) {
+            progress.update(() -> {
+                shown = text;
+                return text;
+            });
+        }
     }
 
     /** Waits until the machines have all that is to be done; gives false if the job is ended before. */
@@ -140,8 +156,11 @@ final class SwarmResults {
         return (departed ? CliExit.HELD : CliExit.INCONCLUSIVE).code();
     }
 
-    /** How many tasks of a job have brought a result, by a view that has all ends. */
+    /** How many tasks of a job have brought a result, which a node of an earlier release tells only by their ends. */
     static int done(JsonNode view) {
+        if (view.has("done")) {
+            return view.path("done").asInt();
+        }
         int done = 0;
         for (JsonNode end : view.path("ends")) {
             done += hasResult(end) ? 1 : 0;
@@ -156,7 +175,9 @@ final class SwarmResults {
             while (true) {
                 view = look(id);
                 take(view, progress);
-                boolean isOver = !view.path("state").asText().equals("running");
+                // The node must be done with the folder before the owner, or a script, uses it.
+                boolean isOver = !view.path("state").asText().equals("running")
+                        && !view.path("writing_out").asBoolean();
                 if (view.path("has_outputs").asBoolean()) {
                     outputs = out == null ? Path.of("job-" + view.path("id").asText()) : out;
                 }
@@ -198,7 +219,7 @@ final class SwarmResults {
         for (String kind : List.of(".out", ".err")) {
             Path file = results.resolve(task + kind);
             if (out != null) {
-                Files.copy(file, out.resolve(task + kind), StandardCopyOption.REPLACE_EXISTING);
+                ResultFiles.copyFile(file, out.resolve(task + kind));
             } else {
                 PrintStream stream = (kind.equals(".out") ? terminal.out() : terminal.err()).stream();
                 Files.copy(file, stream);
@@ -228,7 +249,7 @@ final class SwarmResults {
             }
         }
         if (out != null) {
-            JobTables.writeTasks(out.resolve("tasks.csv"), ends.values(), names);
+            JobTables.writeTasks(out.resolve(TaskTable.FILE), ends.values(), names);
         }
         ends.values().stream()
                 .filter(end -> !end.path("problem").asText().isEmpty())

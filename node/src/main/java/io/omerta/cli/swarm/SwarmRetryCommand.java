@@ -53,6 +53,7 @@ final class SwarmRetryCommand implements Callable<Integer> {
         Optional<Path> inputs = options.pack(changes, desk.folder(), terminal.err()::println);
         // An older node would ignore all changes but the limit; it refuses job_retry.
         boolean isPlain = changes.size() == (changes.has("micros_max") ? 1 : 0);
+        options.addOut(changes);
         JsonNode job = desk.ask(DeskClient.command(isPlain ? "swarm_retry" : "job_retry")
                 .put("id", id)
                 .setAll(changes));

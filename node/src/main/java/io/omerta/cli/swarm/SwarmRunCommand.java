@@ -48,30 +48,40 @@ final class SwarmRunCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ObjectNode order = options.submission(command, desk.folder(), terminal.err()::println);
         SwarmResults results = new SwarmResults(terminal, desk, options.out());
+        options.addOut(order);
         Optional<Path> inputs = options.pack(order, desk.folder(), terminal.err()::println);
         // Before the job is asked for: the node begins it whether or not this program is there to hear of it.
         CompletableFuture<String> begun = new CompletableFuture<>();
         EndHook end = EndHook.add(() -> end(
                 begun.completeOnTimeout("", BEGINNING_SECONDS, TimeUnit.SECONDS).join()));
+        order.put("held", !options.isQueued() && !options.isDetached());
         try {
-            String id = desk.ask(order).path("id").asText();
-            begun.complete(id);
-            inputs.ifPresent(archive -> archive.toFile().delete());
-            terminal.err().println("job " + id);
-            if (options.isQueued()) {
-                terminal.err().println("the node runs it even if this command ends; next: " + results.command(id));
-            }
-            if (options.isDetached()) {
-                boolean departed = results.awaitDeparture(id);
-                end.remove();
-                return results.detach(id, departed);
-            }
-            JsonNode last = results.follow(id);
-            end.remove();
-            return results.conclude(last);
+            return desk.hold(order, (connection, job) -> {
+                String id = job.path("id").asText();
+                begun.complete(id);
+                inputs.ifPresent(archive -> archive.toFile().delete());
+                try (JobHold unused = new JobHold(desk.folder().machineSocket(), connection, job)) {
+                    return follow(id, results, end);
+                }
+            });
         } finally {
             begun.complete("");
         }
+    }
+
+    private int follow(String id, SwarmResults results, EndHook end) throws InterruptedException {
+        terminal.err().println("job " + id);
+        if (options.isQueued()) {
+            terminal.err().println("the node runs it even if this command ends; next: " + results.command(id));
+        }
+        if (options.isDetached()) {
+            boolean departed = results.awaitDeparture(id);
+            end.remove();
+            return results.detach(id, departed);
+        }
+        JsonNode last = results.follow(id);
+        end.remove();
+        return results.conclude(last);
     }
 
     /**

@@ -163,6 +163,10 @@ final class TaskOptions {
         say("warning: " + line);
     }
 
+    List<String> inputs() {
+        return inputs;
+    }
+
     boolean hasInputs() {
         return !inputs.isEmpty();
     }

@@ -35,6 +35,17 @@ class JobToolsTest {
     }
 
     @Test
+    void aJobTakesProvidersByName() throws Exception {
+        try (StandInDesk node = StandInDesk.open(folder.resolve("desk"));
+                RentedMachines machines = new RentedMachines(folder.resolve("desk"))) {
+            tools = new MachineTools(machines, folder.resolve("spent.json"), 10 * Credits.MICROS, List.of("none"));
+            call("swarm_run", Map.of("command", "true", "sum", "1", "queue", true, "providers", List.of("lab")));
+            assertEquals(
+                    "[\"lab\"]", node.last("job_submit").at("/machine/from").toString());
+        }
+    }
+
+    @Test
     void aQueuedJobReturnsAtOnceAndItsRetrySendsOnlyChangesWithinTheLimit() throws Exception {
         try (StandInDesk node = StandInDesk.open(folder.resolve("desk"));
                 RentedMachines machines = new RentedMachines(folder.resolve("desk"))) {

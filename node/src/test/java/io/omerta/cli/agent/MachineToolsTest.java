@@ -98,6 +98,12 @@ class MachineToolsTest {
     }
 
     @Test
+    void anAgentCanChooseAProviderByName() throws Exception {
+        json("machine_rent", Map.of("minutes", 10, "providers", List.of("lab")));
+        assertEquals("cd".repeat(32), node.last("request").at("/from/0").asText());
+    }
+
+    @Test
     void whereMachinesMayGoIsTheOwnersWord() throws Exception {
         json("machine_rent", Map.of("minutes", 10, "allow", List.of("192.168.0.0/16")));
         assertEquals("[\"local:8080\"]", node.last("request").path("allow").toString());

@@ -133,7 +133,8 @@ class SwarmCommandsTest {
                         .readTree(
                                 """
                 {"command": "job_retry", "id": "abc", "line": "./fixed", "plan": {"task_seconds": 60},
-                 "machine": {"memory_bytes": 1073741824, "from": ["ann"]}}"""),
+                 "machine": {"memory_bytes": 1073741824, "from": ["ann"]}, "out": "%s/got"}"""
+                                        .formatted(folder)),
                 requests.get(0));
     }
 
@@ -145,6 +146,38 @@ class SwarmCommandsTest {
         run("swarm retry abc --in ~/project --out ~/got");
         assertTrue(said.err().contains("inputs: 1 file,"), said.err());
         assertEquals("keys", requests.get(1).at("/filter/exclude/0").asText());
+    }
+
+    @Test
+    void onlyAPlainJobIsTiedToItsCommandAndTheNodeLearnsTheFolders() throws IOException {
+        write("work", "");
+        run("swarm run --count 2 --out ~/got -- true");
+        run("swarm run --count 2 --out ~/got --queue --in ~/work -- true");
+        List<JsonNode> submitted =
+                requests.stream().filter(request -> request.has("line")).toList();
+        assertEquals(
+                List.of(true, false),
+                submitted.stream().map(each -> each.path("held").asBoolean()).toList());
+        assertEquals(folder + "/got", submitted.get(1).path("out").asText());
+        assertEquals(folder + "/work", submitted.get(1).at("/sources/paths/0").asText());
+    }
+
+    @Test
+    void theReasonOfAWaitIsPrintedOnce() throws IOException {
+        JsonNode waiting = answer.deepCopy();
+        ((ObjectNode) waiting.path("done"))
+                .put("state", "running")
+                .put("waiting_since", "2027-01-03T11:00:00Z")
+                .put("waiting_for", "00112233aabbccdd ann is not connected");
+        write("node/names", "00112233aabbccdd ann\n");
+        node.close();
+        node = AdminSocket.open(
+                new NodeFolder(folder.resolve("node")).machineSocket(),
+                request -> requests.add(request) && requests.size() < 3 ? waiting : answer);
+        run("swarm results abc --out ~/got");
+        assertEquals(
+                List.of("00112233aabbccdd ann is not connected"),
+                said.err().lines().filter(line -> line.contains("connected")).toList());
     }
 
     @Test

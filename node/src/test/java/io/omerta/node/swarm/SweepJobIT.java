@@ -43,7 +43,7 @@ class SweepJobIT {
     private static JsonNode answer(Jobs jobs, JsonNode request) {
         if (request.has("line")) {
             assertDoesNotThrow(() -> {
-                Job job = jobs.begin(
+                KeptJob job = jobs.begin(
                         new JobOrder(
                                 "abc",
                                 request.get("count").asInt(),
@@ -60,7 +60,7 @@ class SweepJobIT {
                 await(() -> job.state() == Job.State.DONE && job.isIdle());
             });
         }
-        Job job = jobs.all().get(0);
+        KeptJob job = jobs.all().get(0);
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         ArrayNode ends = answer.putObject("done")
                 .put("id", "abc")

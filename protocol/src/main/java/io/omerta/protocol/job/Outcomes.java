@@ -100,7 +100,19 @@ final class Outcomes {
     }
 
     private boolean isQuiet() {
-        return board.running() == 0 && board.constraints().stream().noneMatch(rerouting::canPlace);
+        return board.running() == 0
+                && board.constraints().stream()
+                        .noneMatch(constraint -> rerouting.canPlace(constraint) || awaitsSecondProvider(constraint));
+    }
+
+    /** A queued job waits for the provider of a first check as it does for its first VM: without a time limit. */
+    boolean awaitsSecondProvider(Constraint constraint) {
+        return board.settings.has(JobSettings.Option.QUEUE)
+                && constraint.excluded().size() == 1
+                && verification.isOn()
+                && board.queue(constraint).stream()
+                        .anyMatch(task ->
+                                board.votes(board.tasks.get(task)).valid().size() == 1);
     }
 
     /** Finishes every task that has a result. */

@@ -51,6 +51,10 @@ final class Provider {
         return vms + renting.size();
     }
 
+    boolean isTried() {
+        return successes + failures + losses + backoffs > 0 || failsSetup;
+    }
+
     long meanMillis() {
         return timedMillis / Math.max(1, timedTasks);
     }

@@ -19,6 +19,9 @@ final class Renting {
     /** Two minutes, in which open bills may leave something of the limit. */
     private static final int PENNILESS_TICKS = 240;
 
+    /** Two minutes, for which a job that has learnt something about its providers stays loaded without a usable offer. */
+    private static final int DORMANT_TICKS = 240;
+
     private final Board board;
     private final Availability availability;
     private final Rerouting rerouting;
@@ -29,6 +32,8 @@ final class Renting {
     private String lackOfMoney = "";
     private String waitingFor = "";
     private long pennilessSinceMillis = Provider.NEVER;
+    private long unservedSinceMillis = Provider.NEVER;
+    private boolean wasRefused;
 
     Renting(Board board, Availability availability, Rerouting rerouting, Stragglers stragglers) {
         this.board = board;
@@ -80,6 +85,37 @@ final class Renting {
         foundNone = board.renting() == before;
         pennilessSinceMillis =
                 isTooDear && isPenniless() ? Math.min(pennilessSinceMillis, board.nowMillis) : Provider.NEVER;
+        unservedSinceMillis = isUnserved() ? Math.min(unservedSinceMillis, board.nowMillis) : Provider.NEVER;
+    }
+
+    /** Whether the job has no VM, and no free one is of use to it now or after a pause. */
+    private boolean isUnserved() {
+        return board.vms.isEmpty()
+                && board.renting() == 0
+                && availability.offering().stream()
+                        .noneMatch(provider -> provider.offer.free() > 0
+                                && !isUseless(provider)
+                                && (provider.offer.micros() <= board.freeMicros() || !waitsForCheaper()));
+    }
+
+    boolean isUseless(Provider provider) {
+        return provider.isOutvoted || board.constraints().stream().noneMatch(constraint -> constraint.admits(provider));
+    }
+
+    /** @param hasDeadline whether a waiting task will fail if no provider comes for it */
+    JobQueue.Stage stage(boolean hasDeadline) {
+        if (!board.vms.isEmpty() || board.renting() > 0) {
+            return JobQueue.Stage.RUNNING;
+        }
+        boolean isPausing =
+                board.providers.values().stream().anyMatch(provider -> provider.backoffUntilMillis > board.nowMillis);
+        if (isPausing || (availability.hasAsked() && unservedSinceMillis == Provider.NEVER)) {
+            return wasRefused ? JobQueue.Stage.REFUSED : JobQueue.Stage.STALLED;
+        }
+        boolean hasLearnt = board.providers.values().stream().anyMatch(Provider::isTried);
+        return !hasDeadline && unservedSinceMillis <= answeredMillis - (hasLearnt ? board.ticks(DORMANT_TICKS) : 0)
+                ? JobQueue.Stage.DORMANT
+                : JobQueue.Stage.SEEKING;
     }
 
     /** False if there are too few offers. */
@@ -145,11 +181,15 @@ final class Renting {
     }
 
     /** A queued job that has spent nothing waits for a cheaper offer. */
+    private boolean waitsForCheaper() {
+        return board.settings.has(JobSettings.Option.QUEUE) && board.spentMicros == 0;
+    }
+
     private boolean isPenniless() {
         long freeMicros = board.freeMicros();
         return board.vms.isEmpty()
                 && board.renting() == 0
-                && !(board.settings.has(JobSettings.Option.QUEUE) && board.spentMicros == 0)
+                && !waitsForCheaper()
                 && !availability.anyUsable(provider -> provider.offer.micros() <= freeMicros
                         && board.constraints().stream().anyMatch(constraint -> rerouting.suits(constraint, provider)));
     }
@@ -161,6 +201,7 @@ final class Renting {
     Vm rented(JobEvent.Rented rented) {
         answered(rented.provider()).refusalsInARow = 0;
         lackOfMoney = "";
+        wasRefused = false;
         return board.add(rented.vm(), rented.provider());
     }
 
@@ -169,6 +210,7 @@ final class Renting {
         if (!isWanted) {
             return;
         }
+        wasRefused = true;
         lackOfMoney = refusal.lacksMoney() ? refusal.why() : "";
         if (refusal.lacksMoney()) {
             provider.backoffs = 0; // not its fault, so the pause does not grow

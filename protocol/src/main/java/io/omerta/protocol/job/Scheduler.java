@@ -213,9 +213,33 @@ public final class Scheduler {
                 board.finished(),
                 board.vms.size(),
                 board.renting(),
-                isOver ? "" : renting.waitingFor(),
+                isOver ? "" : waitingFor(),
                 wantsVms(),
                 isOver);
+    }
+
+    private String waitingFor() {
+        boolean lacksSecond = board.vms.isEmpty()
+                && board.waiting() > 0
+                && board.constraints().stream().allMatch(outcomes::awaitsSecondProvider)
+                && availability.offering().stream().allMatch(renting::isUseless);
+        return lacksSecond ? JobQueue.SECOND_PROVIDER : renting.waitingFor();
+    }
+
+    /** For the {@link JobQueue}, while the job is not over. */
+    public JobQueue.Stage stage() {
+        return renting.stage(board.vms.isEmpty()
+                && board.constraints().stream()
+                        .anyMatch(constraint ->
+                                !constraint.excluded().isEmpty() && !outcomes.awaitsSecondProvider(constraint)));
+    }
+
+    /** The known providers that can take none of the waiting tasks. */
+    public List<String> useless() {
+        return board.providers.values().stream()
+                .filter(renting::isUseless)
+                .map(provider -> provider.id)
+                .toList();
     }
 
     /** A VM for each task that is running or queued on one. */

@@ -63,6 +63,12 @@ public record Metering(MachineView machine) {
                 && begins.name().equals("LATER");
     }
 
+    /** For a consumer: whether the provider first watches for a rival lock, which takes two minutes. */
+    public boolean beginsSoon() {
+        return machine.variable("begins") instanceof Value.EnumMember begins
+                && begins.name().equals("SOON");
+    }
+
     /** For a provider whose session has ended: whether the VM goes on to a session that waits for it. */
     public boolean handsOver() {
         return machine.variable("reason") instanceof Value.EnumMember reason && ORDERLY_ENDS.contains(reason.name());

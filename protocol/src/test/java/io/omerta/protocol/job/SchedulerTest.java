@@ -215,6 +215,16 @@ class SchedulerTest {
     }
 
     @Test
+    void aQueuedJobWaitsForItsSecondProviderLongerThanADay() {
+        host.options.add(Option.QUEUE);
+        host.verify = 0.1;
+        host.provider("late").offersFromMillis = 3_000 * MINUTE;
+        host.run();
+        assertEquals(12, host.right());
+        assertTrue(host.now > 3_000 * MINUTE);
+    }
+
+    @Test
     void verificationRepeatsItsShareAndOneTaskOfEachProvider() {
         host.tasks = 100;
         host.verify = 0.2;

@@ -62,6 +62,14 @@ public final class RentedMachines implements AutoCloseable {
         return DeskClient.ask(socket, DeskClient.command("images")).path("images");
     }
 
+    /** The key of a reachable provider that is given by its name or the start of an id; empty if the node cannot tell. */
+    @API(status = API.Status.INTERNAL)
+    public String providerKey(String nameOrId) throws IOException {
+        return DeskClient.ask(socket, DeskClient.command("provider").put("name", nameOrId))
+                .path("provider")
+                .asText();
+    }
+
     /** Forgets the connections to VMs that have ended. */
     @API(status = API.Status.INTERNAL)
     public void retain(Set<String> running) {

@@ -10,7 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The batch jobs on the status page: all that run, and the latest of the others. */
+/** The batch jobs on the status page: all that have or get VMs, and the latest of the others. */
 final class JobSection {
     private static final int LATEST = 5;
 
@@ -22,7 +22,7 @@ final class JobSection {
         JsonNode all = jobs(socket);
         for (int i = all.size() - 1; i >= 0; i--) {
             JsonNode job = all.path(i);
-            if (jobs.size() < LATEST || job.path("state").asText().equals("running")) {
+            if (jobs.size() < LATEST || (job.path("state").asText().equals("running") && !job.has("waiting_since"))) {
                 jobs.add(row(job, job, names, "state", "tasks", "running", "waiting", "credits", "waiting_for"));
                 job.path("providers")
                         .forEach(each -> providers.add(row(

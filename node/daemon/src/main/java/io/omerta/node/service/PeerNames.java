@@ -31,6 +31,7 @@ public final class PeerNames {
     private static final int CONTENDERS_MAX = 4;
 
     private static final int WARNINGS_MAX = 3;
+    private static final Pattern SHORT_ID = Pattern.compile("\\b[0-9a-f]{16}\\b(?!=)");
 
     /** What an identity has to do with a name. */
     private enum Kind {
@@ -74,11 +75,15 @@ public final class PeerNames {
         return ofShortId(ShortPeerId.of(peer).hex());
     }
 
-    /** Adds the peer's name after each short id in a text. */
+    /** Adds the peer's name after each short id in a text, unless it is there already or the id is part of a command's {@code ID=}. */
     public String annotate(String text) {
-        return Pattern.compile("\\b[0-9a-f]{16}\\b")
-                .matcher(text)
-                .replaceAll(id -> Matcher.quoteReplacement((id.group() + " " + ofShortId(id.group())).strip()));
+        return SHORT_ID.matcher(text).replaceAll(id -> {
+            String named = (id.group() + " " + ofShortId(id.group())).strip();
+            int end = id.start() + named.length();
+            boolean isNamed = text.startsWith(named, id.start())
+                    && (end == text.length() || !Character.isLetterOrDigit(text.charAt(end)));
+            return Matcher.quoteReplacement(isNamed ? id.group() : named);
+        });
     }
 
     /** The name of the peer with a short id, or an empty text. */

@@ -26,6 +26,7 @@ final class Providing {
     private final Supplier<NodeConfig> config;
     private final NodeFolder folder;
     private final PeerNames names;
+    private final KnownMembers members;
     private final HostClock clock;
     private final EventLog log;
     private final OfferPause pause;
@@ -40,6 +41,7 @@ final class Providing {
         this.config = config;
         this.folder = start.folder();
         this.names = names;
+        this.members = new KnownMembers(names);
         this.clock = start.clock();
         this.log = start.log();
         this.market = new NodeMarket(folder, config, log);
@@ -59,7 +61,12 @@ final class Providing {
                 log::warn,
                 now.get(ConfigKey.MACHINES_ARCHITECTURE),
                 this::providerCalled,
-                market::preference);
+                market::preference,
+                members);
+    }
+
+    void follow(NetworkAccess access) {
+        members.follow(access);
     }
 
     NodeMarket market() {
@@ -85,6 +92,9 @@ final class Providing {
 
     /** Why a provider offers nothing now, or an empty text. */
     private String withdrawal() {
+        if (!members.ownExclusion().isEmpty()) {
+            return "this node is out of the network until the steward admits it";
+        }
         if (isDraining) {
             return "draining; the node stops after its last rental";
         }

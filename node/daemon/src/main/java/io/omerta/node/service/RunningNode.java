@@ -56,8 +56,11 @@ public final class RunningNode implements AutoCloseable {
     public record Start(
             NodeFolder folder, NodeConfig config, char @Nullable [] passphrase, HostClock clock, EventLog log) {}
 
-    /** After so long without a neighbour, the node serves its own VMs. */
+    /** After so long without a neighbour, the node opens its local API although its peer does not act. */
     private static final int ALONE_SECONDS = 2;
+
+    /** The same with neighbours, whose answers as a rule let the peer act long before. */
+    private static final int UNANSWERED_SECONDS = 30;
 
     private final Start start;
     private final EventLog log;
@@ -179,11 +182,15 @@ public final class RunningNode implements AutoCloseable {
                     .start(identity.peerId(), config.get(ConfigKey.NAME), neighbours));
             config.get(ConfigKey.HTTP).ifPresent(where -> opened(NodeHttp.open(where, registry, this)));
             opened(AdminSocket.open(folder.socket(), new NodeAdmin(this)));
-            var unused = acting.thenRun(() -> serveMachines(true));
-            if (!isCopy) {
-                CompletableFuture.delayedExecutor(ALONE_SECONDS, TimeUnit.SECONDS)
-                        .execute(() -> serveMachines(false));
-            }
+            providing.follow(access);
+            var unused = acting.thenRun(() -> serveMachines(true, isCopy));
+            CompletableFuture.delayedExecutor(ALONE_SECONDS, TimeUnit.SECONDS).execute(() -> {
+                if (!neighbours.areThere()) {
+                    serveMachines(false, isCopy);
+                }
+            });
+            CompletableFuture.delayedExecutor(UNANSWERED_SECONDS, TimeUnit.SECONDS)
+                    .execute(() -> serveMachines(false, isCopy));
         } catch (IOException | RuntimeException e) {
             abandon();
             throw e;
@@ -236,12 +243,12 @@ public final class RunningNode implements AutoCloseable {
     }
 
     /** Paid sessions wait until the peer acts: what it repeats of its journal must move no VM. */
-    private void serveMachines(boolean acts) {
+    private void serveMachines(boolean acts, boolean isCopy) {
         try {
             if (acts) {
                 office.serve(mesh, peer, identity.peerId(), folder().machineSocket());
-            } else if (!neighbours.areThere()) {
-                office.serveAlone(mesh, peer, identity.peerId(), folder().machineSocket());
+            } else {
+                office.serveEarly(mesh, peer, identity.peerId(), folder().machineSocket(), isCopy);
             }
         } catch (IOException e) {
             ended.end(NodeRefusedException.of(FileTrouble.describe(e), e, FileTrouble.isPassing(e)));

@@ -130,6 +130,11 @@ public interface Fleet {
         return rent(provider, say);
     }
 
+    /** Whether a line from {@link #rent} says that the provider has set the machine aside. */
+    default boolean saysReserved(String line) {
+        return false;
+    }
+
     /** The machines that an earlier life of this node has rented for the job and that still run. */
     List<Machine> present();
 

@@ -3,6 +3,7 @@ package io.omerta.node.swarm;
 import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.InvalidPathException;
@@ -90,14 +91,57 @@ public final class InputArchive {
                 if (twin == null || !twin.getName().equals(entry.getName()) || twin.getSize() != entry.getSize()) {
                     return false;
                 }
-                for (long left = entry.getSize(); left > 0; left -= 1 << 16) {
-                    if (!Arrays.equals(one.readNBytes(1 << 16), other.readNBytes(1 << 16))) {
-                        return false;
-                    }
+                if (!startAlike(one, other, entry.getSize())) {
+                    return false;
                 }
             }
             return other.getNextEntry() == null;
         }
+    }
+
+    /**
+     * The plain files of an archive whose originals have another content now. One that is gone or cannot be read does not count.
+     *
+     * @param base and the inputs are those with which it was written
+     */
+    static List<String> changed(Path archive, Path base, List<String> inputs) throws IOException {
+        Map<Path, Path> roots = new TreeMap<>();
+        for (String input : inputs) {
+            Path path = base.resolve(input).normalize();
+            roots.put(Path.of("files").resolve(nameOf(base, path)), path);
+        }
+        List<String> changed = new ArrayList<>();
+        try (TarArchiveInputStream tar = open(archive)) {
+            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                Path name = Path.of(entry.getName());
+                Path root = name;
+                while (root != null && !roots.containsKey(root)) {
+                    root = root.getParent();
+                }
+                if (root != null && !entry.isDirectory() && !entry.isSymbolicLink()) {
+                    Path original = roots.getOrDefault(root, base).resolve(root.relativize(name));
+                    if (Files.isRegularFile(original) && Files.isReadable(original) && differs(tar, entry, original)) {
+                        changed.add(Path.of("files").relativize(name).toString());
+                    }
+                }
+            }
+        }
+        return changed;
+    }
+
+    private static boolean differs(TarArchiveInputStream tar, TarArchiveEntry entry, Path file) throws IOException {
+        try (InputStream now = Files.newInputStream(file)) {
+            return Files.size(file) != entry.getSize() || !startAlike(tar, now, entry.getSize());
+        }
+    }
+
+    private static boolean startAlike(InputStream one, InputStream other, long bytes) throws IOException {
+        for (long left = bytes; left > 0; left -= 1 << 16) {
+            if (!Arrays.equals(one.readNBytes(1 << 16), other.readNBytes(1 << 16))) {
+                return false;
+            }
+        }
+        return true;
     }
 
     private static TarArchiveInputStream open(Path archive) throws IOException {
@@ -127,11 +171,13 @@ public final class InputArchive {
         if (input.isEmpty() || !Files.exists(path)) {
             throw new IllegalArgumentException("--in: \"" + input + "\" does not exist; paths start at " + base);
         }
-        add(
-                path.toRealPath(),
-                path.startsWith(base)
-                        ? base.relativize(path)
-                        : Path.of(path.toFile().getName()));
+        add(path.toRealPath(), nameOf(base, path));
+    }
+
+    private static Path nameOf(Path base, Path input) {
+        return input.startsWith(base)
+                ? base.relativize(input)
+                : Path.of(input.toFile().getName());
     }
 
     private void add(Path file, Path name) throws IOException {

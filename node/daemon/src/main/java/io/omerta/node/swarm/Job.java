@@ -3,6 +3,7 @@ package io.omerta.node.swarm;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.job.JobAction;
 import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.job.JobQueue;
 import io.omerta.protocol.job.JobSettings;
 import io.omerta.protocol.job.JobStatus;
 import io.omerta.protocol.job.Scheduler;
@@ -62,7 +63,24 @@ public final class Job implements AutoCloseable {
             long spentMicros,
             List<TaskEnd> ends,
             long linesEver,
-            List<String> lines) {}
+            List<String> lines) {
+        View waitingFor(String why) {
+            return new View(
+                    state,
+                    count,
+                    waiting,
+                    running,
+                    machines,
+                    coming,
+                    why,
+                    isHandedOver,
+                    isAlone,
+                    spentMicros,
+                    ends,
+                    linesEver,
+                    lines);
+        }
+    }
 
     static final int FAILURES_MAX = 5;
     static final String ENDED_FILE = "ended";
@@ -77,7 +95,7 @@ public final class Job implements AutoCloseable {
     private final Worker.Shared shared;
     private final Handover handover = new Handover(this::tell);
     private final EventLog log = new EventLog();
-    private final JobLines lines = new JobLines();
+    private final JobLines lines;
     private final ExecutorService threads = Executors.newCachedThreadPool(this::newThread);
     private final Map<String, Worker> workers = new LinkedHashMap<>();
     private final Set<String> cannotUnpack = new HashSet<>();
@@ -92,7 +110,9 @@ public final class Job implements AutoCloseable {
     private boolean unwanted;
     private volatile boolean closed;
 
-    private Job(JobOrder order, Path folder, Fleet fleet, ProviderRecords records, long tickMillis) throws IOException {
+    private Job(JobOrder order, Path folder, Fleet fleet, ProviderRecords records, long tickMillis, JobLines lines)
+            throws IOException {
+        this.lines = lines;
         this.order = order;
         this.fleet = fleet;
         this.records = records;
@@ -119,7 +139,13 @@ public final class Job implements AutoCloseable {
      */
     static Job start(JobOrder order, Path folder, Fleet fleet, ProviderRecords records, long tickMillis)
             throws IOException {
-        Job job = new Job(order, folder, fleet, records, tickMillis);
+        return start(order, folder, fleet, records, tickMillis, new JobLines(folder));
+    }
+
+    /** The same, and adds to the lines that the job had when it was last loaded. */
+    static Job start(JobOrder order, Path folder, Fleet fleet, ProviderRecords records, long tickMillis, JobLines lines)
+            throws IOException {
+        Job job = new Job(order, folder, fleet, records, tickMillis, lines);
         job.open(folder);
         return job;
     }
@@ -237,6 +263,7 @@ public final class Job implements AutoCloseable {
         if (action instanceof JobAction.AskOffers) {
             threads.execute(market::askOffers);
         } else if (action instanceof JobAction.Rent rent) {
+            market.expect(rent);
             threads.execute(() -> market.rent(rent));
         } else if (action instanceof JobAction.Extend extend) {
             at(extend.vm(), worker -> worker.watch().extend(extend.seconds()));
@@ -382,21 +409,41 @@ public final class Job implements AutoCloseable {
                 && fleet.present().isEmpty();
     }
 
-    /** To be called before a retry stores its changes. A disputed result is reused only if it will be checked again. */
-    synchronized void outdateResults(JobOrder next, boolean hasNewInputs) throws IOException {
-        store.outdate(state -> hasNewInputs
-                || !order.computesTheSame(next, state.task())
-                || (next.policy().verify() == 0 && state.hasMismatch()));
+    synchronized JobQueue.Stage stage() {
+        return scheduler.stage();
     }
 
-    /** Closes a job that is over, so that its next start repeats the tasks that have not succeeded. */
-    synchronized void closeForRetry() throws IOException {
-        store.reopen();
+    /** See {@link Scheduler#useless}. */
+    synchronized List<String> useless() {
+        return scheduler.useless();
+    }
+
+    /** See {@link JobMarket#reserving}. */
+    List<String> reserving() {
+        return market.reserving();
+    }
+
+    /** How many tasks have brought a result. */
+    synchronized int done() {
+        return store.done();
+    }
+
+    synchronized JobSummary summary() {
+        return store.summary(unwanted);
+    }
+
+    /** Closes a job of which nothing is lost by that: it is over or dormant, and all is on the disk. Returns whether it did. */
+    synchronized boolean closeIfIdle() throws IOException {
+        boolean canRest = state() != State.RUNNING || (stage() == JobQueue.Stage.DORMANT && !isPool());
+        if (!canRest || !isSaved() || !isIdle()) {
+            return false;
+        }
         close();
+        return true;
     }
 
     public synchronized State state() {
-        return store.finished() == order.count() ? State.DONE : unwanted ? State.ENDED : State.RUNNING;
+        return store.state(unwanted);
     }
 
     /**

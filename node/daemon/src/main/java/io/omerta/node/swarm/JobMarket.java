@@ -10,8 +10,11 @@ import java.io.UncheckedIOException;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Queue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.atomic.AtomicBoolean;
 
 /** Asks for offers and rents VMs for a job. Each call blocks, and reports its outcome to the job. For use by several threads. */
 final class JobMarket {
@@ -19,6 +22,7 @@ final class JobMarket {
     private final Fleet fleet;
     private final ProviderRecords records;
     private final Map<String, PeerId> keys = new ConcurrentHashMap<>();
+    private final Queue<JobAction.Rent> unreserved = new ConcurrentLinkedQueue<>();
     private volatile List<String> offering = List.of();
     private volatile String step = "";
 
@@ -45,13 +49,32 @@ final class JobMarket {
         job.report(new JobEvent.Offers(offers, order, failedMembers));
     }
 
+    /** To be called as soon as a rental is decided, before {@link #rent}. */
+    void expect(JobAction.Rent order) {
+        unreserved.add(order);
+    }
+
+    /** The providers whose offers still show a VM as free that the job is about to rent. */
+    List<String> reserving() {
+        return unreserved.stream().map(JobAction.Rent::provider).toList();
+    }
+
     void rent(JobAction.Rent order) {
         String provider = order.provider();
+        AtomicBoolean isCounted = new AtomicBoolean(true);
+        Runnable reserved = () -> {
+            if (isCounted.getAndSet(false)) {
+                unreserved.remove(order);
+            }
+        };
         Fleet.Machine machine;
         try {
             machine = fleet.rent(Objects.requireNonNull(keys.get(provider)), order.microsMax(), line -> {
                 if (!job.wantsVms()) {
                     throw new UncheckedIOException(new IOException("it is no longer needed"));
+                }
+                if (fleet.saysReserved(line)) {
+                    reserved.run();
                 }
                 step = provider + ": " + line;
             });
@@ -59,6 +82,8 @@ final class JobMarket {
             job.report(new JobEvent.NotRented(
                     provider, e instanceof Fleet.NoMoneyException, String.valueOf(e.getMessage())));
             return;
+        } finally {
+            reserved.run();
         }
         job.rented(machine);
     }

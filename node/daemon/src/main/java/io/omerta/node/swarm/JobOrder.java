@@ -40,7 +40,8 @@ public record JobOrder(
         long sinceMillis,
         TaskPlan plan,
         JobPolicy policy,
-        JsonNode filter) {
+        JsonNode filter,
+        Submission submission) {
     /** More would not fit into memory with all that is known of each. */
     public static final int COUNT_MAX = 100_000;
 
@@ -62,6 +63,38 @@ public record JobOrder(
         require(
                 plan.arguments().isEmpty() || plan.arguments().size() == count,
                 "--count is " + count + ", but there are " + plan.arguments().size() + " arguments; leave --count out");
+    }
+
+    /** A job that knows none of its owner's folders. */
+    public JobOrder(
+            String id,
+            int count,
+            String command,
+            String each,
+            int machines,
+            int tries,
+            long microsMax,
+            boolean away,
+            JsonNode machine,
+            long sinceMillis,
+            TaskPlan plan,
+            JobPolicy policy,
+            JsonNode filter) {
+        this(
+                id,
+                count,
+                command,
+                each,
+                machines,
+                tries,
+                microsMax,
+                away,
+                machine,
+                sinceMillis,
+                plan,
+                policy,
+                filter,
+                Submission.NONE);
     }
 
     /** A job with fixed tries and without repeats. */
@@ -109,8 +142,43 @@ public record JobOrder(
     }
 
     JobOrder withLimit(long micros) {
+        return with(micros, machine, plan, submission);
+    }
+
+    JobOrder numbered(long number) {
+        return with(microsMax, machine, plan, submission.numbered(number));
+    }
+
+    /** The order without its arguments and its VMs' user data, which can be large. Enough to list the job and to match offers. */
+    JobOrder brief() {
+        return with(microsMax, machineWithout("user_data"), plan.withoutArguments(), submission);
+    }
+
+    /** Equal for jobs that the same offers suit. */
+    String demand() {
+        return (away + " " + machineWithout("user_data", "allow")).intern();
+    }
+
+    private JsonNode machineWithout(String... fields) {
+        return machine instanceof ObjectNode all ? all.deepCopy().without(List.of(fields)) : machine;
+    }
+
+    private JobOrder with(long micros, JsonNode vm, TaskPlan tasks, Submission origin) {
         return new JobOrder(
-                id, count, command, each, machines, tries, micros, away, machine, sinceMillis, plan, policy, filter);
+                id,
+                count,
+                command,
+                each,
+                machines,
+                tries,
+                micros,
+                away,
+                vm,
+                sinceMillis,
+                tasks,
+                policy,
+                filter,
+                origin);
     }
 
     /** The order as the scheduler takes it. A pool starts without VMs, and judges the exits of its command itself. */
@@ -182,6 +250,15 @@ public record JobOrder(
     }
 
     void write(Path file) throws IOException {
+        DurableFile.writePrivate(file, stored());
+    }
+
+    /** The size of its file. */
+    long bytes() throws IOException {
+        return stored().length;
+    }
+
+    private byte[] stored() throws IOException {
         ObjectNode json = JSON.createObjectNode()
                 .put("id", id)
                 .put("count", count)
@@ -196,7 +273,8 @@ public record JobOrder(
         json.set("plan", plan.toJson());
         json.set("policy", policy.toJson());
         json.set("filter", filter);
-        DurableFile.writePrivate(file, JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json));
+        json.setAll(submission.toJson());
+        return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json);
     }
 
     static JobOrder read(Path file) throws IOException {
@@ -215,7 +293,8 @@ public record JobOrder(
                     json.path("since_millis").asLong(),
                     TaskPlan.of(json.path("plan")),
                     JobPolicy.of(json.path("policy")),
-                    json.path("filter"));
+                    json.path("filter"),
+                    Submission.of(json));
         } catch (IllegalArgumentException e) {
             throw new IOException(file + ": not a valid job: " + e.getMessage(), e);
         }

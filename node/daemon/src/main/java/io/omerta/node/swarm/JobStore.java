@@ -15,24 +15,63 @@ import java.util.function.Predicate;
 
 /** What a job keeps on the disk, and its finished tasks. Guarded by its {@link Job}. */
 final class JobStore implements Closeable {
+    static final String JOURNAL_FILE = "tasks";
+
+    private final int count;
     private final Path folder;
     private final JobFolder files;
     private final TaskBook book;
     private final AttemptResults results;
     private final List<TaskEnd> ends = new ArrayList<>();
+    private int done;
 
     /** Also publishes the results that a crash has left in their attempts' folders. */
     JobStore(JobOrder order, Path folder) throws IOException {
+        this.count = order.count();
         this.folder = folder;
         this.files = new JobFolder(Files.createDirectories(folder.resolve("results")));
         this.results = new AttemptResults(files);
-        this.book = new TaskBook(order.count(), order.tries(), folder.resolve("tasks"));
+        this.book = new TaskBook(order.count(), order.tries(), folder.resolve(JOURNAL_FILE));
         for (TaskState state : book.states()) {
             TaskResult end = state.end();
             if (end != null) {
                 finish(state.task(), end);
             }
         }
+    }
+
+    /** The ends in the journal of a job that is not loaded. Touches no result. */
+    static List<TaskEnd> ends(JobOrder order, Path folder, int from) throws IOException {
+        List<TaskEnd> ends = new ArrayList<>();
+        try (TaskBook book = new TaskBook(order.count(), order.tries(), folder.resolve(JOURNAL_FILE))) {
+            for (TaskState state : book.states()) {
+                TaskResult end = state.end();
+                if (end != null) {
+                    ends.add(TaskEnd.of(state, end));
+                }
+            }
+        }
+        return ends.subList(Math.min(from, ends.size()), ends.size());
+    }
+
+    Job.State state(boolean isEnded) {
+        return finished() == count ? Job.State.DONE : isEnded ? Job.State.ENDED : Job.State.RUNNING;
+    }
+
+    JobSummary summary(boolean isEnded) {
+        return new JobSummary(
+                state(isEnded),
+                finished(),
+                done,
+                book.states().stream()
+                        .anyMatch(state -> state.end() == null
+                                && !(state.results().isEmpty() && state.runs().isEmpty())),
+                book.providers());
+    }
+
+    /** How many tasks have brought a result. */
+    int done() {
+        return done;
     }
 
     JobFolder files() {
@@ -64,6 +103,7 @@ final class JobStore implements Closeable {
     void finish(int task, TaskResult end) throws IOException {
         results.publish(book.state(task), end);
         ends.add(TaskEnd.of(book.state(task), end));
+        done += end.kind() == TaskResult.Kind.GIVEN_UP ? 0 : 1;
     }
 
     int finished() {

@@ -1,25 +1,43 @@
 package io.omerta.node.swarm;
 
-import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.job.JobSettings;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Map;
-import java.util.concurrent.ConcurrentSkipListMap;
+import java.util.Locale;
+import java.util.NavigableSet;
+import java.util.Optional;
+import java.util.concurrent.ConcurrentSkipListSet;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
-import java.util.function.Function;
-import java.util.stream.Stream;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** The jobs of a node, each in its folder; those that are not over go on when the node begins. For use by several threads. */
+/**
+ * The jobs of a node, each in its folder. Two threads serve them all, besides those of the jobs that have VMs: one starts and unloads
+ * jobs, and one delivers and deletes results. For use by several threads.
+ */
 public final class Jobs implements AutoCloseable {
-    private static final String ORDER = "job.json";
-    private static final long TICK_MILLIS = JobSettings.TICK_MILLIS;
+    /**
+     * What a node keeps at most, finished jobs included.
+     *
+     * @param orderBytes of all commands, arguments and options; inputs and results do not count
+     */
+    record Limits(int jobs, long orderBytes) {
+        static final Limits USUAL = new Limits(10_000, 1L << 30);
+    }
+
     private static final int RELEASE_TICKS = 40;
+
+    /** Waiting jobs ask for offers as often as a running one does. */
+    private static final int ROUND_TICKS = 6;
 
     /** For how long the results of what is over are kept. */
     private static final long KEPT_MILLIS = 30L * 86_400_000;
@@ -27,54 +45,130 @@ public final class Jobs implements AutoCloseable {
     private static final long CLOSING_NANOS = 3_000_000_000L;
 
     private final Path folder;
-    private final Function<JobOrder, Fleet> fleets;
-    private final ProviderRecords records;
-    private final Map<String, Job> jobs = new ConcurrentSkipListMap<>();
+    private final KeptJob.Shared shared;
+    private final Limits limits;
+    private final LongSupplier nowMillis;
+    private final NavigableSet<KeptJob> jobs = new ConcurrentSkipListSet<>(Comparator.comparingLong(KeptJob::number)
+            .thenComparingLong(KeptJob::sinceMillis)
+            .thenComparing(KeptJob::id));
+    private final ScheduledExecutorService threads = Executors.newScheduledThreadPool(2, task -> {
+        Thread thread = new Thread(task, "job queue");
+        thread.setDaemon(true);
+        return thread;
+    });
 
-    private Jobs(Path folder, Function<JobOrder, Fleet> fleets, ProviderRecords records) {
-        this.records = records;
+    /** Whether the next tick should not wait for the round that is due anyway. */
+    private final AtomicBoolean hasNews = new AtomicBoolean(true);
+
+    // These belong to the thread that ticks.
+    private boolean isRecovered;
+    private long ticks;
+
+    private Jobs(Path folder, KeptJob.Shared shared, Limits limits, LongSupplier nowMillis) {
         this.folder = folder;
-        this.fleets = fleets;
+        this.shared = shared;
+        this.limits = limits;
+        this.nowMillis = nowMillis;
     }
 
     /**
      * Goes on with all jobs.
      *
-     * @param fleets gives a job its machines
      * @param log is told which job cannot be read
      */
-    public static Jobs open(Path folder, Function<JobOrder, Fleet> fleets, Consumer<String> log) throws IOException {
+    public static Jobs open(Path folder, Fleets fleets, Consumer<String> log) throws IOException {
         return open(folder, fleets, new ProviderRecords(folder.resolve("providers"), log), log);
     }
 
     /** The same with the records that the node's other rentals use. */
-    public static Jobs open(
-            Path folder, Function<JobOrder, Fleet> fleets, ProviderRecords records, Consumer<String> log)
+    public static Jobs open(Path folder, Fleets fleets, ProviderRecords records, Consumer<String> log)
             throws IOException {
-        Jobs all = new Jobs(Files.createDirectories(folder), fleets, records);
-        try (Stream<Path> files = Files.list(folder)) {
-            for (Path each : files.filter(Files::isDirectory).toList()) {
-                try {
-                    JobOrder order = JobOrder.read(each.resolve(ORDER));
-                    if (Files.exists(each.resolve(Pool.MARK_FILE))) {
-                        Files.write(each.resolve(Job.ENDED_FILE), new byte[0]); // its program is disconnected
-                    }
-                    Job job = all.start(order, each);
-                    if (job.state() != Job.State.RUNNING
-                            && System.currentTimeMillis() - lastActiveMillis(order, each) > KEPT_MILLIS) {
-                        all.forget(order.id());
-                    }
-                } catch (IOException | RuntimeException e) {
-                    log.accept("the job in " + each + " does not go on: " + e.getMessage());
-                }
+        return open(
+                folder,
+                new KeptJob.Shared(fleets, records, JobSettings.TICK_MILLIS, log),
+                Limits.USUAL,
+                System::currentTimeMillis);
+    }
+
+    /** @param nowMillis the clock of the file system, by which results expire */
+    static Jobs open(Path folder, KeptJob.Shared shared, Limits limits, LongSupplier nowMillis) throws IOException {
+        Jobs all = new Jobs(Files.createDirectories(folder), shared, limits, nowMillis);
+        for (Path each : JobFolder.content(folder)) {
+            if (Files.isDirectory(each)) {
+                all.attempt("the job in " + each + " does not go on", () -> all.read(each));
             }
         }
+        all.recover();
+        long tick = shared.tickMillis();
+        var unused = all.threads.scheduleWithFixedDelay(
+                () -> all.attempt("waiting jobs cannot be started", all::tick), 0, tick, TimeUnit.MILLISECONDS);
+        unused = all.threads.scheduleWithFixedDelay(all::tidy, 0, 2 * tick, TimeUnit.MILLISECONDS);
         return all;
     }
 
-    /** A queued or retried job may finish weeks after it was submitted. */
-    private static long lastActiveMillis(JobOrder order, Path own) {
-        return Math.max(order.sinceMillis(), own.resolve("tasks").toFile().lastModified());
+    private void read(Path own) throws IOException {
+        JobOrder order = JobOrder.read(own.resolve(KeptJob.ORDER_FILE));
+        if (Files.exists(own.resolve(Pool.MARK_FILE)) && !Files.exists(own.resolve(Job.ENDED_FILE))) {
+            Files.createFile(own.resolve(Job.ENDED_FILE)); // its program is disconnected
+        }
+        jobs.add(new KeptJob(shared, own, order));
+    }
+
+    private interface Step {
+        void run() throws IOException;
+    }
+
+    private void attempt(String otherwise, Step step) {
+        try {
+            step.run();
+        } catch (IOException | RuntimeException e) {
+            if (!threads.isShutdown()) {
+                shared.log().accept(otherwise + ": " + e.getMessage());
+            }
+        }
+    }
+
+    /** VMs of an earlier life cost money, so their jobs do not wait for their turn. */
+    private void recover() {
+        if (!isRecovered && shared.fleets().obstacle().isEmpty()) {
+            isRecovered = true;
+            jobs.forEach(job -> attempt("the job " + job.id() + " does not go on", job::recover));
+        }
+    }
+
+    private void tick() throws IOException {
+        recover();
+        for (KeptJob job : jobs) {
+            if (job.unloadIfIdle()) {
+                hasNews.set(true);
+            }
+        }
+        if (hasNews.getAndSet(false) || ++ticks % ROUND_TICKS == 0) {
+            List<KeptJob> open = jobs.stream()
+                    .filter(job -> job.state() == Job.State.RUNNING)
+                    .toList();
+            if (JobStarter.round(open, shared)) {
+                hasNews.set(true);
+            }
+        }
+    }
+
+    private void tidy() {
+        long oldMillis = nowMillis.getAsLong() - KEPT_MILLIS;
+        for (KeptJob job : jobs) {
+            if (job.isDelivering()) {
+                attempt("the results of the job " + job.id() + " cannot be written", job::deliver);
+            } else if (job.hasRestedSince(oldMillis)) {
+                attempt("the job " + job.id() + " cannot be deleted", () -> expire(job, oldMillis));
+            }
+        }
+    }
+
+    /** Not while it is being retried, or before its last VMs are released. */
+    private synchronized void expire(KeptJob job, long oldMillis) throws IOException {
+        if (job.hasRestedSince(oldMillis) && shared.fleets().obstacle().isEmpty()) {
+            forget(job);
+        }
     }
 
     /** Whether a folder has the job of an id, opened or not. */
@@ -82,31 +176,43 @@ public final class Jobs implements AutoCloseable {
         return Files.isDirectory(folder.resolve(id));
     }
 
-    private Job start(JobOrder order, Path own) throws IOException {
-        Job job = Job.start(order, own, fleets.apply(order), records, TICK_MILLIS);
-        jobs.put(order.id(), job);
-        return job;
-    }
-
     /**
-     * Begins a job.
+     * Stores a job, which starts when its turn comes.
      *
      * @param inputs an {@link InputArchive}, which the caller may delete afterwards but must not change; null for none
+     * @throws IOException also if the node has too many jobs
      */
-    public Job begin(JobOrder order, @Nullable Path inputs) throws IOException {
-        Job job = start(order, store(order, inputs, false));
+    public synchronized KeptJob begin(JobOrder order, @Nullable Path inputs) throws IOException {
+        KeptJob job = store(order, inputs, false);
         if (!order.plan().arguments().isEmpty() && JobOrder.mayMisplaceArgument(order.command() + order.each())) {
             job.tell(JobOrder.ARGUMENT_WARNING);
         }
+        jobs.add(job);
+        hasNews.set(true);
         return job;
     }
 
     /** Starts a pool without VMs. */
-    public Pool beginPool(JobOrder order) throws IOException {
-        return new Pool(start(order, store(order, null, true)));
+    public synchronized Pool beginPool(JobOrder order) throws IOException {
+        requireReady();
+        KeptJob job = store(order, null, true);
+        Pool pool = new Pool(job.load());
+        jobs.add(job);
+        return pool;
     }
 
-    private Path store(JobOrder order, @Nullable Path inputs, boolean isPool) throws IOException {
+    private void requireReady() throws IOException {
+        String obstacle = shared.fleets().obstacle();
+        if (!obstacle.isEmpty()) {
+            throw new IOException(obstacle);
+        }
+    }
+
+    private KeptJob store(JobOrder submitted, @Nullable Path inputs, boolean isPool) throws IOException {
+        long last =
+                jobs.descendingSet().stream().findFirst().map(KeptJob::number).orElse(0L);
+        JobOrder order = submitted.numbered(last + 1);
+        requireRoom(1, order.bytes());
         Path own = Files.createDirectory(folder.resolve(order.id()));
         try {
             if (isPool) {
@@ -115,12 +221,27 @@ public final class Jobs implements AutoCloseable {
             if (inputs != null) {
                 JobFolder.link(inputs, new JobFolder(own.resolve("results")).inputs());
             }
-            order.write(own.resolve(ORDER));
+            order.write(own.resolve(KeptJob.ORDER_FILE));
+            return new KeptJob(shared, own, order);
         } catch (IOException e) {
             JobFolder.delete(own);
             throw new IOException("the job cannot be stored: " + FileTrouble.describe(e), e);
         }
-        return own;
+    }
+
+    private void requireRoom(int moreJobs, long moreBytes) throws IOException {
+        long bytes = jobs.stream().mapToLong(KeptJob::orderBytes).sum();
+        if ((moreJobs > 0 && jobs.size() + moreJobs > limits.jobs())
+                || (moreBytes > 0 && bytes + moreBytes > limits.orderBytes())) {
+            throw new IOException(String.format(
+                    Locale.ROOT,
+                    "a node keeps at most %,d jobs, with %,d MiB of commands and arguments together, and this one has %,d with %,d MiB;"
+                            + " finished jobs count for 30 days, so delete some with \"omerta swarm end --forget ID\"",
+                    limits.jobs(),
+                    limits.orderBytes() >> 20,
+                    jobs.size(),
+                    bytes >> 20));
+        }
     }
 
     /**
@@ -129,99 +250,66 @@ public final class Jobs implements AutoCloseable {
      * @param microsMax the spending limit, which includes what the job has cost so far
      * @throws IOException if the job is not over
      */
-    public Job retry(Job job, long microsMax) throws IOException {
+    public KeptJob retry(KeptJob job, long microsMax) throws IOException {
         return retry(job, job.order().withLimit(microsMax), null);
     }
 
     /**
-     * The same under a changed order for the same tasks.
+     * The same under a changed order for the same tasks. The job keeps its place in the queue.
      *
      * @param inputs replace the job's; null keeps them
      */
-    public synchronized Job retry(Job job, JobOrder order, @Nullable Path inputs) throws IOException {
-        String id = job.order().id();
+    public KeptJob retry(KeptJob job, JobOrder changed, @Nullable Path inputs) throws IOException {
+        String id = job.id();
         if (job.isPool()) {
             throw new IOException("the job " + id + " is the worker pool of a program; run that program again");
         }
-        if (job.state() == Job.State.RUNNING || !job.equals(jobs.get(id))) {
+        if (job.state() == Job.State.RUNNING) {
             throw new IOException("the job " + id + " still runs; wait for it, or end it: omerta swarm end " + id);
         }
-        for (int tick = 0; !job.isIdle(); tick++) {
-            if (tick == RELEASE_TICKS || !job.pause(TICK_MILLIS)) {
-                throw new IOException("the job " + id + " is still releasing its VMs; try again in a minute");
+        try {
+            for (int tick = 0; tick < RELEASE_TICKS && !job.isIdle(); tick++) {
+                Thread.sleep(shared.tickMillis());
             }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the node is stopping", e);
         }
-        for (TaskEnd end : job.view(0, Long.MAX_VALUE).ends()) {
-            if (end.succeeded()
-                    && !order.argument(end.task()).equals(job.order().argument(end.task()))) {
-                throw new IOException(
-                        "task " + end.task()
-                                + " has succeeded with another argument; change only those of failed tasks, or start a new job");
-            }
+        JobOrder order = changed.numbered(job.number());
+        synchronized (this) {
+            requireRoom(0, order.bytes() - job.orderBytes());
+            job.retry(order, inputs);
         }
-        Path stored = new JobFolder(job.results()).inputs();
-        job.outdateResults(
-                order, inputs != null && !(Files.exists(stored) && InputArchive.haveSameFiles(inputs, stored)));
-        if (inputs != null) {
-            Path draft = folder.resolve(id).resolve("inputs" + DurableFile.DRAFT);
-            Files.deleteIfExists(draft);
-            JobFolder.link(inputs, draft);
-            DurableFile.commit(draft, stored);
-        }
-        int resuming = keepCheckpoints(job, order);
-        order.write(folder.resolve(id).resolve(ORDER));
-        job.closeForRetry();
-        Job again = start(order, folder.resolve(id));
-        if (resuming > 0) {
-            again.tell("tasks with a checkpoint from before the retry: " + resuming);
-        }
-        return again;
+        hasNews.set(true);
+        return job;
     }
 
-    /** Sets aside the checkpoints that were computed for another argument; returns how many others there are. */
-    private static int keepCheckpoints(Job job, JobOrder order) throws IOException {
-        int kept = 0;
-        for (int task = 0; task < order.count(); task++) {
-            Path checkpoint = new JobFolder(job.results()).checkpoint(task);
-            if (!Files.exists(checkpoint)) {
-                continue;
-            }
-            if (order.argument(task).equals(job.order().argument(task))
-                    && order.each().equals(job.order().each())) {
-                kept++;
-            } else {
-                DurableFile.rename(checkpoint, Path.of(checkpoint + ".earlier"));
-            }
-        }
-        return kept;
-    }
-
-    /** All that are known, the oldest first. */
-    public List<Job> all() {
-        return jobs.values().stream()
-                .sorted(Comparator.comparingLong(job -> job.order().sinceMillis()))
-                .toList();
+    /** All that are known, in the order of their submission. */
+    public List<KeptJob> all() {
+        return List.copyOf(jobs);
     }
 
     /** Drops a job that is over, with its results. */
-    public void forget(String id) throws IOException {
-        Job job = jobs.remove(id);
-        if (job != null) {
-            job.close();
-            JobFolder.delete(folder.resolve(id));
+    public synchronized void forget(KeptJob job) throws IOException {
+        requireReady(); // without its folder, nobody would release its VMs
+        if (jobs.remove(job)) {
+            job.delete();
         }
     }
 
     @Override
     public void close() throws IOException {
-        for (Job job : jobs.values()) {
-            job.close();
+        threads.shutdown(); // without an interrupt, which would count as a failed delivery
+        List<Job> ending = new ArrayList<>();
+        for (KeptJob job : jobs) {
+            Optional.ofNullable(job.close()).ifPresent(ending::add);
         }
         long untilNanos = System.nanoTime() + CLOSING_NANOS;
         try {
-            for (Job job : jobs.values()) {
+            for (Job job : ending) {
                 job.awaitThreads(untilNanos);
             }
+            boolean unused = threads.awaitTermination(untilNanos - System.nanoTime(), TimeUnit.NANOSECONDS);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }

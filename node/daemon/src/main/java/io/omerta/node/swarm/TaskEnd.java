@@ -1,5 +1,7 @@
 package io.omerta.node.swarm;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.protocol.job.TaskResult;
 import io.omerta.protocol.job.TaskState;
 
@@ -36,6 +38,21 @@ public record TaskEnd(
                 end.kind() == TaskResult.Kind.GIVEN_UP,
                 end.problem(),
                 end.provider());
+    }
+
+    /** As the local API shows it. */
+    public ObjectNode toJson(JobOrder order) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("task", task)
+                .put("exit_code", exitCode)
+                .put("given_up", givenUp)
+                .put("problem", problem)
+                .put("begun", begun)
+                .put("machine", machine)
+                .put("provider", provider)
+                .put("argument", order.argument(task))
+                .put("seconds", Math.round(seconds * 1_000) / 1_000.0);
     }
 
     boolean succeeded() {

@@ -64,6 +64,19 @@ public record TaskPlan(
         ownFolder |= !outputs.isEmpty() || !checkpoint.isEmpty();
     }
 
+    TaskPlan withoutArguments() {
+        return new TaskPlan(
+                ownFolder,
+                outputs,
+                outputBytesMax,
+                environment,
+                setup,
+                List.of(),
+                checkpoint,
+                checkpointSeconds,
+                taskSeconds);
+    }
+
     /** Parses {@code NAME=VALUE} pairs; the last value of a name counts. */
     public static Map<String, String> variables(List<String> pairs) {
         Map<String, String> variables = new TreeMap<>();

@@ -31,7 +31,7 @@ class JobFilesIT {
 
     private ShellFleet fleet;
     private Jobs jobs;
-    private Job job;
+    private KeptJob job;
     private Path inputs;
     private int machines = 1;
     private long sum = Long.MAX_VALUE;

@@ -15,6 +15,7 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Consumer;
 import java.util.regex.Matcher;
 
@@ -74,6 +75,7 @@ final class ShellFleet implements Fleet {
     private final Path folder;
     private final Map<PeerId, Provider> providers = new LinkedHashMap<>();
     private final List<ShellMachine> machines = new ArrayList<>();
+    private final Map<String, List<Machine>> byJob = new ConcurrentHashMap<>();
     private int numbers;
     private long spentMicros;
 
@@ -160,6 +162,34 @@ final class ShellFleet implements Fleet {
     @Override
     public synchronized long spentMicros() {
         return spentMicros;
+    }
+
+    /** The same providers, of whose machines and costs a job sees only its own. */
+    Fleet forOneJob(String job) {
+        List<Machine> own = byJob.computeIfAbsent(job, unused -> new CopyOnWriteArrayList<>());
+        return new Fleet() {
+            @Override
+            public List<Place> places() {
+                return ShellFleet.this.places();
+            }
+
+            @Override
+            public Machine rent(PeerId provider, Consumer<String> say) throws IOException {
+                Machine machine = ShellFleet.this.rent(provider, say);
+                own.add(machine);
+                return machine;
+            }
+
+            @Override
+            public List<Machine> present() {
+                return ShellFleet.this.present().stream().filter(own::contains).toList();
+            }
+
+            @Override
+            public long spentMicros() {
+                return own.size() * MICROS;
+            }
+        };
     }
 
     /** A script that keeps in a folder of the test what a machine has in /tmp. */

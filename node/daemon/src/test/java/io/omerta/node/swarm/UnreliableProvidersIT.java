@@ -16,6 +16,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +35,7 @@ class UnreliableProvidersIT {
     private ShellFleet fleet;
     private JobOrder order;
     private Job job;
+    private Path results;
     private boolean detached;
 
     private static String id(int provider) {
@@ -75,6 +77,7 @@ class UnreliableProvidersIT {
     private void open() throws IOException {
         fleet.reconnect();
         job = Job.start(order, Files.createDirectories(folder.resolve("job")), fleet, records(), 50);
+        results = job.results();
     }
 
     /** Lets no task end before each provider has begun one. */
@@ -84,8 +87,12 @@ class UnreliableProvidersIT {
     }
 
     private void await(Callable<Boolean> condition) throws Exception {
+        await(condition, () -> job.view(0, 0));
+    }
+
+    private void await(Callable<Boolean> condition, Supplier<Job.View> view) throws Exception {
         for (long began = System.nanoTime(); !condition.call(); Thread.sleep(50)) {
-            assertTrue(System.nanoTime() - began < TimeUnit.SECONDS.toNanos(90), () -> "still " + job.view(0, 0));
+            assertTrue(System.nanoTime() - began < TimeUnit.SECONDS.toNanos(90), () -> "still " + view.get());
         }
     }
 
@@ -100,7 +107,7 @@ class UnreliableProvidersIT {
     }
 
     private String read(String name) throws IOException {
-        return Files.readString(job.results().resolve(name));
+        return Files.readString(results.resolve(name));
     }
 
     private ProviderSummary summary(int provider) {
@@ -112,8 +119,10 @@ class UnreliableProvidersIT {
 
     @AfterEach
     void close() throws Exception {
-        job.close();
-        job.awaitThreads(System.nanoTime() + 3_000_000_000L);
+        if (job != null) {
+            job.close();
+            job.awaitThreads(System.nanoTime() + 3_000_000_000L);
+        }
         Files.move(folder.resolve("vms"), folder.resolve("gone")); // ends the tasks that hang
     }
 
@@ -289,13 +298,13 @@ class UnreliableProvidersIT {
     void aRetryWithNewInputsKeepsFinishedTasksAndCheckpoints() throws Exception {
         define(1, 3, "echo step >>s/n; sh work", "{'checkpoint':'s','arguments':['0','1','2']}");
         try (Jobs jobs = Jobs.open(folder.resolve("jobs"), any -> fleet, System.err::println)) {
-            job = jobs.begin(order, inputs("echo first; exit $1"));
-            await(() -> job.state() == Job.State.DONE);
+            KeptJob kept = jobs.begin(order, inputs("echo first; exit $1"));
+            ends(kept);
             define(1, 3, "cat work s/n; echo", "{'checkpoint':'s','arguments':['other','1','2']}");
-            assertThrows(IOException.class, () -> jobs.retry(job, order, null));
+            assertThrows(IOException.class, () -> jobs.retry(kept, order, null));
             define(1, 3, "cat work s/n; echo", "{'checkpoint':'s','arguments':['0','1','fixed']}");
-            job = jobs.retry(job, order, inputs("second\n"));
-            await(() -> job.state() == Job.State.DONE);
+            jobs.retry(kept, order, inputs("second\n"));
+            ends(kept);
         }
         assertEquals("first\nsecond\nstep\n1\n", read("0.out") + read("1.out"));
         assertEquals("second\nfixed\n", read("2.out"), "a new argument starts without the checkpoint");
@@ -313,16 +322,16 @@ class UnreliableProvidersIT {
             String command, String input, int verify, int runs, String output) throws Exception {
         define(1, 1, "echo >>~/ran; cat work | tee n", "{'verify':1,'outputs':['n']}");
         try (Jobs jobs = Jobs.open(folder.resolve("jobs"), any -> fleet, System.err::println)) {
-            job = jobs.begin(order, inputs("old"));
-            assertTrue(ends().get(0).problem().startsWith("not verified"));
+            KeptJob kept = jobs.begin(order, inputs("old"));
+            assertTrue(ends(kept).get(0).problem().startsWith("not verified"));
             fleet.add(2, 1);
             define(2, 1, "echo >>~/ran; " + command + " | tee n", "{'verify':" + verify + ",'outputs':['n']}");
-            job = jobs.retry(job, order, inputs(input));
-            assertAllSucceed();
+            jobs.retry(kept, order, inputs(input));
+            assertTrue(ends(kept).stream().allMatch(TaskEnd::succeeded), () -> "" + kept.view(0, 0));
         }
         assertEquals(List.of(output, output), List.of(read("0.out"), read("0/n")));
         assertEquals(runs, Files.readAllLines(folder.resolve("ran")).size());
-        assertEquals(List.of(), JobFolder.content(job.results().resolve("attempts")));
+        assertEquals(List.of(), JobFolder.content(results.resolve("attempts")));
     }
 
     @ParameterizedTest
@@ -331,15 +340,22 @@ class UnreliableProvidersIT {
         String command = "mkdir ~/first && echo wrong || echo right";
         define(2, 1, command, "{'verify':1}");
         try (Jobs jobs = Jobs.open(folder.resolve("jobs"), any -> fleet, System.err::println)) {
-            job = jobs.begin(order, null);
-            assertTrue(ends().get(0).problem().startsWith("mismatch"));
+            KeptJob kept = jobs.begin(order, null);
+            assertTrue(ends(kept).get(0).problem().startsWith("mismatch"));
             assertEquals("wrong\n", read("0.out"));
             fleet.add(3, 1);
             define(3, 1, command, "{'verify':" + verify + "}");
-            job = jobs.retry(job, order, null);
-            assertAllSucceed();
+            jobs.retry(kept, order, null);
+            assertTrue(ends(kept).stream().allMatch(TaskEnd::succeeded), () -> "" + kept.view(0, 0));
         }
         assertEquals("right\n", read("0.out"));
+    }
+
+    private List<TaskEnd> ends(KeptJob kept) throws Exception {
+        results = kept.results();
+        await(() -> kept.state() == Job.State.DONE && kept.isIdle(), () -> kept.view(0, 0));
+        Replay.assertSameActions(results.getParent());
+        return kept.view(0, 0).ends();
     }
 
     private Path inputs(String work) throws IOException {

@@ -8,6 +8,7 @@ import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.consumer.ConsumerService;
+import io.omerta.node.rent.consumer.Members;
 import io.omerta.node.rent.consumer.RankedOffer;
 import io.omerta.node.rent.consumer.Rental;
 import io.omerta.node.rent.consumer.Rented;
@@ -16,7 +17,6 @@ import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.provider.ProviderService;
 import io.omerta.node.rent.socket.MachineDesk;
-import io.omerta.node.swarm.Jobs;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
@@ -43,21 +43,21 @@ final class DeskCommands implements MachineDesk.Handler {
     private final PortConnections connections;
     private final Supplier<List<String>> troubles;
     private final WishReader wishes;
-    private final SwarmCommands swarms;
+    private final Members members;
 
     /** @param troubles says which machines cannot be removed */
     DeskCommands(
             ConsumerService tenant,
             @Nullable ProviderService landlord,
             Tunnels tunnels,
-            Jobs jobs,
+            Members members,
             Supplier<List<String>> troubles) {
         this.troubles = troubles;
         this.tenant = tenant;
         this.landlord = landlord;
         this.connections = new PortConnections(tunnels);
         this.wishes = new WishReader(tenant);
-        this.swarms = new SwarmCommands(tenant, jobs, wishes);
+        this.members = members;
     }
 
     @Override
@@ -99,7 +99,13 @@ final class DeskCommands implements MachineDesk.Handler {
                 yield object();
             }
             case "rented_out" -> rentedOut();
-            default -> swarms.answer(command, request);
+            case "provider" -> members.identify(
+                    object().put(
+                                    "provider",
+                                    wishes.provider(request.path("name").asText())
+                                            .toHex()),
+                    "provider");
+            default -> throw new RentException("this node knows no command \"" + command + "\"");
         };
     }
 
@@ -142,7 +148,7 @@ final class DeskCommands implements MachineDesk.Handler {
             client.line(
                     waited == 0
                             ? "renewing " + rented.id()
-                            : "still waiting for the new session; a provider that does not trust this node needs two minutes");
+                            : "waiting for the new session; a provider that does not trust this node needs two minutes, which its owner can change with \"omerta node trust\"");
             String unused = outcome.copy()
                     .completeOnTimeout("", TELL_SECONDS, TimeUnit.SECONDS)
                     .join();
@@ -175,8 +181,7 @@ final class DeskCommands implements MachineDesk.Handler {
         List<RankedOffer> ranked = RankedOffer.of(all, wanted, tenant);
         for (Offer offer : all) {
             int place = ranked.stream().map(RankedOffer::offer).toList().indexOf(offer);
-            offers.addObject()
-                    .put("provider", offer.provider().toHex())
+            members.identify(offers.addObject().put("provider", offer.provider().toHex()), "provider")
                     .put("free", offer.free())
                     .put("cpus", offer.cpus())
                     .put("memory_bytes", offer.memoryBytes())
@@ -199,9 +204,10 @@ final class DeskCommands implements MachineDesk.Handler {
     }
 
     private ObjectNode rented(Rented rented) {
-        return object().put("id", rented.id())
+        ObjectNode answer = object().put("id", rented.id())
                 .put("session", rented.session().toHex())
-                .put("provider", rented.provider().toHex())
+                .put("provider", rented.provider().toHex());
+        return members.identify(answer, "provider")
                 .put("key", tenant.key().file().toAbsolutePath().toString())
                 .put("credits_per_hour", Amount.text(rented.microsPerHour()));
     }
@@ -227,6 +233,7 @@ final class DeskCommands implements MachineDesk.Handler {
                     .put("credits_per_hour_max", Amount.text(rental.current().microsPerHourMax()))
                     .put("credits_paid", Amount.text(standing.paidMicros()))
                     .put("problem", tenant.isLost(rented) ? LOST : standing.problem());
+            members.identify(machine, "provider");
             if (standing.stage() == Payment.Stage.RUNNING) {
                 rental.describe(machine);
                 tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds)
@@ -259,6 +266,7 @@ final class DeskCommands implements MachineDesk.Handler {
                     .put("memory_bytes", vm.size().memoryBytes())
                     .put("seconds", vm.seconds())
                     .put("running", vm.runs()));
+            machines.forEach(vm -> members.identify((ObjectNode) vm, "consumer"));
         }
         ArrayNode notGone = answer.putArray("not_gone");
         troubles.get().forEach(notGone::add);

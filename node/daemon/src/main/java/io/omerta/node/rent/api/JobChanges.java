@@ -25,6 +25,10 @@ final class JobChanges {
         request.set("plan", order.plan().toJson());
         request.set("policy", order.policy().toJson());
         request.set("filter", order.filter().deepCopy());
+        request.setAll(order.submission().toJson());
+        if (changes.has("inputs")) {
+            request.remove("sources"); // those of the old inputs
+        }
         merge(request, changes);
         if (request.path("count").asInt() != order.count()) {
             throw new RentException("the job " + order.id() + " has " + order.count() + " tasks, not "

@@ -7,7 +7,6 @@ import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.consumer.Rented;
-import io.omerta.node.rent.consumer.WishReader;
 import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.GuestFiles;
 import io.omerta.node.rent.socket.DeskClient;
@@ -15,6 +14,7 @@ import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.Jobs;
 import io.omerta.node.swarm.Pool;
+import io.omerta.node.swarm.Submission;
 import io.omerta.node.swarm.TaskPlan;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
@@ -25,14 +25,23 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The versioned interface for programs (node/docs/local-api.md). It adds what the command line does in its own process. */
 final class LocalApi implements MachineDesk.Handler {
+    /**
+     * How far the node has started.
+     *
+     * @param obstacle why no VM can be rented or used yet, or an empty text
+     * @param isReady whether the node has met its network, or has VMs of its own to rent
+     */
+    record Readiness(Supplier<String> obstacle, BooleanSupplier isReady) {}
+
     private static final int VERSION = 1;
     private static final long STATUS_MILLIS = 1_000;
 
@@ -41,7 +50,9 @@ final class LocalApi implements MachineDesk.Handler {
 
     private final ConsumerService consumer;
     private final Jobs jobs;
+    private final SwarmCommands swarms;
     private final MachineDesk.Handler commands;
+    private final Readiness readiness;
     private final RentedMachines machines;
     private final Path nodeFolder;
     private final Map<String, Pool> pools = new ConcurrentHashMap<>();
@@ -50,7 +61,15 @@ final class LocalApi implements MachineDesk.Handler {
      * @param socket in a subfolder of the node's folder
      * @param commands answers all other requests
      */
-    LocalApi(Path socket, ConsumerService consumer, Jobs jobs, MachineDesk.Handler commands) {
+    LocalApi(
+            Path socket,
+            ConsumerService consumer,
+            Jobs jobs,
+            SwarmCommands swarms,
+            MachineDesk.Handler commands,
+            Readiness readiness) {
+        this.swarms = swarms;
+        this.readiness = readiness;
         this.consumer = consumer;
         this.jobs = jobs;
         this.commands = commands;
@@ -65,8 +84,19 @@ final class LocalApi implements MachineDesk.Handler {
                     + "; use a node and a client of the same release");
         }
         requireIntegerLimits(request);
-        return switch (request.path("command").asText()) {
-            case "version" -> object().put("api", VERSION);
+        String command = request.path("command").asText();
+        if (command.matches("job(_.*)?|swarm_.*")) {
+            return command.matches("job_(submit|retry)") && request.has("files")
+                    ? withFiles(request, client)
+                    : swarms.answer(request, client);
+        }
+        String obstacle = readiness.obstacle().get();
+        if (!obstacle.isEmpty() && !command.matches("version|images")) {
+            throw new RentException(obstacle);
+        }
+        return switch (command) {
+            case "version" -> object().put("api", VERSION)
+                    .put("ready", readiness.isReady().getAsBoolean());
             case "images" -> images();
             case "exec" -> exec(request, client);
             case "upload" -> {
@@ -84,9 +114,6 @@ final class LocalApi implements MachineDesk.Handler {
                                 client.<Long>whileConnected(() ->
                                         files.download(text(request, "path"), local(request), Math.max(0, bytesMax))));
             }
-            case "job_submit", "job_retry" -> request.has("files")
-                    ? withFiles(request, client)
-                    : commands.answer(request, client);
             case "pool" -> pool(request, client);
             case "pool_scale" -> scale(request);
             default -> commands.answer(request, client);
@@ -131,15 +158,16 @@ final class LocalApi implements MachineDesk.Handler {
     /** Packs the input files of a job, and passes the request on. */
     private @Nullable JsonNode withFiles(JsonNode request, MachineDesk.Client client) throws Exception {
         JsonNode files = request.path("files");
-        List<String> excludes = Stream.concat(PRIVATE_NAMES.stream(), excludes(request, client).stream())
+        List<String> excludes = Stream.concat(PRIVATE_NAMES.stream(), excludes(request).stream())
                 .distinct()
                 .toList();
         ObjectNode packed = request.deepCopy();
         excludes.forEach(packed.putObject("filter").putArray("exclude")::add);
+        packed.set("sources", Submission.sources(local(files), texts(files.path("paths"))));
         Path archive = Files.createTempFile(nodeFolder, "inputs", ".draft");
         try {
             InputArchive.write(archive, local(files), texts(files.path("paths")), excludes, List.of(nodeFolder));
-            return commands.answer(packed.put("inputs", archive.toString()), client);
+            return swarms.answer(packed.put("inputs", archive.toString()), client);
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         } finally {
@@ -148,13 +176,11 @@ final class LocalApi implements MachineDesk.Handler {
     }
 
     /** Those of the request; a retry without any keeps the job's. */
-    private List<String> excludes(JsonNode request, MachineDesk.Client client) throws Exception {
+    private List<String> excludes(JsonNode request) {
         if (request.path("files").has("exclude") || !request.has("id")) {
             return texts(request.at("/files/exclude"));
         }
-        JsonNode filter = Objects.requireNonNull(
-                        commands.answer(object().put("command", "job").put("id", text(request, "id")), client))
-                .path("filter");
+        JsonNode filter = swarms.find(text(request, "id")).brief().filter();
         if (filter.path("exclude_ignored").asBoolean()) {
             throw new RentException(
                     "the job leaves out what Git ignores; give \"exclude\", or use \"omerta swarm retry\"");
@@ -219,7 +245,7 @@ final class LocalApi implements MachineDesk.Handler {
                 .put("machines", 1)
                 .put("tries", 1)
                 .put("away", false);
-        Pool pool = jobs.beginPool(new SwarmCommands(consumer, jobs, new WishReader(consumer)).order(job));
+        Pool pool = jobs.beginPool(swarms.order(job));
         pools.put(pool.id(), pool);
         try (pool) {
             while (true) {

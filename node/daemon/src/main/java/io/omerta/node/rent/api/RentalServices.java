@@ -9,9 +9,9 @@ import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.platform.Architecture;
 import io.omerta.node.rent.consumer.ConsumerService;
-import io.omerta.node.rent.consumer.JobFleet;
+import io.omerta.node.rent.consumer.JobFleets;
+import io.omerta.node.rent.consumer.Members;
 import io.omerta.node.rent.consumer.Obstacles;
-import io.omerta.node.rent.consumer.Rented;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.offer.PartFetch;
@@ -26,6 +26,7 @@ import io.omerta.node.swarm.Preference;
 import io.omerta.node.tunnel.Traffic;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.node.udp.UdpMesh;
+import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -79,7 +80,8 @@ public final class RentalServices implements ComputePort, AutoCloseable {
             Consumer<String> log,
             Architecture architecture,
             Function<String, Optional<String>> ids,
-            Supplier<Preference> preference) {
+            Supplier<Preference> preference,
+            Members members) {
         /** For this computer's architecture, and peers without names. */
         public Setup(
                 Kind kind,
@@ -99,7 +101,8 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                     log,
                     Architecture.host(),
                     name -> Optional.empty(),
-                    () -> Preference.CHEAPEST);
+                    () -> Preference.CHEAPEST,
+                    Members.UNKNOWN);
         }
     }
 
@@ -116,6 +119,13 @@ public final class RentalServices implements ComputePort, AutoCloseable {
     private volatile @Nullable PeerId self;
 
     private boolean isClosed;
+
+    /** Whether VMs are rented and provided. Until then only stored jobs are served. */
+    private volatile boolean isTrading;
+
+    /** Whether the peer has repeated its journal. */
+    private volatile boolean acts;
+
     private volatile @Nullable UdpMesh mesh;
     private volatile @Nullable ConsumerService tenant;
     private volatile @Nullable Jobs jobs;
@@ -204,27 +214,53 @@ public final class RentalServices implements ComputePort, AutoCloseable {
      */
     public synchronized void serve(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
         hosting.serve(peer::command);
-        if (tenant == null && !isClosed) {
-            openDesk(opened, peer, own, socket);
-        }
+        acts = true;
+        open(opened, peer, own, socket, true);
     }
 
     /**
-     * Lets a provider that has no neighbours use its own VMs. Its peer does not act until it has one, and a free lease needs no peer.
-     * Does nothing while paid rentals are on record, since only the peer knows their state.
+     * Opens the local API while the peer still waits for its neighbours: jobs can be submitted, listed and fetched. Free leases need no
+     * peer either, but wait for it while a paid rental may still run.
+     *
+     * @param isCopy whether another node may be running with the same identity, so that no VM may be touched
      */
-    public synchronized void serveAlone(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
-        if (setup.kind() == Kind.QEMU
-                && tenant == null
-                && !isClosed
-                && Rented.readAll(setup.folder().resolve("rented")).stream()
-                        .allMatch(rented -> rented.microsPerHour() == 0)) {
+    public synchronized void serveEarly(UdpMesh opened, LivePeer peer, PeerId own, Path socket, boolean isCopy)
+            throws IOException {
+        if (!acts) {
             hosting.takeOnlyLeases();
-            openDesk(opened, peer, own, socket);
+            open(opened, peer, own, socket, !isCopy);
         }
     }
 
-    private void openDesk(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
+    private void open(UdpMesh opened, LivePeer peer, PeerId own, Path socket, boolean mayTrade) throws IOException {
+        if (isClosed) {
+            return;
+        }
+        ConsumerService known = tenant;
+        ConsumerService mine = known != null ? known : openConsumer(opened, peer, own);
+        mine.knowSessions(acts);
+        if (!isTrading && mayTrade && !mine.hasUnknownRentals()) {
+            opened.onTunnel(tunnels::received);
+            opened.onRequest(new Questions(this::answered, answering));
+            isTrading = true;
+            var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
+            unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
+        }
+        if (known == null) {
+            openDesk(mine, peer, socket);
+        }
+    }
+
+    /** Why no VM can be rented or used yet, or an empty text. */
+    private String notReady(LivePeer peer) {
+        return isTrading
+                ? ""
+                : "the node is not ready yet to use VMs: "
+                        + peer.listening().map(ChainRecovery.State::meaning).orElse("it is starting")
+                        + "; \"omerta node status\" says what it waits for";
+    }
+
+    private ConsumerService openConsumer(UdpMesh opened, LivePeer peer, PeerId own) throws IOException {
         mesh = opened;
         self = own;
         tunnels.loopBack(own);
@@ -246,24 +282,28 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                 setup.folder().resolve("rented"),
                 setup.log());
         mine.providerRecords().follow(setup.preference());
+        mine.remember(network -> Jobs.isKept(swarms(), network));
         tenant = mine;
-        opened.onTunnel(tunnels::received);
-        opened.onRequest(new Questions(this::answered, answering));
+        return mine;
+    }
 
-        Path swarms = setup.folder().resolve("swarms");
-        mine.remember(network -> Jobs.isKept(swarms, network));
+    private Path swarms() {
+        return setup.folder().resolve("swarms");
+    }
+
+    private void openDesk(ConsumerService mine, LivePeer peer, Path socket) throws IOException {
         MachineDesk forOwner = MachineDesk.open(socket); // before the jobs, which reach their machines through it
         desk = forOwner;
-        Jobs ofOwner =
-                Jobs.open(swarms, order -> new JobFleet(mine, socket, order), mine.providerRecords(), setup.log());
+        JobFleets fleets = new JobFleets(mine, socket, setup.members(), () -> notReady(peer));
+        Jobs ofOwner = Jobs.open(swarms(), fleets, mine.providerRecords(), setup.log());
         jobs = ofOwner;
         forOwner.serves(new LocalApi(
                 socket,
                 mine,
                 ofOwner,
-                new DeskCommands(mine, hosting.providerService(), tunnels, ofOwner, this::troubles)));
-        var unused = clock.scheduleWithFixedDelay(this::look, 1, 1, TimeUnit.SECONDS);
-        unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
+                new SwarmCommands(mine, ofOwner, setup.members()),
+                new DeskCommands(mine, hosting.providerService(), tunnels, setup.members(), this::troubles),
+                new LocalApi.Readiness(() -> notReady(peer), () -> acts || (isTrading && setup.kind() == Kind.QEMU))));
     }
 
     private void forgetImages() {

@@ -7,21 +7,23 @@ import io.omerta.node.egress.EgressRules;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.consumer.ConsumerService;
+import io.omerta.node.rent.consumer.Members;
 import io.omerta.node.rent.consumer.WishReader;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.socket.MachineDesk;
-import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.Job;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.JobPolicy;
 import io.omerta.node.swarm.Jobs;
+import io.omerta.node.swarm.KeptJob;
+import io.omerta.node.swarm.Submission;
 import io.omerta.node.swarm.TaskPlan;
-import io.omerta.node.wallet.Amount;
 import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.SocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -33,26 +35,56 @@ final class SwarmCommands {
     private final ConsumerService tenant;
     private final Jobs jobs;
     private final WishReader wishes;
+    private final JobViews views;
 
-    SwarmCommands(ConsumerService tenant, Jobs jobs, WishReader wishes) {
+    SwarmCommands(ConsumerService tenant, Jobs jobs, Members members) {
         this.tenant = tenant;
         this.jobs = jobs;
-        this.wishes = wishes;
+        this.wishes = new WishReader(tenant);
+        this.views = new JobViews(members);
     }
 
-    JsonNode answer(String command, JsonNode request) throws IOException {
+    /** As {@link MachineDesk.Handler#answer}. */
+    @Nullable
+    JsonNode answer(JsonNode request, MachineDesk.Client client) throws IOException {
+        String command = request.path("command").asText();
+        String id = request.path("id").asText();
         return switch (command) {
-            case "swarm_run", "swarm_submit", "job_submit" -> run(request);
-            case "swarm_retry", "job_retry" -> retry(find(request.path("id").asText()), request);
-            case "swarm_view", "job" -> view(
-                    find(request.path("id").asText()),
+            case "swarm_run", "swarm_submit", "job_submit" -> {
+                JobOrder order = order(request);
+                KeptJob job = jobs.begin(order, inputs(request, order));
+                yield request.path("held").asBoolean() ? hold(job, 0, client) : views.of(job, 0, 0);
+            }
+            case "job_hold" -> hold(find(id), Long.MAX_VALUE, client);
+            case "swarm_retry", "job_retry" -> retry(find(id), request);
+            case "swarm_view", "job" -> views.of(
+                    find(id),
                     request.path("ends").asInt(),
                     request.path("lines").asLong());
-            case "swarm_list" -> list(request.path("ends").asInt());
-            case "swarm_end", "job_end" -> end(find(request.path("id").asText()));
-            case "swarm_forget" -> forget(find(request.path("id").asText()));
+            case "swarm_list", "job_list" -> views.list(
+                    jobs.all(),
+                    command.equals("job_list") || request.path("brief").asBoolean()
+                            ? Integer.MAX_VALUE
+                            : request.path("ends").asInt());
+            case "swarm_end", "job_end" -> end(find(id));
+            case "swarm_forget" -> forget(find(id));
             default -> throw new RentException("this node knows no command \"" + command + "\"");
         };
+    }
+
+    /** Answers, and ends the job when the client disconnects. A node that stops has closed its jobs before, so they go on. */
+    private @Nullable JsonNode hold(KeptJob job, long linesFrom, MachineDesk.Client client) throws IOException {
+        int run = job.retries();
+        try (SocketChannel channel = client.channel()) {
+            client.done(views.of(job, Integer.MAX_VALUE, linesFrom).put("held", true));
+            while (channel.read(ByteBuffer.allocate(1)) >= 0) {
+                // Nothing follows a request.
+            }
+        } catch (IOException disconnected) {
+            // As after an orderly close.
+        }
+        job.endRun(run);
+        return null;
     }
 
     /** Checks a request for a job against the images and offers, before any money is locked. */
@@ -67,6 +99,16 @@ final class SwarmCommands {
         Wish wish = wishes.readForAnyProvider(order.machine());
         EgressRules.of(wish.allow());
         tenant.image(wish);
+        long providers = order.machine()
+                .path("from")
+                .valueStream()
+                .map(provider -> Members.shortId(provider.asText()))
+                .distinct()
+                .count();
+        if (providers == 1 && order.policy().verify() > 0) {
+            throw new RentException(
+                    "--verify needs two providers, and --from names only one; name another, or leave --verify out");
+        }
         if (!order.policy().queue()) {
             Wish named = wishes.read(order.machine());
             List<Offer> offers = tenant.offers();
@@ -95,6 +137,12 @@ final class SwarmCommands {
                             ? wishes.idEvenIfOffline(provider.asText())
                             : wishes.provider(provider.asText()).toHex());
         }
+        // The command of any other job is there to write its results.
+        boolean outlivesCommand =
+                request.at("/policy/queue").asBoolean() || request.path("away").asBoolean();
+        ObjectNode folders = machine.objectNode();
+        folders.set("sources", request.get("sources"));
+        folders.set("out", outlivesCommand ? request.get("out") : null);
         try {
             return new JobOrder(
                     id,
@@ -109,15 +157,11 @@ final class SwarmCommands {
                     sinceMillis,
                     TaskPlan.of(request.path("plan")),
                     JobPolicy.of(request.path("policy")),
-                    request.path("filter"));
+                    request.path("filter"),
+                    Submission.of(folders));
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         }
-    }
-
-    private ObjectNode run(JsonNode request) throws IOException {
-        JobOrder order = order(request);
-        return view(jobs.begin(order, inputs(request, order)), 0, 0);
     }
 
     private @Nullable Path inputs(JsonNode request, JobOrder order) throws IOException {
@@ -134,20 +178,18 @@ final class SwarmCommands {
         return inputs;
     }
 
-    private ObjectNode retry(Job job, JsonNode request) throws IOException {
+    private ObjectNode retry(KeptJob job, JsonNode request) throws IOException {
         JobOrder order = read(
-                JobChanges.apply(job.order(), request),
-                job.order().id(),
-                job.order().sinceMillis());
+                JobChanges.apply(job.order(), request), job.id(), job.brief().sinceMillis());
         if (request.has("machine") || request.has("policy")) {
             requireOffer(order, QUEUE_HINT);
         }
-        return view(jobs.retry(job, order, inputs(request, order)), 0, 0);
+        return views.of(jobs.retry(job, order, inputs(request, order)), 0, 0);
     }
 
-    private Job find(String id) {
-        List<Job> meant = jobs.all().stream()
-                .filter(job -> !id.isEmpty() && job.order().id().startsWith(id.toLowerCase(Locale.ROOT)))
+    KeptJob find(String id) {
+        List<KeptJob> meant = jobs.all().stream()
+                .filter(job -> !id.isEmpty() && job.id().startsWith(id.toLowerCase(Locale.ROOT)))
                 .toList();
         if (meant.size() != 1) {
             throw new RentException(
@@ -158,74 +200,17 @@ final class SwarmCommands {
         return meant.get(0);
     }
 
-    private static ObjectNode view(Job job, int endsFrom, long linesFrom) {
-        Job.View view = job.view(endsFrom, linesFrom);
-        int spareTasks = job.isPool() ? view.waiting() : 0;
-        Fleet.Cost cost = job.cost();
-        ObjectNode answer = MachineDesk.JSON
-                .createObjectNode()
-                .put("id", job.order().id())
-                .put("state", view.state().name().toLowerCase(Locale.ROOT))
-                .put("since", Instant.ofEpochMilli(job.order().sinceMillis()).toString())
-                .put("command", job.order().command())
-                .put("tasks", view.count() - spareTasks)
-                .put("waiting", view.waiting() - spareTasks)
-                .put("running", view.running())
-                .put("machines", view.machines())
-                .put("machines_coming", view.coming())
-                .put("waiting_for", view.waitingFor())
-                .put("handed_over", view.isHandedOver())
-                .put("goes_on_alone", view.isAlone())
-                .put("credits_at_most", Amount.text(view.spentMicros()))
-                .put("credits", Amount.text(cost.micros()))
-                .put("settled", cost.isFinal())
-                .put("has_outputs", !job.order().plan().outputs().isEmpty())
-                .put("results", job.results().toAbsolutePath().toString())
-                .put("lines_ever", view.linesEver());
-        answer.set("filter", job.order().filter());
-        ArrayNode ends = answer.putArray("ends");
-        view.ends().forEach(end -> ends.addObject()
-                .put("task", end.task())
-                .put("exit_code", end.exitCode())
-                .put("given_up", end.givenUp())
-                .put("problem", end.problem())
-                .put("begun", end.begun())
-                .put("machine", end.machine())
-                .put("provider", end.provider())
-                .put("argument", job.order().argument(end.task()))
-                .put("seconds", Math.round(end.seconds() * 1_000) / 1_000.0));
-        ArrayNode providers = answer.putArray("providers");
-        job.providers().forEach(each -> providers
-                .addObject()
-                .put("provider", each.provider())
-                .put("tasks", each.tasks())
-                .put("failures", each.failures())
-                .put("wrong", each.wrong())
-                .put("median_seconds", each.medianMillis() / 1e3)
-                .put("credits", Amount.text(cost.byProvider().getOrDefault(each.provider(), 0L))));
-        ArrayNode lines = answer.putArray("lines");
-        view.lines().forEach(lines::add);
-        return answer;
-    }
-
-    private ObjectNode list(int endsFrom) {
-        ObjectNode answer = MachineDesk.JSON.createObjectNode();
-        ArrayNode list = answer.putArray("jobs");
-        jobs.all().forEach(job -> list.add(view(job, endsFrom, Long.MAX_VALUE)));
-        return answer;
-    }
-
-    private ObjectNode end(Job job) throws IOException {
+    private ObjectNode end(KeptJob job) throws IOException {
         job.end();
-        return view(job, 0, Long.MAX_VALUE);
+        return views.of(job, 0, Long.MAX_VALUE);
     }
 
-    private ObjectNode forget(Job job) throws IOException {
+    private ObjectNode forget(KeptJob job) throws IOException {
         if (job.state() == Job.State.RUNNING) {
-            throw new RentException("the job " + job.order().id() + " is not over; \"omerta swarm end "
-                    + job.order().id() + "\" ends it");
+            throw new RentException(
+                    "the job " + job.id() + " is not over; \"omerta swarm end " + job.id() + "\" ends it");
         }
-        jobs.forget(job.order().id());
+        jobs.forget(job);
         return MachineDesk.JSON.createObjectNode();
     }
 }

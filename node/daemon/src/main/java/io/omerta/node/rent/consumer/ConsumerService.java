@@ -98,6 +98,7 @@ public final class ConsumerService implements AutoCloseable {
     private final ExecutorService lookups = Tenancy.lookupThreads();
 
     private volatile Predicate<String> remembered = network -> false;
+    private volatile boolean knowsSessions = true;
 
     /**
      * Goes on with the machines that an earlier life of the node has rented.
@@ -178,6 +179,27 @@ public final class ConsumerService implements AutoCloseable {
     /** Asks all peers that can be reached what they offer; the cheapest first, then the nearest. */
     public List<Offer> offers() {
         return OfferSurvey.of(ports);
+    }
+
+    /** The peers that can be reached, without this node. */
+    List<PeerId> connected() {
+        return ports.neighbours().get().stream()
+                .filter(peer -> !peer.equals(ports.self()))
+                .toList();
+    }
+
+    /** While the peer has not repeated its journal, only it knows the state of paid rentals, and they are left alone. */
+    public void knowSessions(boolean hasRepeatedJournal) {
+        knowsSessions = hasRepeatedJournal;
+    }
+
+    boolean isFollowed(Rented rented) {
+        return knowsSessions || rented.microsPerHour() == 0;
+    }
+
+    /** Whether a paid rental may still run, which only the peer can tell. */
+    public boolean hasUnknownRentals() {
+        return tenancies.values().stream().anyMatch(tenancy -> !isFollowed(tenancy.rented));
     }
 
     boolean isOwn(Offer offer) {
@@ -439,6 +461,9 @@ public final class ConsumerService implements AutoCloseable {
     public void look() {
         long nowMillis = ports.nowMillis().getAsLong();
         for (Tenancy tenancy : List.copyOf(tenancies.values())) {
+            if (!isFollowed(tenancy.rented)) {
+                continue;
+            }
             Payment.Stage stage = standing(tenancy.rented).stage();
             if (holders.hasLeft(tenancy.rented.session())) {
                 tenancy.giveUp();
@@ -457,6 +482,9 @@ public final class ConsumerService implements AutoCloseable {
         }
         for (Rental rental : List.copyOf(known.values())) {
             Rented rented = rental.rented();
+            if (!isFollowed(rented)) {
+                continue;
+            }
             if (isOld(rented, nowMillis) && (rented.network().isEmpty() || !remembered.test(rented.network()))) {
                 deleteQuietly(rented);
             } else {

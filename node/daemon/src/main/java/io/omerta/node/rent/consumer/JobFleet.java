@@ -74,8 +74,20 @@ public final class JobFleet implements Fleet {
 
     @Override
     public List<Place> places() {
-        List<Offer> offers = tenant.offers();
-        Wish bounded = named.isEmpty() ? Offer.bound(wish, offers, tenant.ownPrice()) : wish;
+        return places(tenant.offers());
+    }
+
+    private Wish bounded(List<Offer> offers) {
+        return named.isEmpty() ? Offer.bound(wish, offers, tenant.ownPrice()) : wish;
+    }
+
+    /** See {@link Offer#lacks}. */
+    String lacks(Offer offer, List<Offer> all) {
+        return offer.lacks(bounded(all));
+    }
+
+    List<Place> places(List<Offer> offers) {
+        Wish bounded = bounded(offers);
         List<Offer> suiting = offers.stream()
                 .filter(offer -> isAllowed(offer.provider()) && offer.wouldSuit(bounded))
                 .toList();
@@ -118,13 +130,18 @@ public final class JobFleet implements Fleet {
     }
 
     @Override
+    public boolean saysReserved(String line) {
+        return line.startsWith(RentingSteps.RESERVED);
+    }
+
+    @Override
     public long nowMillis() {
         return tenant.nowMillis();
     }
 
     private List<Rented> rented() {
         return tenant.list().stream()
-                .filter(rented -> rented.network().equals(wish.network()))
+                .filter(rented -> rented.network().equals(wish.network()) && tenant.isFollowed(rented))
                 .toList();
     }
 

@@ -15,6 +15,7 @@ import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.job.ProviderRecord;
+import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -37,6 +38,7 @@ public final class RentingSteps {
     private static final String LOCKED = "locked; the machine ";
     private static final String FREE = "free of charge; the machine ";
     private static final String BOOTS = " boots";
+    static final String RESERVED = "reserved with ";
 
     private final ConsumerService tenant;
     private final ConsumerService.Ports ports;
@@ -234,7 +236,7 @@ public final class RentingSteps {
                                 .with("scratch", wish.size().scratchBytes())
                                 .with("seconds", offer.firstSeconds(wish))
                                 .with("micros_per_hour", offer.microsFor(wish)));
-        say.line("reserved with " + name(offer) + " at " + Amount.text(offer.microsFor(wish)) + " credits an hour");
+        say.line(RESERVED + name(offer) + " at " + Amount.text(offer.microsFor(wish)) + " credits an hour");
         new ImageWatch(watching(offer.provider(), session), image.bytes(), say).await();
     }
 
@@ -334,7 +336,8 @@ public final class RentingSteps {
             if (System.nanoTime() - until > 0) {
                 throw new RentException("the VM runs, but its SSH server does not answer" + console(tenancy.rented));
             }
-            say.line("the VM runs; still waiting for its SSH server");
+            say.line("the VM runs; waiting up to " + (image.isCloud() ? Tenancy.BOOT_NANOS : SSH_NANOS) / 1_000_000_000
+                    + " s for its SSH server to start");
         }
     }
 
@@ -367,13 +370,26 @@ public final class RentingSteps {
                 if (!trouble.isEmpty()) {
                     throw new RentException("the VM did not come up: " + trouble + "\nwhat was locked comes back");
                 }
-                say.line(
-                        wanted == Payment.Stage.LOCKED
-                                ? "still waiting for the lock; see \"omerta node wallet\""
-                                : "still waiting for the VM");
+                say.line(waitingFor(rented, wanted)); // repeated, since that shows whether anybody still listens
             }
             pause(POLL_NANOS);
         }
+    }
+
+    private String waitingFor(Rented rented, Payment.Stage wanted) {
+        if (wanted == Payment.Stage.LOCKED) {
+            return "waiting up to ten minutes for this node's witnesses and the provider to sign the lock;"
+                    + " \"omerta node wallet\" shows who is missing";
+        }
+        boolean isStranger = ports.payment()
+                .metering(rented.session())
+                .filter(Metering::beginsSoon)
+                .isPresent();
+        return isStranger
+                ? "waiting two minutes before the VM boots, because its provider does not trust this node for the locked"
+                        + " amount. Its owner can spare later rentals the wait: omerta node trust "
+                        + ShortPeerId.of(ports.self()).hex() + "=CREDITS"
+                : "waiting up to ten minutes for the provider to boot the VM";
     }
 
     private String trouble(Rented rented) {

@@ -1,14 +1,16 @@
 package io.omerta.node.rent.socket;
 
+import com.fasterxml.jackson.core.JsonGenerator;
+import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.ops.OwnersSocket;
 import io.omerta.node.rent.ProgressListener;
-import java.io.BufferedReader;
+import java.io.BufferedOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
@@ -52,9 +54,14 @@ public final class MachineDesk implements Closeable {
         }
 
         public void done(JsonNode answer) throws IOException {
-            ObjectNode done = JSON.createObjectNode();
-            done.set("done", answer);
-            write(done);
+            // As a stream, since a list of jobs can be larger than the heap.
+            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
+            JSON.writer()
+                    .without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+                    .without(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM)
+                    .writeValue(out, JSON.createObjectNode().set("done", answer));
+            out.write('\n');
+            out.flush();
         }
 
         /** Runs work on this thread, and interrupts it if the client disconnects. */
@@ -136,7 +143,7 @@ public final class MachineDesk implements Closeable {
         boolean kept = false;
         try {
             // Nobody sends more than a line before the answer has come.
-            String request = new BufferedReader(Channels.newReader(channel, StandardCharsets.UTF_8)).readLine();
+            JsonNode request = read(new RequestLine(Channels.newInputStream(channel)), client);
             if (request != null) {
                 kept = answer(request, client, handler);
             }
@@ -149,10 +156,30 @@ public final class MachineDesk implements Closeable {
         }
     }
 
-    private static boolean answer(String request, Client client, Handler handler) throws IOException {
+    /** Null if there is none, or if it has been refused. */
+    private static @Nullable JsonNode read(RequestLine line, Client client) throws IOException {
+        JsonNode request = null;
+        String problem = "";
+        try {
+            request = JSON.readTree(line);
+        } catch (JsonProcessingException e) {
+            problem = String.valueOf(e.getMessage());
+        }
+        long bytes = line.finish();
+        if (bytes > RequestLine.BYTES_MAX) {
+            problem = "a request has at most " + (RequestLine.BYTES_MAX >> 20) + " MiB, and this one has "
+                    + ((bytes >> 20) + 1) + "; split the job, or send its data as input files";
+        }
+        if (!problem.isEmpty()) {
+            client.write(JSON.createObjectNode().put("error", problem));
+        }
+        return problem.isEmpty() && bytes > 0 ? request : null;
+    }
+
+    private static boolean answer(JsonNode request, Client client, Handler handler) throws IOException {
         JsonNode answer;
         try {
-            answer = handler.answer(JSON.readTree(request), client);
+            answer = handler.answer(request, client);
         } catch (Exception e) {
             client.write(JSON.createObjectNode()
                     .put(

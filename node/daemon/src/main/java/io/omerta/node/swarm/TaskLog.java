@@ -1,6 +1,5 @@
-package io.omerta.cli.swarm;
+package io.omerta.node.swarm;
 
-import io.omerta.node.swarm.JobFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -11,11 +10,11 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The standard output or error of one attempt, as far as the node has fetched it. */
-record TaskLog(int task, int attempt, boolean isError, Path file) {
+public record TaskLog(int task, int attempt, boolean isError, Path file) {
     private static final Pattern NAME = Pattern.compile("([0-9]{1,9})(?:\\.([0-9]{1,9}))?\\.(out|err)");
 
     /** Sorted by task and attempt. A job of an earlier version has only the results of its tasks. */
-    static List<TaskLog> all(JobFolder job) throws IOException {
+    public static List<TaskLog> all(JobFolder job) throws IOException {
         List<TaskLog> logs = new ArrayList<>();
         for (Path file : JobFolder.content(Files.isDirectory(job.logs()) ? job.logs() : job.results())) {
             Matcher name = NAME.matcher(String.valueOf(file.getFileName()));
@@ -33,7 +32,7 @@ record TaskLog(int task, int attempt, boolean isError, Path file) {
         return logs;
     }
 
-    String title() {
+    public String title() {
         return "task " + task + ", attempt " + attempt;
     }
 }

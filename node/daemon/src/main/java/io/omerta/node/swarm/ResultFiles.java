@@ -1,6 +1,5 @@
-package io.omerta.cli.swarm;
+package io.omerta.node.swarm;
 
-import io.omerta.node.swarm.JobFolder;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.LinkOption;
@@ -11,35 +10,61 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
 
-/** Copies output files from the node's folder to the user's. It follows no link that it finds there, and names a file only when it is whole. */
+/**
+ * Copies output files from the node's folder to the user's. It follows no link that it finds there, and names a file only when it is
+ * whole, so the node and a command may write the same folder at once.
+ */
 public final class ResultFiles {
+    private static final String DRAFT = ".omerta-";
+
+    /** Writes a file that does not exist yet. */
+    interface Content {
+        void writeTo(Path draft) throws IOException;
+    }
+
     private ResultFiles() {}
 
+    static void replace(Path file, Content content) throws IOException {
+        Path draft = file.resolveSibling(DRAFT + UUID.randomUUID() + ".part");
+        try {
+            content.writeTo(draft);
+            Files.move(
+                    draft,
+                    file,
+                    Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)
+                            ? StandardCopyOption.REPLACE_EXISTING
+                            : StandardCopyOption.ATOMIC_MOVE);
+        } finally {
+            Files.deleteIfExists(draft);
+        }
+    }
+
+    public static void copyFile(Path from, Path to) throws IOException {
+        replace(to, draft -> Files.copy(from, draft, StandardCopyOption.COPY_ATTRIBUTES));
+    }
+
     /** Copies a file or folder if it exists; returns whether the target also holds files from elsewhere. */
-    static boolean copy(Path from, Path to) throws IOException {
+    public static boolean copy(Path from, Path to) throws IOException {
         if (!Files.exists(from)) {
             return Files.exists(to);
         }
         if (!Files.isDirectory(from)) {
-            Path draft = to.resolveSibling(".omerta-" + UUID.randomUUID() + ".part");
-            try {
-                Files.copy(from, draft, StandardCopyOption.COPY_ATTRIBUTES);
-                Files.move(draft, to, StandardCopyOption.REPLACE_EXISTING);
-            } finally {
-                Files.deleteIfExists(draft);
-            }
+            copyFile(from, to);
             return false;
         }
-        if (!Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) {
+        if (Files.exists(to, LinkOption.NOFOLLOW_LINKS) && !Files.isDirectory(to, LinkOption.NOFOLLOW_LINKS)) {
             Files.deleteIfExists(to);
-            Files.createDirectories(to);
         }
+        Files.createDirectories(to);
         boolean hasOthers = false;
         List<Path> content = JobFolder.content(from);
         for (Path each : content) {
             hasOthers |= copy(each, to.resolve(from.relativize(each)));
         }
-        return hasOthers || JobFolder.content(to).size() > content.size();
+        return hasOthers
+                || JobFolder.content(to).stream()
+                        .map(each -> to.relativize(each))
+                        .anyMatch(name -> !name.toString().startsWith(DRAFT) && !Files.exists(from.resolve(name)));
     }
 
     /** Copies the logs and output files of a job that is over; those of unfinished tasks go to {@code partial}. */
@@ -58,7 +83,7 @@ public final class ResultFiles {
     }
 
     /** Copies the logs and saved outputs of tasks without a result; returns whether there were any. */
-    static boolean copyPartial(JobFolder job, Set<String> tasks, Path to) throws IOException {
+    public static boolean copyPartial(JobFolder job, Set<String> tasks, Path to) throws IOException {
         boolean found = false;
         for (TaskLog log : TaskLog.all(job)) {
             if (tasks.contains(Integer.toString(log.task()))) {

@@ -1,0 +1,44 @@
+package io.omerta.node.service;
+
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.rent.consumer.Members;
+import org.jspecify.annotations.Nullable;
+
+/** The names and the member list of a running node, for its rentals and jobs. */
+final class KnownMembers implements Members {
+    private final PeerNames names;
+    private volatile @Nullable NetworkAccess access;
+
+    KnownMembers(PeerNames names) {
+        this.names = names;
+    }
+
+    /** The list is opened after the rentals. Until then nobody counts as expelled. */
+    void follow(NetworkAccess opened) {
+        access = opened;
+    }
+
+    @Override
+    public String nameOf(String shortId) {
+        return names.ofShortId(shortId);
+    }
+
+    @Override
+    public String annotate(String text) {
+        return names.annotate(text);
+    }
+
+    @Override
+    public boolean isExpelled(String shortId) {
+        NetworkAccess now = access;
+        return now != null
+                && now.get().list().expelled().stream()
+                        .anyMatch(peer -> ShortPeerId.of(peer).hex().equals(shortId));
+    }
+
+    @Override
+    public String ownExclusion() {
+        NetworkAccess now = access;
+        return now == null ? "" : now.out().orElse("");
+    }
+}

@@ -1,0 +1,88 @@
+package io.omerta.node.swarm;
+
+import io.omerta.node.file.DurableFile;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** Changes the folder of a job that is over, so that its next start repeats the tasks that have not succeeded. */
+final class JobRetry {
+    private static final int NAMES_MAX = 8;
+
+    private JobRetry() {}
+
+    /**
+     * Returns how many tasks keep a checkpoint.
+     *
+     * @param inputs replace the job's; null keeps them
+     */
+    static int store(JobOrder before, JobOrder next, @Nullable Path inputs, Path folder) throws IOException {
+        try (JobStore store = new JobStore(before, folder)) {
+            for (TaskEnd end : store.ends(0)) {
+                if (end.succeeded() && !next.argument(end.task()).equals(before.argument(end.task()))) {
+                    throw new IOException(
+                            "task " + end.task()
+                                    + " has succeeded with another argument; change only those of failed tasks, or start a new job");
+                }
+            }
+            Path stored = store.files().inputs();
+            boolean hasNewInputs =
+                    inputs != null && !(Files.exists(stored) && InputArchive.haveSameFiles(inputs, stored));
+            // A disputed result is reused only if it will be checked again.
+            store.outdate(state -> hasNewInputs
+                    || !before.computesTheSame(next, state.task())
+                    || (next.policy().verify() == 0 && state.hasMismatch()));
+            if (inputs != null) {
+                Path draft = folder.resolve("inputs" + DurableFile.DRAFT);
+                Files.deleteIfExists(draft);
+                JobFolder.link(inputs, draft);
+                DurableFile.commit(draft, stored);
+            }
+            int resuming = keepCheckpoints(store.files(), before, next);
+            next.write(folder.resolve(KeptJob.ORDER_FILE));
+            store.reopen();
+            return resuming;
+        }
+    }
+
+    /** Sets aside the checkpoints that were computed for another argument; returns how many others there are. */
+    private static int keepCheckpoints(JobFolder files, JobOrder before, JobOrder next) throws IOException {
+        int kept = 0;
+        for (int task = 0; task < next.count(); task++) {
+            Path checkpoint = files.checkpoint(task);
+            if (!Files.exists(checkpoint)) {
+                continue;
+            }
+            if (next.argument(task).equals(before.argument(task)) && next.each().equals(before.each())) {
+                kept++;
+            } else {
+                DurableFile.rename(checkpoint, Path.of(checkpoint + ".earlier"));
+            }
+        }
+        return kept;
+    }
+
+    /** The stored inputs whose originals have another content now. */
+    static List<String> changedInputs(JobOrder order, JobFolder files) throws IOException {
+        Submission from = order.submission();
+        return from.inputBase().isEmpty() || !Files.exists(files.inputs())
+                ? List.of()
+                : InputArchive.changed(files.inputs(), Path.of(from.inputBase()), from.inputPaths());
+    }
+
+    static List<String> named(List<String> changed) {
+        return changed.stream().limit(NAMES_MAX).toList();
+    }
+
+    static String warning(JobOrder order, List<String> changed) {
+        return "warning: the retry uses the old copies of inputs that have changed: "
+                + String.join(", ", named(changed))
+                + (changed.size() > NAMES_MAX ? " and " + (changed.size() - NAMES_MAX) + " more" : "")
+                + ". To send the new ones, end the job (omerta swarm end " + order.id()
+                + ") and retry it with all its inputs: --in "
+                + String.join(" --in ", order.submission().inputPaths()) + ", from "
+                + order.submission().inputBase();
+    }
+}

@@ -1,0 +1,266 @@
+package io.omerta.node.swarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.MissingNode;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.Callable;
+import java.util.concurrent.CopyOnWriteArrayList;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** All jobs of a node together, on VMs that are shells of this computer. */
+@Timeout(180)
+class JobsIT {
+    private static final long TICK_MILLIS = 10;
+
+    @TempDir
+    private Path folder;
+
+    private final List<String> logged = new CopyOnWriteArrayList<>();
+    private ShellFleet fleet;
+    private Jobs jobs;
+    private Jobs.Limits limits = Jobs.Limits.USUAL;
+    private volatile long aheadMillis;
+
+    @BeforeEach
+    void open() throws IOException {
+        fleet = new ShellFleet(folder.resolve("vms"));
+        start();
+    }
+
+    private void start() throws IOException {
+        ProviderRecords records = new ProviderRecords(folder.resolve("providers"), logged::add);
+        jobs = Jobs.open(
+                folder.resolve("jobs"),
+                new KeptJob.Shared(order -> fleet.forOneJob(order.id()), records, TICK_MILLIS, logged::add),
+                limits,
+                () -> System.currentTimeMillis() + aheadMillis);
+    }
+
+    private void restart() throws IOException {
+        jobs.close();
+        start();
+    }
+
+    @AfterEach
+    void close() throws IOException {
+        jobs.close();
+        assertEquals(List.of(), logged);
+    }
+
+    /** @param options the fields of the plan, the policy and the submission, and {@code sum} */
+    private JobOrder order(String id, String command, String options) throws IOException {
+        JsonNode json = new JsonMapper()
+                .readTree(("{'queue':true" + options + "}").replace('\'', '"').replace("~", folder.toString()));
+        return new JobOrder(
+                id,
+                1,
+                command.replace("~", folder.toString()),
+                "",
+                2,
+                3,
+                json.path("sum").asLong(Long.MAX_VALUE),
+                false,
+                MissingNode.getInstance(),
+                0, // the order must not depend on the clock
+                TaskPlan.of(json),
+                JobPolicy.of(json),
+                MissingNode.getInstance(),
+                Submission.of(json));
+    }
+
+    private KeptJob begin(String id, String command, String options) throws IOException {
+        return jobs.begin(order(id, command, options), null);
+    }
+
+    private static void await(Callable<Boolean> condition) throws Exception {
+        while (!condition.call()) {
+            Thread.sleep(TICK_MILLIS);
+        }
+    }
+
+    private static void awaitReason(KeptJob job, String part) throws Exception {
+        await(() -> job.waiting() != null && job.view(0, 0).waitingFor().contains(part));
+    }
+
+    private static long threads(String prefix) {
+        return Thread.getAllStackTraces().keySet().stream()
+                .filter(thread -> thread.getName().startsWith(prefix))
+                .count();
+    }
+
+    private List<String> ids() {
+        return jobs.all().stream().map(KeptJob::id).toList();
+    }
+
+    @Test
+    void aThousandWaitingJobsKeepTheirOrderAcrossARestartAndHaveNoThreads() throws Exception {
+        int before = Thread.activeCount();
+        for (int i = 1_000; i > 0; i--) {
+            begin("w" + i, "echo " + i + " >>~/ran", "");
+        }
+        List<String> submitted = ids();
+        assertEquals(List.of("w1000", "w999", "w998"), submitted.subList(0, 3));
+
+        restart();
+
+        assertEquals(submitted, ids());
+        assertEquals(1_000, submitted.size());
+        awaitReason(jobs.all().get(999), "no reachable peer");
+        assertTrue(Thread.activeCount() < before + 10, Thread.activeCount() + " threads after " + before);
+
+        fleet.add(1, 1);
+        await(() -> jobs.all().get(4).state() == Job.State.DONE);
+        fleet.silent.add(ShellFleet.peer(1));
+        assertEquals(
+                List.of("1000", "999", "998", "997", "996"),
+                Files.readAllLines(folder.resolve("ran")).subList(0, 5));
+        await(() -> threads("swarm w1000") == 0);
+    }
+
+    @Test
+    void aJobThatCannotRunHoldsUpNoOtherAndAFinishedOneKeepsItsEndsAndLinesWithoutAThread() throws Exception {
+        fleet.add(1, 1);
+        KeptJob poor = begin("poor", "true", ",'sum':5");
+        KeptJob next = begin("next", "echo hello", "");
+
+        await(() -> next.state() == Job.State.DONE && threads("swarm next") == 0);
+
+        awaitReason(poor, "--sum");
+        assertEquals(0, threads("swarm poor"));
+        Job.View view = next.view(0, 0);
+        assertEquals(List.of(0), view.ends().stream().map(TaskEnd::exitCode).toList());
+        assertTrue(view.lines().get(0).endsWith("is ready"), "" + view.lines());
+        assertEquals("hello\n", Files.readString(next.results().resolve("0.out")));
+    }
+
+    @Test
+    void aQueuedJobWaitsOnTheDiskForItsSecondProvider() throws Exception {
+        fleet.add(1, 1);
+        KeptJob first = begin("checked", "echo $PROVIDER >>~/ran", ",'verify':0.1");
+        awaitReason(first, "second provider");
+        await(() -> threads("swarm checked") == 0);
+
+        restart();
+        KeptJob job = jobs.all().get(0);
+        awaitReason(job, "second provider");
+        fleet.add(2, 1);
+
+        await(() -> job.state() == Job.State.DONE);
+        assertTrue(job.view(0, 0).ends().get(0).succeeded());
+        assertEquals(List.of("1", "2"), Files.readAllLines(folder.resolve("ran")));
+    }
+
+    @Test
+    void aJobThatIsEndedOnTheDiskPublishesTheResultThatItHeldBack() throws Exception {
+        fleet.add(1, 1);
+        KeptJob job = begin("held", "echo x", ",'verify':1");
+        awaitReason(job, "second provider");
+        await(() -> threads("swarm held") == 0);
+
+        job.end();
+
+        assertTrue(job.view(0, 0).ends().get(0).problem().startsWith("not verified"));
+        assertEquals("x\n", Files.readString(job.results().resolve("0.out")));
+    }
+
+    @Test
+    void aJobBeyondTheLimitIsRefusedUntilOneIsDeleted() throws Exception {
+        limits = new Jobs.Limits(2, 1 << 20);
+        restart();
+        KeptJob first = begin("a", "true", "");
+        String tooLarge = assertThrows(IOException.class, () -> begin("b", "x".repeat(1 << 20), ""))
+                .getMessage();
+        assertTrue(tooLarge.contains("at most 2 jobs, with 1 MiB"), tooLarge);
+        begin("b", "true", "");
+        first.end();
+        String tooMany =
+                assertThrows(IOException.class, () -> begin("c", "true", "")).getMessage();
+        assertTrue(tooMany.contains("this one has 2 ") && tooMany.contains("--forget"), tooMany);
+
+        jobs.forget(first);
+        begin("c", "true", "");
+
+        assertEquals(List.of("b", "c"), ids());
+    }
+
+    @Test
+    void aRunningNodeDeletesJobsThirtyDaysAfterTheirEndAndKeepsWaitingOnes() throws Exception {
+        begin("waits", "true", "");
+        begin("over", "true", "").end();
+        assertFalse(jobs.all().get(1).hasRestedSince(System.currentTimeMillis() - 60_000));
+
+        aheadMillis = Duration.ofDays(31).toMillis();
+
+        await(() -> !Files.exists(folder.resolve("jobs/over")));
+        assertEquals(List.of("waits"), ids());
+    }
+
+    @Test
+    void theNodeWritesTheResultsToTheJobsFolderOnce() throws Exception {
+        begin("out", "echo 1 >n; echo", ",'out':'~/got','outputs':['n'],'arguments':['=2']");
+        restart();
+        fleet.add(1, 1);
+        KeptJob job = jobs.all().get(0);
+
+        await(() -> job.state() == Job.State.DONE && !job.isDelivering());
+
+        assertEquals("=2\n", Files.readString(folder.resolve("got/0.out")));
+        assertEquals("1\n", Files.readString(folder.resolve("got/0/n")));
+        assertTrue(Files.readAllLines(folder.resolve("got/tasks.csv")).get(1).matches("0,0,.*,'=2,"));
+        restart();
+        assertFalse(jobs.all().get(0).isDelivering());
+    }
+
+    @Test
+    void aFolderThatCannotBeWrittenIsReportedAndTheResultsStay() throws Exception {
+        Files.writeString(folder.resolve("file"), "");
+        fleet.add(1, 1);
+        KeptJob job = begin("lost", "echo kept", ",'out':'~/file/got'");
+
+        await(() -> job.state() == Job.State.DONE && !job.isDelivering());
+
+        assertTrue(logged.remove(0).contains("omerta swarm results lost --out DIR"));
+        assertTrue(job.view(0, 0).lines().stream().anyMatch(line -> line.contains("cannot be written")));
+        assertEquals("kept\n", Files.readString(job.results().resolve("0.out")));
+    }
+
+    @Test
+    void aRetryNamesChangedInputsBeforeItRents() throws Exception {
+        Path base = Files.createDirectories(folder.resolve("project/src")).getParent();
+        for (String name : List.of("project/src/same", "project/src/edited", "project/src/gone", "outside")) {
+            Files.writeString(folder.resolve(name), "old");
+        }
+        Path archive = folder.resolve("in.tar");
+        InputArchive.write(archive, base, List.of(".", "../outside"), List.of(), List.of());
+        KeptJob job =
+                jobs.begin(order("in", "true", ",'sources':{'local':'~/project','paths':['.','../outside']}"), archive);
+        job.end();
+        Files.writeString(base.resolve("src/same"), "old");
+        Files.writeString(base.resolve("src/edited"), "new");
+        Files.writeString(folder.resolve("outside"), "longer");
+        Files.delete(base.resolve("src/gone"));
+
+        jobs.retry(job, Long.MAX_VALUE);
+
+        assertEquals(List.of("src/edited", "outside"), job.changedInputs());
+        String warning = job.view(0, 0).lines().get(0);
+        assertTrue(warning.contains("src/edited, outside") && warning.contains("--in . --in ../outside"), warning);
+        job.end();
+        jobs.retry(job, job.order(), archive);
+        assertEquals(List.of(), job.changedInputs());
+    }
+}

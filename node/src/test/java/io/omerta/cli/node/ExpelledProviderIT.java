@@ -1,0 +1,68 @@
+package io.omerta.cli.node;
+
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.rent.Wish;
+import io.omerta.node.rent.socket.DeskClient;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a queued job and its only provider say after the steward has expelled that provider. */
+@Timeout(300)
+class ExpelledProviderIT {
+    @TempDir
+    private Path temporary;
+
+    private static String waitingFor(Path socket) {
+        try {
+            return DeskClient.ask(socket, DeskClient.command("job_list"))
+                    .at("/jobs/0/waiting_for")
+                    .asText();
+        } catch (IOException starting) {
+            return "";
+        }
+    }
+
+    @Test
+    void theJobNamesTheExpulsionAndTheOfferIsWithdrawn() throws Exception {
+        try (LocalNetwork network = new LocalNetwork(temporary)) {
+            network.create("ann", "init");
+            network.start("ann");
+            network.create("bob", "join", network.invite("ann"));
+            Files.writeString(
+                    network.folder("bob").config(), "name: bob\nmachines: {kind: process}\n", StandardOpenOption.APPEND);
+            network.start("bob");
+            Path socket = network.folder("ann").machineSocket();
+            network.await(
+                    "ann knows bob and takes jobs",
+                    () -> network.folder("ann").names().idOf("bob").isPresent() && Files.exists(socket));
+            ObjectNode machine = DeskClient.request(Wish.of("small"));
+            machine.putArray("from").add("bob");
+            ObjectNode job = DeskClient.command("job_submit")
+                    .put("line", "true")
+                    .put("count", 1)
+                    .put("machines", 1)
+                    .put("tries", 1)
+                    .set("machine", machine);
+            job.putObject("policy").put("queue", true);
+            JsonNode unused = DeskClient.ask(socket, job);
+            network.await("bob offers nothing", () -> waitingFor(socket).contains("bob offers this node no VMs"));
+            assertTrue(network.run("bob", "status").field("offer").startsWith("open"));
+
+            network.run("ann", "expel", "bob").succeeded();
+
+            network.await("the job says so", () -> waitingFor(socket).contains("bob was expelled"));
+            network.passUntil("the offer is withdrawn", () -> network.ask("bob", "status")
+                    .path("offer")
+                    .asText()
+                    .startsWith("withdrawn: this node is out of the network"));
+        }
+    }
+}
