@@ -15,8 +15,8 @@ final class DurableWrites {
         "io.omerta.node..", "io.omerta.mesh..", "io.omerta.cli.node..", "io.omerta.cli.agent.."
     };
 
-    /** These write outside the node's folder: a user's download, and scenarios beside their results. */
-    private static final String OUTSIDE = "GuestFiles|ScenarioTools";
+    /** These write outside the node's folder: a user's download or job results, and scenarios beside their results. */
+    private static final String OUTSIDE = "GuestFiles|swarm\\.ResultFiles|ScenarioTools";
 
     /** These write empty marks, pipes, logs, or files that no restart reads. */
     private static final String NO_STATE =

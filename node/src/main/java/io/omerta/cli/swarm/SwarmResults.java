@@ -11,7 +11,6 @@ import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.PeerNames;
 import io.omerta.node.swarm.JobFolder;
 import io.omerta.node.swarm.JobOrder;
-import io.omerta.node.swarm.KeptJob;
 import io.omerta.node.swarm.ResultFiles;
 import io.omerta.node.swarm.TaskTable;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -109,7 +108,7 @@ final class SwarmResults {
                 + (coming == 0 ? "" : ", " + coming + " more on their way")
                 + (waitingFor.isEmpty() || isQueued ? "" : "; " + waitingFor);
         // A wait can last for days, and its reason is longer than a terminal's line.
-        if (isQueued && !waitingFor.equals(toldWait) && !waitingFor.equals(KeptJob.UNDECIDED)) {
+        if (isQueued && !waitingFor.equals(toldWait)) {
             toldWait = waitingFor;
             progress.println(waitingFor);
         }

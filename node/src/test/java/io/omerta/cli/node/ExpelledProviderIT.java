@@ -37,7 +37,7 @@ class ExpelledProviderIT {
             network.start("ann");
             network.create("bob", "join", network.invite("ann"));
             Files.writeString(
-                    network.folder("bob").config(), "name: bob\nmachines: {kind: process}\n", StandardOpenOption.APPEND);
+                    network.folder("bob").config(), "name: bob\n", StandardOpenOption.APPEND);
             network.start("bob");
             Path socket = network.folder("ann").machineSocket();
             network.await(

@@ -35,9 +35,6 @@ public final class KeptJob {
     /** A task's state, its results and its end. */
     private static final long BYTES_PER_TASK = 1_000;
 
-    /** Why a job waits until the queue has first looked at it. */
-    public static final String UNDECIDED = "the node is asking for offers";
-
     private final Shared shared;
     private final Path folder;
     private final String id;
@@ -74,7 +71,7 @@ public final class KeptJob {
         this.delivery = new Delivery(folder);
         this.lines = new JobLines(folder);
         read(order);
-        this.wait = new Wait(UNDECIDED, lastActiveMillis);
+        this.wait = new Wait("", lastActiveMillis);
     }
 
     private void read(JobOrder order) throws IOException {
@@ -166,7 +163,7 @@ public final class KeptJob {
         return loaded != null ? loaded.done() : summary.done();
     }
 
-    /** Null if it is over, or if its scheduler knows better. */
+    /** Null if it is over, if its scheduler knows better, or until the queue has looked at it. */
     public synchronized @Nullable Wait waiting() {
         boolean isExplained = loaded == null || (loaded.isSaved() && loaded.stage() != Stage.RUNNING);
         return isExplained && state() == Job.State.RUNNING && !wait.why().isEmpty() ? wait : null;
@@ -281,9 +278,9 @@ public final class KeptJob {
         if (job == null || isClosed || !job.closeIfIdle()) {
             return false;
         }
+        waitFor(wait.why()); // from now on, unless it waits already
         loaded = null;
         useless = job.useless();
-        waitFor(wait.why().isEmpty() ? UNDECIDED : wait.why());
         lines.store();
         rest(job.order(), job.summary());
         return true;
@@ -308,7 +305,8 @@ public final class KeptJob {
     }
 
     synchronized void waitFor(String why) {
-        wait = new Wait(why, wait.why().isEmpty() ? System.currentTimeMillis() : wait.sinceMillis());
+        boolean isNew = loaded != null && wait.why().isEmpty();
+        wait = new Wait(why, isNew ? System.currentTimeMillis() : wait.sinceMillis());
     }
 
     synchronized long orderBytes() {
@@ -354,7 +352,7 @@ public final class KeptJob {
                 lines = new JobLines(folder);
                 useless = List.of();
                 changedInputs = JobRetry.named(changed);
-                wait = new Wait(UNDECIDED, System.currentTimeMillis());
+                wait = new Wait("", System.currentTimeMillis());
                 read(next);
                 if (!changed.isEmpty()) {
                     tell(JobRetry.warning(next, changed));
