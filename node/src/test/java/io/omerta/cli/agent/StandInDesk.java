@@ -124,7 +124,8 @@ final class StandInDesk implements AutoCloseable {
                         .put("settled", true);
             }
             case "release" -> machines.remove(command.path("id").asText());
-            case "provider" -> done.put("provider", command.path("name").asText().equals("lab") ? "cd".repeat(32) : "");
+            case "provider" -> done.put(
+                    "provider", command.path("name").asText().equals("lab") ? "cd".repeat(32) : "");
             default -> done.putArray("offers");
         }
         ObjectNode answer = JSON.createObjectNode();

@@ -36,8 +36,7 @@ class ExpelledProviderIT {
             network.create("ann", "init");
             network.start("ann");
             network.create("bob", "join", network.invite("ann"));
-            Files.writeString(
-                    network.folder("bob").config(), "name: bob\n", StandardOpenOption.APPEND);
+            Files.writeString(network.folder("bob").config(), "name: bob\n", StandardOpenOption.APPEND);
             network.start("bob");
             Path socket = network.folder("ann").machineSocket();
             network.await(

@@ -1,6 +1,5 @@
 package io.omerta.node.swarm;
 
-import java.util.Objects;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import java.io.IOException;
@@ -9,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
 import java.util.function.UnaryOperator;
 
 /** Writes the results of a job that is over to the folder that its owner named, once for each run or retry. */
