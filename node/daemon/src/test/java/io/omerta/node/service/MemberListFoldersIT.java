@@ -18,7 +18,7 @@ import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.EntryCodec;
 import io.omerta.protocol.money.journal.LedgerEntry;
-import io.omerta.protocol.money.node.MoneyObserver;
+import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.ReplayedPeer;
 import java.io.IOException;
