@@ -16,7 +16,10 @@ import io.omerta.sim.record.RunResult;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import javax.xml.parsers.DocumentBuilderFactory;
 import org.junit.jupiter.api.Test;
@@ -70,6 +73,27 @@ class WarningsForProgramsIT {
         assertEquals(
                 List.of("no_node_selected", "unused_setting", "overridden_change"),
                 idsEverywhere("suite", suite.toString(), "--replications", "2"));
+    }
+
+    @Test
+    void programsAlsoGetTheWarningsThatTheTextOnlyCounts() throws Exception {
+        String groups = IntStream.range(0, 15).mapToObj(i -> "g" + i + ": {count: 1}").collect(Collectors.joining(", "));
+        String scenario = file(SmallScenario.GOSSIP.replace("loss: off", "loss: off\n  groups: {" + groups + "}")
+                + "sweep: {axes: [{key: workload.fanout, values: [4, 5]}]}\n");
+        String suite = SmallScenario.write(
+                        folder, "suite.yaml", "schema_version: 1\nname: all\ntitle: All\nsuite: [small.yaml]\n")
+                .toString();
+
+        for (String command : List.of("run", "sweep", "suite")) {
+            String text = omerta(command, command.equals("suite") ? suite : scenario).out();
+
+            assertEquals(13, text.lines().filter(line -> line.contains(RunResult.WARNING)).count(), text);
+            assertEquals(13, RunReport.read(latest()).warnings().size(), command);
+            JsonNode warnings = read("summary.json").path("warnings");
+            assertEquals(15, Collections.frequency(warnings.findValuesAsText("id"), "unused_setting"), command);
+            assertEquals(warnings.toString(), ofJUnit().toString());
+            assertEquals(warnings.toString(), ofSarif().toString());
+        }
     }
 
     @Test

@@ -96,7 +96,7 @@ public final class AttackSuite {
                 List.of(),
                 tables,
                 charts,
-                Warnings.notes(List.of(), warnings),
+                members.stream().flatMap(member -> Warnings.namedNotes(member.result()).stream()).toList(),
                 new Highlights(answer(results), List.of("defences", TABLE), List.of()),
                 warnings);
     }

@@ -80,10 +80,8 @@ public final class SuiteReport {
             member.idleAttacker()
                     .ifPresent(verdict -> verdicts.add(named(member.result().scenario(), verdict)));
             notes.add(member.result().scenario() + ": full report in " + member.directory());
-            for (Warning warning : Warnings.named(member.result())) {
-                notes.add(warning.note());
-                warnings.add(warning);
-            }
+            notes.addAll(Warnings.namedNotes(member.result()));
+            warnings.addAll(Warnings.named(member.result()));
         }
         List<Table> tables = new ArrayList<>(List.of(scenarios(members)));
         List<List<String>> figures =

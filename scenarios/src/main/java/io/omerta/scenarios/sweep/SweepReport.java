@@ -75,7 +75,7 @@ public final class SweepReport {
                         : List.of(),
                 Warnings.notes(scenario.report().notes(), warnings),
                 report.highlights(scenario.report().lead()),
-                warnings);
+                warnings).withUnnoted(Warnings.allOfPoints(report.byName()));
     }
 
     /** The headline is about the metric that the scenario names first, or else the first one that varies. */

@@ -20,7 +20,8 @@ import java.util.Map;
  * @param charts charts in reading order
  * @param notes remarks for the reader, such as what a preset cannot show
  * @param highlights what the reader should see first
- * @param identifiedWarnings every warning with its id: those among the notes, then those that only the console showed. A note that
+ * @param identifiedWarnings every warning with its id: those among the notes, then those that are only counted there or
+ *     were shown on standard error. A note that
  *     warns and is not given here, as in a run of an earlier release, is added as {@link WarningId#UNCLASSIFIED}
  */
 public record RunResult(
@@ -179,7 +180,7 @@ public record RunResult(
                 identifiedWarnings);
     }
 
-    /** The same with further warnings that are not among its notes, because the console has shown them already. */
+    /** The same with further warnings that are not among its notes, because they were shown earlier or are too many. */
     public RunResult withUnnoted(List<Warning> further) {
         List<Warning> all = new ArrayList<>(identifiedWarnings);
         all.addAll(further);

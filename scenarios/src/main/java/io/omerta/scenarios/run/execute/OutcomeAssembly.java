@@ -92,7 +92,12 @@ public final class OutcomeAssembly {
         return new OutcomeAssembly(scenario, context, startedMillis, parts, complete).outcome();
     }
 
-    private List<Warning> warnings() {
+    /**
+     * Those that are shown.
+     *
+     * @param omitted takes those that are only counted, by variant
+     */
+    private List<Warning> warnings(Map<String, List<Warning>> omitted) {
         List<Warning> warnings = new ArrayList<>(UnusedSettings.warnings(scenario));
         Map<String, List<Warning>> byVariant = new LinkedHashMap<>();
         Map<String, List<ReplicationFindings>> findings = new LinkedHashMap<>();
@@ -105,7 +110,9 @@ public final class OutcomeAssembly {
             List<Warning> own = new ArrayList<>(EarlyEnds.of(part.scenario(), undone));
             own.addAll(UnheardModels.of(part.scenario(), study));
             own.addAll(MissedPrecision.of(part.scenario(), part.findings()));
-            own.addAll(new RunNotices(part.scenario(), part.findings()).warnings(warnings));
+            List<Warning> noticed = new RunNotices(part.scenario(), part.findings()).warnings(warnings);
+            own.addAll(Warnings.shown(noticed, " similar warnings omitted"));
+            omitted.put(part.variant(), Warnings.omitted(noticed));
             byVariant.put(part.variant(), own);
         }
         warnings.addAll(Warnings.once(byVariant, "variants"));
@@ -176,7 +183,8 @@ public final class OutcomeAssembly {
                 .filter(note -> !scenario.report().notes().contains(note))
                 .forEach(note -> notes.add(part.variant() + ": " + note)));
         notes.addAll(charts.notes());
-        List<Warning> warnings = warnings();
+        Map<String, List<Warning>> omitted = new LinkedHashMap<>();
+        List<Warning> warnings = warnings(omitted);
         List<Chart> drawn = charts.all();
         warnings.addAll(unknownLeads(byVariant, drawn, tables));
         return new RunOutcome(
@@ -193,7 +201,7 @@ public final class OutcomeAssembly {
                         drawn,
                         Warnings.notes(notes, warnings),
                         ModelHighlights.added(highlights(verdicts), findingsByVariant(), metrics, verdicts),
-                        warnings),
+                        warnings).withUnnoted(Warnings.once(omitted, "variants")),
                 traces,
                 attacks,
                 decisionsByVariant(),

@@ -19,9 +19,6 @@ import java.util.stream.Stream;
 
 /** The notices of all replications of one variant, each subject once. */
 public final class RunNotices {
-    /** More are counted: a scenario may list thousands of paths. */
-    private static final int MOST_SHOWN = 12;
-
     private final Scenario scenario;
     private final boolean endedEarly;
     private final Map<String, Notice> bySubject = new LinkedHashMap<>();
@@ -74,14 +71,7 @@ public final class RunNotices {
                 warnings.add(warning(notice));
             }
         }
-        return warnings.size() <= MOST_SHOWN
-                ? warnings
-                : Stream.concat(
-                                warnings.stream().limit(MOST_SHOWN),
-                                Stream.of(new Warning(
-                                        WarningId.MORE_WARNINGS,
-                                        (warnings.size() - MOST_SHOWN) + " similar warnings omitted")))
-                        .toList();
+        return warnings;
     }
 
     private Warning warning(Notice notice) {

@@ -1,6 +1,10 @@
 package io.omerta.scenarios.run.model;
 
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
+import io.omerta.sim.network.payment.PaymentsSpec;
+import io.omerta.sim.network.plan.run.PlanSpec;
+import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 
@@ -8,11 +12,13 @@ import io.omerta.sim.study.Notice;
 final class WorkloadWarningIds {
     private WorkloadWarningIds() {}
 
-    /** The subjects of plug-ins and programs are their own, so they are not looked up. */
+    /** The subjects of other workloads, such as plug-ins and programs, are their own, so they are not looked up. */
     static WarningId of(Notice notice, Scenario scenario) {
-        boolean isOwn = notice.subject().equals(notice.sentence())
-                || scenario.notes().usedPlugins().stream().anyMatch(position -> position >= 0);
-        if (notice.id() != WarningId.MODEL || isOwn) {
+        boolean isListed = scenario.subject() instanceof Subject.Mesh mesh
+                && (mesh.workload() instanceof SessionsSpec
+                        || mesh.workload() instanceof PaymentsSpec
+                        || mesh.workload() instanceof PlanSpec);
+        if (notice.id() != WarningId.MODEL || !isListed) {
             return notice.id();
         }
         return switch (notice.subject()) {

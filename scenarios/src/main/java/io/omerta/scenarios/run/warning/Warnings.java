@@ -14,8 +14,8 @@ public final class Warnings {
     /** More places are counted, not named. */
     private static final int NAMES_MAX = 3;
 
-    /** More warnings of a sweep are counted, not said. */
-    private static final int OF_POINTS_MAX = 12;
+    /** The console and the report count further ones: a scenario may list thousands of paths. Programs get them all. */
+    private static final int SHOWN_MAX = 12;
 
     private Warnings() {}
 
@@ -30,25 +30,53 @@ public final class Warnings {
                 .toList();
     }
 
-    /** Those of a result that is one of several, each with the name of its scenario. */
+    /** All of a result that is one of several, each with the name of its scenario. */
     public static List<Warning> named(RunResult result) {
         return result.identifiedWarnings().stream()
                 .map(warning -> warning.prefixed(result.scenario() + ": "))
                 .toList();
     }
 
-    /** @param points results of a sweep, by the names of their points */
+    /** The notes for those of {@link #named} that are shown. */
+    public static List<String> namedNotes(RunResult result) {
+        return notes(List.of(), named(result).subList(0, result.warnings().size()));
+    }
+
+    /**
+     * Those of a sweep that are shown.
+     *
+     * @param points results of a sweep, by the names of their points
+     */
     public static List<Warning> ofPoints(Map<String, RunResult> points) {
         Map<String, List<Warning>> byPoint = new LinkedHashMap<>();
+        points.forEach((name, result) -> byPoint.put(
+                name, result.identifiedWarnings().subList(0, result.warnings().size())));
+        return shown(once(byPoint, "points"), " more; the reports of the points have them all");
+    }
+
+    /** Also those that {@link #ofPoints} or the report of a point only counts. */
+    public static List<Warning> allOfPoints(Map<String, RunResult> points) {
+        Map<String, List<Warning>> byPoint = new LinkedHashMap<>();
         points.forEach((name, result) -> byPoint.put(name, result.identifiedWarnings()));
-        List<Warning> all = once(byPoint, "points");
-        List<Warning> said = new ArrayList<>(all.subList(0, Math.min(all.size(), OF_POINTS_MAX)));
-        if (said.size() < all.size()) {
-            said.add(new Warning(
-                    WarningId.MORE_WARNINGS,
-                    all.size() - said.size() + " more; the reports of the points have them all"));
+        return once(byPoint, "points");
+    }
+
+    /**
+     * The first few, and one that counts the rest.
+     *
+     * @param afterCount follows the number of the rest
+     */
+    public static List<Warning> shown(List<Warning> all, String afterCount) {
+        List<Warning> shown = new ArrayList<>(all.subList(0, Math.min(all.size(), SHOWN_MAX)));
+        if (shown.size() < all.size()) {
+            shown.add(new Warning(WarningId.MORE_WARNINGS, all.size() - shown.size() + afterCount));
         }
-        return said;
+        return shown;
+    }
+
+    /** Those that {@link #shown} only counts. */
+    public static List<Warning> omitted(List<Warning> all) {
+        return all.subList(Math.min(all.size(), SHOWN_MAX), all.size());
     }
 
     /**
