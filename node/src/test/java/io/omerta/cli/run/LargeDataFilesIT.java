@@ -44,6 +44,13 @@ class LargeDataFilesIT {
     }
 
     @Test
+    void anOverlayMayHaveMoreLinksThanATopology() throws Exception {
+        write("from,to", 230_000, i -> i % 1000 + "," + (1000 + i / 1000));
+        String overlay = "network: {preset: omerta, nodes: 1230, overlay: {type: file, path: data}}";
+        assertTrue(validate(0, overlay).contains("230,000 edges"));
+    }
+
+    @Test
     void theRowsOfAChurnTraceAreLimited() throws Exception {
         write("host,start,end", 500_000, i -> "h" + i % 10 + "," + 2 * i + "," + (2 * i + 1));
         assertRefused(

@@ -77,7 +77,8 @@ class WarningsForProgramsIT {
 
     @Test
     void programsAlsoGetTheWarningsThatTheTextOnlyCounts() throws Exception {
-        String groups = IntStream.range(0, 15).mapToObj(i -> "g" + i + ": {count: 1}").collect(Collectors.joining(", "));
+        String groups =
+                IntStream.range(0, 15).mapToObj(i -> "g" + i + ": {count: 1}").collect(Collectors.joining(", "));
         String scenario = file(SmallScenario.GOSSIP.replace("loss: off", "loss: off\n  groups: {" + groups + "}")
                 + "sweep: {axes: [{key: workload.fanout, values: [4, 5]}]}\n");
         String suite = SmallScenario.write(
@@ -85,9 +86,15 @@ class WarningsForProgramsIT {
                 .toString();
 
         for (String command : List.of("run", "sweep", "suite")) {
-            String text = omerta(command, command.equals("suite") ? suite : scenario).out();
+            String text =
+                    omerta(command, command.equals("suite") ? suite : scenario).out();
 
-            assertEquals(13, text.lines().filter(line -> line.contains(RunResult.WARNING)).count(), text);
+            assertEquals(
+                    13,
+                    text.lines()
+                            .filter(line -> line.contains(RunResult.WARNING))
+                            .count(),
+                    text);
             assertEquals(13, RunReport.read(latest()).warnings().size(), command);
             JsonNode warnings = read("summary.json").path("warnings");
             assertEquals(15, Collections.frequency(warnings.findValuesAsText("id"), "unused_setting"), command);

@@ -96,7 +96,9 @@ public final class AttackSuite {
                 List.of(),
                 tables,
                 charts,
-                members.stream().flatMap(member -> Warnings.namedNotes(member.result()).stream()).toList(),
+                members.stream()
+                        .flatMap(member -> Warnings.namedNotes(member.result()).stream())
+                        .toList(),
                 new Highlights(answer(results), List.of("defences", TABLE), List.of()),
                 warnings);
     }

@@ -59,23 +59,24 @@ public final class SweepReport {
             warnings.addAll(report.idleAxes());
         }
         return new RunResult(
-                scenario.name() + "-sweep",
-                scenario.title(),
-                scenario.description(),
-                complete ? Completion.COMPLETE : Completion.INTERRUPTED,
-                manifest,
-                scenario.resolvedYaml(),
-                report.verdicts(),
-                List.of(),
-                Stream.concat(Stream.of(report.table(metrics)), RunSetup.ofPoints(report.byName()).stream())
-                        .toList(),
-                complete
-                        ? new SweepCharts(sweep, List.copyOf(points.values()))
-                                .of(report.known(metrics).values())
-                        : List.of(),
-                Warnings.notes(scenario.report().notes(), warnings),
-                report.highlights(scenario.report().lead()),
-                warnings).withUnnoted(Warnings.allOfPoints(report.byName()));
+                        scenario.name() + "-sweep",
+                        scenario.title(),
+                        scenario.description(),
+                        complete ? Completion.COMPLETE : Completion.INTERRUPTED,
+                        manifest,
+                        scenario.resolvedYaml(),
+                        report.verdicts(),
+                        List.of(),
+                        Stream.concat(Stream.of(report.table(metrics)), RunSetup.ofPoints(report.byName()).stream())
+                                .toList(),
+                        complete
+                                ? new SweepCharts(sweep, List.copyOf(points.values()))
+                                        .of(report.known(metrics).values())
+                                : List.of(),
+                        Warnings.notes(scenario.report().notes(), warnings),
+                        report.highlights(scenario.report().lead()),
+                        warnings)
+                .withUnnoted(Warnings.allOfPoints(report.byName()));
     }
 
     /** The headline is about the metric that the scenario names first, or else the first one that varies. */

@@ -27,14 +27,18 @@ public record HeapLimit(long heapBytes, long textBytes) {
 
     /** Runs a reader. Sizes are estimates, so a file within the limits may still not fit; that is an error of the file too. */
     public static <T> T reading(String text, Supplier<T> reader) {
+        return of(text).reading(reader);
+    }
+
+    /** The same for a later step, which no longer has the text. */
+    public <T> T reading(Supplier<T> reader) {
         try {
             return reader.get();
         } catch (OutOfMemoryError full) {
-            HeapLimit limit = of(text);
-            if (text.length() < limit.heapBytes / HARMLESS_TEXTS_PER_HEAP) {
+            if (textBytes / 2 < heapBytes / HARMLESS_TEXTS_PER_HEAP) {
                 throw full;
             }
-            throw limit.error(0, "the file does not fit", 2.0 * limit.heapBytes);
+            throw error(0, "the file does not fit", 2.0 * heapBytes);
         }
     }
 

@@ -44,11 +44,16 @@ final class FileOverlay implements OverlayRule {
 
     private static final Pattern INDEX = Pattern.compile("([0-9]{1,9})(\\.0)?");
 
+    /** Of the heap, for a link or a vertex. An overlay needs no routes, so it takes less than a topology. */
+    private static final int ITEM_BYTES = 200;
+
     private final Fields fields;
+    private final HeapLimit heap;
     private final Names names;
     private final GraphFile graph;
 
-    private FileOverlay(Fields fields, GraphFile graph) {
+    private FileOverlay(Fields fields, HeapLimit heap, GraphFile graph) {
+        this.heap = heap;
         this.fields = fields;
         this.names = fields.reading().names();
         this.graph = graph;
@@ -69,6 +74,7 @@ final class FileOverlay implements OverlayRule {
                     ? null
                     : new FileOverlay(
                             fields,
+                            HeapLimit.of(text),
                             HeapLimit.reading(
                                     text,
                                     () -> GraphFormat.read(
@@ -76,7 +82,8 @@ final class FileOverlay implements OverlayRule {
                                             text,
                                             fields.find(GraphFormat.KEY),
                                             TableOptions.of(fields, COLUMNS, null),
-                                            NodePopulation.MOST_NODES)));
+                                            NodePopulation.MOST_NODES,
+                                            ITEM_BYTES)));
         } catch (DataError e) {
             e.report(path, fields.span(PATH), reading);
             return null;
@@ -115,7 +122,7 @@ final class FileOverlay implements OverlayRule {
         FileNotes notes = new FileNotes();
         notes.add(graph.notes());
         try {
-            OverlaySpec.Explicit links = links(match(nodes, isTopology(preset), notes), notes);
+            OverlaySpec.Explicit links = heap.reading(() -> links(match(nodes, isTopology(preset), notes), notes));
             if (!isTopology(preset)) {
                 List<String> attributes = Stream.concat(graph.edgeHeadings().stream(), graph.vertexHeadings().stream())
                         .map(Heading::text)
@@ -127,7 +134,8 @@ final class FileOverlay implements OverlayRule {
                         name -> Heading.of(name).shapesNetwork() || name.startsWith("column "),
                         "an overlay defines only links: for delay, loss and bandwidth name the file as network.preset.topology");
             }
-            int components = ExplicitGraph.build(links, nodes).components();
+            int components =
+                    heap.reading(() -> ExplicitGraph.build(links, nodes).components());
             if (components > 1) {
                 notes.warn(new Warning(
                         WarningId.DISCONNECTED_OVERLAY,

@@ -25,14 +25,12 @@ import org.jspecify.annotations.Nullable;
 final class GraphBuilder {
     private static final int MOST_ATTRIBUTES = 200;
 
-    /** Of the heap, for a link or a vertex, at the peak between its line and the routes or overlay made of it. */
-    private static final int ITEM_BYTES = 320;
-
     private record Pending(String from, String to, @Nullable Direction direction, Row attributes) {}
 
     private final FileNotes notes;
     private final int mostVertices;
     private final HeapLimit heap;
+    private final int itemBytes;
     private final long mostItems;
     private final Map<String, Integer> indices = new LinkedHashMap<>();
     private final HostNames mentioned = new HostNames();
@@ -43,10 +41,11 @@ final class GraphBuilder {
     private Direction usual = Direction.BOTH_WAYS;
     private Numbers numbers = Numbers.PLAIN;
 
-    GraphBuilder(FileNotes notes, int mostVertices, HeapLimit heap) {
+    GraphBuilder(FileNotes notes, int mostVertices, HeapLimit heap, int itemBytes) {
         this.notes = notes;
         this.heap = heap;
-        this.mostItems = heap.most(ITEM_BYTES);
+        this.itemBytes = itemBytes;
+        this.mostItems = heap.most(itemBytes);
         this.mostVertices = mostVertices;
     }
 
@@ -62,7 +61,7 @@ final class GraphBuilder {
                     "keep a part of the graph");
         }
         if (count > mostItems) {
-            heap.require(count, "node", ITEM_BYTES, line);
+            heap.require(count, "node", itemBytes, line);
         }
     }
 
@@ -78,7 +77,7 @@ final class GraphBuilder {
                     "keep a part of the graph");
         }
         if (count > mostItems) {
-            heap.require(count, "link", ITEM_BYTES, line);
+            heap.require(count, "link", itemBytes, line);
         }
     }
 

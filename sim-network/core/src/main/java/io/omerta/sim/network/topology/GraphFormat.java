@@ -44,7 +44,7 @@ public enum GraphFormat {
     }
 
     /**
-     * Reads a graph.
+     * Reads the graph of a topology.
      *
      * @param given null to recognise the format
      * @param mostVertices checked while reading
@@ -52,6 +52,17 @@ public enum GraphFormat {
      */
     public static GraphFile read(
             String path, String text, @Nullable GraphFormat given, TableOptions options, int mostVertices) {
+        return read(path, text, given, options, mostVertices, Topology.ITEM_BYTES);
+    }
+
+    /** The same for another use, which takes {@code itemBytes} of the heap for each link or vertex. */
+    public static GraphFile read(
+            String path,
+            String text,
+            @Nullable GraphFormat given,
+            TableOptions options,
+            int mostVertices,
+            int itemBytes) {
         String name = path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
         GraphFormat format = given == null ? recognise(name, text) : given;
         FileNotes notes = new FileNotes();
@@ -62,7 +73,9 @@ public enum GraphFormat {
                     WarningId.UNUSED_SETTING,
                     "the keys decimal, columns.from and columns.to have no effect on " + format.title));
         }
-        GraphBuilder graph = new GraphBuilder(notes, mostVertices, HeapLimit.of(text));
+        // GML and GraphML take that much while they are parsed, whatever their use.
+        int bytesEach = format.declaresVertices() ? Topology.ITEM_BYTES : itemBytes;
+        GraphBuilder graph = new GraphBuilder(notes, mostVertices, HeapLimit.of(text), bytesEach);
         switch (format) {
             case GML -> Gml.read(text, graph);
             case GRAPHML -> GraphMl.read(text, graph);

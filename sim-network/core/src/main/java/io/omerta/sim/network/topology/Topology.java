@@ -31,6 +31,9 @@ import org.jspecify.annotations.Nullable;
 final class Topology {
     static final int MOST_VERTICES = 200_000;
 
+    /** Of the heap, for a link or a vertex, at the peak between its line and the routes made of it. */
+    static final int ITEM_BYTES = 320;
+
     /**
      * @param edgeNanos delay of edges that have none
      * @param localNanos delay within vertices that have no self-loop

@@ -16,7 +16,8 @@ class LinkLimitTest {
     private static final TableOptions PLAIN = new TableOptions(Map.of(), null, null);
 
     private static GraphBuilder graph(long heapBytes) {
-        return new GraphBuilder(new FileNotes(), Topology.MOST_VERTICES, new HeapLimit(heapBytes, 0));
+        return new GraphBuilder(
+                new FileNotes(), Topology.MOST_VERTICES, new HeapLimit(heapBytes, 0), Topology.ITEM_BYTES);
     }
 
     private static List<Consumer<GraphBuilder>> everyFormat(int links) {
