@@ -7,6 +7,8 @@ import io.omerta.protocol.money.Decline;
 import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.scenarios.run.verdict.IdleAttackers;
 import io.omerta.sim.record.Outcome;
+import io.omerta.sim.record.Warning;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.TimelinePanel;
@@ -115,6 +117,21 @@ class SessionReasonsTest {
                         run(faulty.replace("idle-provider", "refusing-witness")).result())
                 .isPresent());
         assertTrue(IdleAttackers.in(run().result()).isEmpty());
+    }
+
+    @Test
+    void anIdleAttackerCountsAlsoIfTheTextHasNoRoomForItsWarning() {
+        Notice idle = Notice.neverActed("workload.faulty[0]", "it had no session");
+
+        assertTrue(IdleAttackers.in(run().result().withUnnoted(List.of(new Warning(idle.id(), idle.sentence()))))
+                .isPresent());
+    }
+
+    @Test
+    void aWorkloadsWarningHasTheIdOfItsCause() {
+        RunOutcome run = run("faults=[{type: clock, at: 0 s, nodes: [node_0], offset: 5 min}]");
+
+        assertTrue(run.result().identifiedWarnings().stream().anyMatch(each -> each.id() == WarningId.CLOCK_SKEW));
     }
 
     @Test

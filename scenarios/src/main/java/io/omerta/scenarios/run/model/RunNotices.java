@@ -74,8 +74,8 @@ public final class RunNotices {
         return warnings;
     }
 
-    private Warning warning(Notice notice) {
-        return new Warning(WorkloadWarningIds.of(notice, scenario), notice.sentence());
+    private static Warning warning(Notice notice) {
+        return new Warning(notice.id(), notice.sentence());
     }
 
     private boolean isDefaultOverlay(Notice notice) {

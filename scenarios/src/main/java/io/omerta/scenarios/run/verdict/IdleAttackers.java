@@ -3,6 +3,7 @@ package io.omerta.scenarios.run.verdict;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Verdict;
+import io.omerta.sim.record.Warning;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.ReplicationFindings;
 import java.util.List;
@@ -32,9 +33,7 @@ public final class IdleAttackers {
 
     /** For a member of a suite that declares no attack. */
     public static Optional<Verdict> in(RunResult result) {
-        return of(result.notes().stream()
-                .filter(note -> note.startsWith(RunResult.WARNING))
-                .map(note -> note.substring(RunResult.WARNING.length())));
+        return of(result.identifiedWarnings().stream().map(Warning::message));
     }
 
     private static Optional<Verdict> of(Stream<String> warnings) {

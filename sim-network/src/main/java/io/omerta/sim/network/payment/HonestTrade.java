@@ -2,6 +2,7 @@ package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.CurvePanel;
 import io.omerta.sim.study.Notice;
@@ -181,6 +182,7 @@ final class HonestTrade {
         return wished <= WISHES_MAX
                 ? List.of()
                 : List.of(Notice.warning(
+                        WarningId.TABLE_TRUNCATED,
                         "wishes",
                         "the table \"wishes\" has only the first " + WISHES_MAX
                                 + " rows; metrics and charts cover the whole run"));

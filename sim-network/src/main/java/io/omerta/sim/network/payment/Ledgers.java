@@ -4,6 +4,7 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.books.Word;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 import java.util.ArrayList;
 import java.util.List;
@@ -113,6 +114,7 @@ final class Ledgers {
             withPrivateLedger = peers;
             if ((long) peers.size() * peers.size() > FREE_REPLAYS) {
                 notices = List.of(Notice.warning(
+                        WarningId.SLOW_ENGINE,
                         "workload.engine",
                         "peers kept private ledgers from day " + (seconds / AwakeTimes.DAY + 1) + " on, because "
                                 + reason

@@ -10,6 +10,7 @@ import io.omerta.sim.network.session.check.SessionStep;
 import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.network.session.ledger.LedgerAudit;
 import io.omerta.sim.network.session.ledger.V2Checks;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -105,6 +106,8 @@ final class RentalFailures {
         return wrongClock.isEmpty()
                 ? List.of()
                 : List.of(Notice.warning(
-                        "clocks", "rentals failed because " + wrongClock + "; clocks must agree within a minute"));
+                        WarningId.CLOCK_SKEW,
+                        "clocks",
+                        "rentals failed because " + wrongClock + "; clocks must agree within a minute"));
     }
 }

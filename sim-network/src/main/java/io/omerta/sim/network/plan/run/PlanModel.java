@@ -7,6 +7,7 @@ import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.session.SessionListener;
 import io.omerta.sim.network.session.WatchedSessions;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
@@ -112,10 +113,13 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
         for (Move move : run.refusedForGrace()) {
             String rental = "the rental \"" + move.text("name") + "\"";
             all.add(Notice.warning(
-                    rental, rental + " failed: the provider refused its lock, which has no grace period"));
+                    WarningId.MOVE_FAILED,
+                    rental,
+                    rental + " failed: the provider refused its lock, which has no grace period"));
         }
         whyInconclusive().ifPresent(reason -> all.add(Notice.neverActed("workload.moves", reason)));
-        run.notGuaranteed().ifPresent(loss -> all.add(Notice.warning("not-guaranteed", loss.text())));
+        run.notGuaranteed()
+                .ifPresent(loss -> all.add(Notice.warning(WarningId.NOT_GUARANTEED, "not-guaranteed", loss.text())));
         return all;
     }
 

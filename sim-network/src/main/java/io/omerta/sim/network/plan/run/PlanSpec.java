@@ -4,6 +4,7 @@ import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
@@ -32,12 +33,14 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
         if (!context.faults().isEmpty()) {
             notices.add(
                     Notice.warning(
+                            WarningId.NOT_GUARANTEED,
                             "faults",
                             "faults are outside the challenge, so its bound need not hold, and a node that crashes loses its ledger; use world.offline of the challenge"));
         }
         int used = challenge.world().nodes() + 1;
         if (context.network().nodes() > used) {
             notices.add(Notice.warning(
+                    WarningId.CONFLICTING_SETTINGS,
                     "idle-nodes",
                     "the challenge uses only " + used + " of the network's "
                             + context.network().nodes() + " nodes; set network.nodes: " + used

@@ -12,6 +12,7 @@ import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.session.check.Absences;
 import io.omerta.sim.network.session.check.SessionCheck;
 import io.omerta.sim.record.Highlights;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
@@ -185,6 +186,7 @@ public final class LedgerAudit {
         List<Notice> notices = new ArrayList<>();
         if (losses.notGuaranteedMicros() > 0) {
             notices.add(Notice.warning(
+                    WarningId.NOT_GUARANTEED,
                     "books.not_guaranteed",
                     String.format(
                             Locale.ROOT,
@@ -193,7 +195,8 @@ public final class LedgerAudit {
                             differing(nodes.count()))));
         }
         if (losses.hasUnjudged()) {
-            notices.add(Notice.warning(losses.id(), "bounded-losses has no verdict: " + losses.idle()));
+            notices.add(Notice.warning(
+                    WarningId.NOT_CHECKED, losses.id(), "bounded-losses has no verdict: " + losses.idle()));
         }
         return notices;
     }
