@@ -33,6 +33,11 @@ record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
         return COMPILED.computeIfAbsent(version, FlawedProtocol::compile);
     }
 
+    @Override
+    public Challenge.Protocol unchanged() {
+        return SHIPPED;
+    }
+
     private static List<TransactionSpec> compile(Version version) {
         ChangedTransactions changed;
         try {

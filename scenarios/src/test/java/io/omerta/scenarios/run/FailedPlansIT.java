@@ -8,6 +8,7 @@ import io.omerta.sim.record.RunResult;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A plan whose moves all fail is evidence only if a defence under test made them fail. */
 class FailedPlansIT {
@@ -65,6 +66,29 @@ class FailedPlansIT {
         assertTrue(
                 result.warnings().stream().anyMatch(text -> text.contains("move 2: ") && text.contains(reason)),
                 result.warnings()::toString);
+    }
+
+    /** Without an allowance the provider waits until it can rely on the lock, which has ended by then. */
+    @ParameterizedTest
+    @ValueSource(strings = {"{type: withhold, at: 9 min, lock: vm}", "{type: pause, at: 9 min, lock: vm, for: 2 min}"})
+    void aMoveInASessionWhoseVmNeverRunsIsNoSuccess(String move) {
+        RunResult result = run(
+                "workload.challenge.world.allowance=0 cr",
+                "workload.challenge.means.moves=[rent, withhold, pause, wait]",
+                "workload.moves[2]=" + move);
+
+        assertEquals(Outcome.INCONCLUSIVE, result.outcome());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"4 cr, HELD", "11 cr, INCONCLUSIVE"})
+    void aRuleThatTheScenarioAddsIsADefenceUnderTest(String amount, Outcome outcome) {
+        String smallLocksOnly = "workload.changes=[{transaction: '00@2', replace: 'and lock.meters == offer.meters',"
+                + " with: 'and lock.meters == offer.meters and lock.amount < 3000000'}]";
+
+        assertEquals(
+                outcome,
+                run(smallLocksOnly, "workload.moves[1].amount=" + amount).outcome());
     }
 
     @Test

@@ -166,6 +166,11 @@ public record Challenge(
     @FunctionalInterface
     public interface Protocol {
         List<TransactionSpec> with(List<Flaw> planted);
+
+        /** The same without a scenario's changes. */
+        default Protocol unchanged() {
+            return this;
+        }
     }
 
     public Challenge {

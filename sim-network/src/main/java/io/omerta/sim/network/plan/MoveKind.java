@@ -218,9 +218,9 @@ public enum MoveKind {
         };
     }
 
-    /** Whether honest nodes can turn it down. */
-    public boolean canFail() {
-        return this != IDENTITY && this != DELAY && this != WAIT;
+    /** Whether it needs honest nodes to agree. Withholding and pausing are done even in a session whose VM never runs. */
+    public boolean needsConsent() {
+        return this != IDENTITY && this != DELAY && this != WAIT && this != WITHHOLD && this != PAUSE;
     }
 
     public String meaning() {

@@ -36,10 +36,13 @@ public final class FailedPlan {
     /** The indices of the moves that honest nodes can turn down. */
     private static IntStream contested(Plan plan) {
         return IntStream.range(0, plan.moves().size())
-                .filter(move -> plan.moves().get(move).kind().canFail());
+                .filter(move -> plan.moves().get(move).kind().needsConsent());
     }
 
-    /** Under test are the defences that the challenge lists as flaws, and any other whose absence alone lets the plan win. */
+    /**
+     * Under test are the defences that the challenge lists as flaws, the scenario's changes to the protocol, and any other defence whose
+     * absence alone lets the plan win.
+     */
     private static boolean isStoppedByADefence(Challenge challenge, Plan plan) {
         if (!fails(challenge, plan)) {
             return false; // the cause is outside the challenge, such as a fault in the scenario
@@ -47,7 +50,11 @@ public final class FailedPlan {
         List<Flaw> listed = Stream.concat(challenge.planted().stream(), challenge.flaws().stream())
                 .distinct()
                 .toList();
-        return !fails(challenge.withFlaws(listed), plan)
+        return !fails(
+                        challenge
+                                .withFlaws(listed)
+                                .withProtocol(challenge.protocol().unchanged()),
+                        plan)
                 || Stream.of(Flaw.values())
                         .map(flaw -> challenge.withFlaws(List.of(flaw)))
                         .anyMatch(flawed -> PlanExecutor.fastestFor(flawed)
