@@ -15,6 +15,8 @@ import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ShrinkingJournal;
+import io.omerta.node.swarm.ProviderRecords;
+import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.money.journal.CatchUpEntry;
 import io.omerta.protocol.money.journal.EntryCodec;
 import io.omerta.protocol.money.journal.LedgerEntry;
@@ -31,6 +33,7 @@ import java.time.Instant;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -113,6 +116,13 @@ class MemberListFoldersIT {
             assertEquals("broken\n", result(today.get(1), "1.err"));
             assertEquals("task 0\n", result(today.get(2), "0.out"));
         }
+    }
+
+    @Test
+    void theProviderKeepsItsRecord() {
+        ProviderRecords records = new ProviderRecords(temporary.resolve("consumer/rented/providers"), Assertions::fail);
+
+        assertEquals(ProviderRecord.COMPLETED, records.of("a831f055b5079e3b"));
     }
 
     @Test
