@@ -46,6 +46,14 @@ class PaymentProvidersTest {
     }
 
     @Test
+    void anAttackThatStatesNoGraceOffersWhatProvidersRequire() {
+        String rents = "workload.attack.moves=[" + FRIEND_RENTS + "]";
+
+        assertEquals(18, metric("payments.served", rents, "workload.grace=7 d"));
+        assertEquals(0, metric("payments.served", rents, "workload.grace=7 d", "workload.attack.graces=[]"));
+    }
+
+    @Test
     void aLockWithoutItsSignaturesProvesNothing() {
         String unsigned = CONFLICT.replace("}", ", countersigned: false, told: [node_1]}");
         assertEquals(3, served(WITNESSED, SECOND, unsigned, STRANGER_RENTS));

@@ -16,6 +16,7 @@ import io.omerta.sim.schema.TextSchema;
 import io.omerta.sim.schema.UnionSchema;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.TimeUnit;
 import java.util.function.IntFunction;
@@ -196,11 +197,12 @@ final class AttackMovesSchema {
                 return nanos;
             });
 
-    private static final Key<List<Long>> GRACES = Key.withDefault(
+    private static final Key<List<Long>> GRACES = Key.optional(
             "graces",
             new ListSchema<>("grace periods", GRACE_PERIOD, 0, 31),
-            "[]",
-            "Grace periods of which each of its locks gets one, at random. Peers refuse a lock with more than the workload's \"grace\".");
+            "the workload's \"grace\", if it rents from providers that require one",
+            "Grace periods of which each of its locks gets one, at random. Peers refuse a lock with more than the workload's \"grace\"."
+                    + " Without this key, an attack on honest providers offers that period if they require one.");
 
     static final Key<AttackSpec> ATTACK = Key.withDefault(
             "attack",
@@ -212,9 +214,10 @@ final class AttackMovesSchema {
                                     joined(fields.get(MOVES)),
                                     fields.get(DRAWN).intValue(),
                                     fields.get(TRIES).intValue(),
-                                    fields.get(GRACES).stream()
+                                    Objects.requireNonNullElse(fields.find(GRACES), List.<Long>of()).stream()
                                             .map(PaymentsSchema::seconds)
-                                            .toList()))
+                                            .toList(),
+                                    fields.isGiven(GRACES)))
                     .checking(AttackMovesSchema::checkReferences),
             "{}",
             "An attacker that has any number of Sybil identities and signs anything.");

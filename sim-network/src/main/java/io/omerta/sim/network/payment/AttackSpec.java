@@ -11,9 +11,15 @@ import java.util.List;
  * @param drawnMoves how many further statements they write at most, drawn at the worst moments; 0 for none
  * @param tries how many attacks are thought through, of which the worst is carried out; 1 for the first
  * @param gracesSeconds grace periods of which each lock gets one at random; empty for none
+ * @param statesGraces false if the scenario leaves them to what providers require
  */
 public record AttackSpec(
-        List<Account> accounts, List<Move> moves, int drawnMoves, int tries, List<Long> gracesSeconds) {
+        List<Account> accounts,
+        List<Move> moves,
+        int drawnMoves,
+        int tries,
+        List<Long> gracesSeconds,
+        boolean statesGraces) {
     public static final AttackSpec NONE = new AttackSpec(List.of(), List.of(), 0, 1);
 
     public AttackSpec {
@@ -22,9 +28,24 @@ public record AttackSpec(
         gracesSeconds = List.copyOf(gracesSeconds);
     }
 
+    public AttackSpec(List<Account> accounts, List<Move> moves, int drawnMoves, int tries, List<Long> gracesSeconds) {
+        this(accounts, moves, drawnMoves, tries, gracesSeconds, true);
+    }
+
     /** With locks that have no grace period. */
     public AttackSpec(List<Account> accounts, List<Move> moves, int drawnMoves, int tries) {
         this(accounts, moves, drawnMoves, tries, List.of());
+    }
+
+    /** The same with that grace period, if it states none and may offer a lock to one of those providers. */
+    AttackSpec offering(long graceSeconds, List<String> providers) {
+        boolean rents = drawnMoves > 0
+                || moves.stream()
+                        .anyMatch(move ->
+                                move instanceof Lock lock && lock.to().stream().anyMatch(providers::contains));
+        return rents && !statesGraces
+                ? new AttackSpec(accounts, moves, drawnMoves, tries, List.of(graceSeconds))
+                : this;
     }
 
     long drawGraceSeconds(RandomStream stream) {

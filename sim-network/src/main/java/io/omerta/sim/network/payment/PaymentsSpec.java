@@ -2,6 +2,7 @@ package io.omerta.sim.network.payment;
 
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.session.Engine;
+import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.study.ReplicationModel;
@@ -9,6 +10,7 @@ import java.util.Collections;
 import java.util.EnumSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /**
  * Peers that pay each other, and somebody who attacks them.
@@ -111,8 +113,21 @@ public record PaymentsSpec(
 
     /** With an attacker who may try several attacks. */
     public ReplicationModel model(WorkloadContext context, AttackSearch search) {
+        NodePopulation nodes = context.network().population();
         return new PaymentsWorkload(
-                this, context.network().kernel(), context.network().population(), context.streams(), search);
+                withRequiredGrace(nodes), context.network().kernel(), nodes, context.streams(), search);
+    }
+
+    /** Otherwise providers would refuse every lock of an attack that says nothing of grace, and it would seem resisted. */
+    private PaymentsSpec withRequiredGrace(NodePopulation nodes) {
+        if (graceSeconds == 0 || without.contains(MoneyRule.MINIMUM_GRACE)) {
+            return this;
+        }
+        AttackSpec offering = attack.offering(
+                graceSeconds,
+                IntStream.range(0, nodes.nodes()).mapToObj(nodes::id).toList());
+        return new PaymentsSpec(
+                days, peers, news, purchases, offering, stampMicros, judgedOnArrival, without, graceSeconds, engine);
     }
 
     @Override
