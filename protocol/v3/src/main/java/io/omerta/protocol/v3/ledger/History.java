@@ -1,0 +1,184 @@
+package io.omerta.protocol.v3.ledger;
+
+import static java.util.Objects.requireNonNull;
+
+import io.omerta.protocol.v3.ledger.Fact.Admission;
+import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.Fact.Seal;
+import io.omerta.protocol.v3.ledger.Fact.StewardAct;
+import io.omerta.protocol.v3.ledger.Fact.Testimony;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.v3.store.Table;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * A set of statements and a member list, with the two ledgers that follow from them. Equal sets and lists give equal ledgers, in
+ * whichever order they came about. A statement costs time for the entries that it moves, not for the length of the history.
+ */
+public final class History {
+    /** Is told of changes while they are made, so it must only take notes. */
+    public interface Observer {
+        Observer NONE = new Observer() {};
+
+        /** A slot has a new candidate, testimony or seal, or the member list has changed. */
+        default void slotChanged(Slot slot) {}
+
+        /** An entry has left the ledger's winning chain. */
+        default void displaced(Entry entry) {}
+
+        /** Whether a testimony names anything that is not in a sealed slot. */
+        default void testimonyMatters(Hash testimony, boolean matters) {}
+    }
+
+    private static final String IN_FORCE = "in force";
+
+    private final LedgerTerms terms;
+    private final Observer observer;
+    private final Table<Hash, Fact> facts;
+    private final Map<String, Members> list;
+    private final Stewards stewards;
+    private final Votes votes;
+    private final Slots slots;
+    private final Ledger ledger;
+    private final Ledger firm;
+
+    /** @param first the member list of a new store; a used one has its own */
+    public History(Store store, LedgerTerms terms, Members first, Observer observer) {
+        this.terms = terms;
+        this.observer = observer;
+        this.facts = store.history("facts");
+        this.list = store.summary("members");
+        this.stewards = new Stewards(store, list.computeIfAbsent(IN_FORCE, unused -> first));
+        this.votes = new Votes(store, observer);
+        this.slots = new Slots(store, terms, stewards, votes);
+        this.ledger = new Ledger(store, "ledger", terms.feeMicros(), slots::winner, observer::displaced);
+        this.firm = new Ledger(store, "firm", terms.feeMicros(), slots::decided, entry -> {});
+    }
+
+    /** Over all winners. A payment that counts here can be spent. */
+    public Ledger ledger() {
+        return ledger;
+    }
+
+    /** Over decided winners. A payment that counts here is firm, and so is its funding. */
+    public Ledger firm() {
+        return firm;
+    }
+
+    public Slots slots() {
+        return slots;
+    }
+
+    public LedgerTerms terms() {
+        return terms;
+    }
+
+    public Members members() {
+        return stewards.members();
+    }
+
+    public @Nullable Fact fact(Hash id) {
+        return facts.get(id);
+    }
+
+    /** Reads the whole history. */
+    public void forEach(Consumer<Fact> action) {
+        facts.forEach(action);
+    }
+
+    /** The ends of a steward's chain, in ascending order: none or one, unless the steward was restored. */
+    public List<Hash> heads(PeerId steward) {
+        return stewards.heads(steward);
+    }
+
+    /** Returns false, and changes nothing, if the fact is invalid or known. */
+    public boolean add(Fact fact) {
+        if (!fact.isValid() || facts.get(fact.id()) != null) {
+            return false;
+        }
+        facts.put(fact.id(), fact);
+        if (fact instanceof Candidate candidate) {
+            slots.add(candidate);
+            update(candidate.slot());
+        } else if (fact instanceof Testimony testimony) {
+            hear(testimony).forEach(this::updateSlotOf);
+        } else {
+            if (fact instanceof Seal seal) {
+                slots.add(seal);
+            }
+            apply(stewards.add((StewardAct) fact));
+        }
+        return true;
+    }
+
+    /** Changes the member list. */
+    public void follow(Members members) {
+        list.put(IN_FORCE, members);
+        apply(stewards.follow(members));
+        stewards.admitted().forEach(this::updateGrant);
+        List.copyOf(slots.unsealed()).forEach(this::update);
+    }
+
+    /** Returns the ids for which the testimony matters. */
+    private List<Hash> hear(Testimony testimony) {
+        List<Hash> unsealed = new ArrayList<>();
+        for (Hash id : testimony.ids()) {
+            if (!(facts.get(id) instanceof Candidate candidate && slots.isSealed(candidate.slot()))) {
+                unsealed.add(id);
+            }
+        }
+        votes.add(testimony, unsealed);
+        return unsealed;
+    }
+
+    /** @param changed admissions and seals that have begun or ceased to count, or have another seniority */
+    private void apply(List<Hash> changed) {
+        if (changed.stream().anyMatch(id -> stewards.seniority(id) == null && facts.get(id) instanceof Seal)) {
+            hearAllAgain();
+        }
+        for (Hash id : changed) {
+            Fact act = facts.get(id);
+            if (act instanceof Admission admission) {
+                updateGrant(admission.member());
+            } else if (act instanceof Seal seal) {
+                seal.ids().forEach(this::updateSlotOf);
+            }
+        }
+    }
+
+    /** A list that leaves out seals of a former steward opens their slots again. Nothing else reads the whole history. */
+    private void hearAllAgain() {
+        votes.forgetAll();
+        facts.forEach(fact -> {
+            if (fact instanceof Testimony testimony) {
+                hear(testimony);
+            }
+        });
+    }
+
+    private void updateGrant(PeerId member) {
+        ledger.grant(member, stewards.grantMicros(member));
+        firm.grant(member, stewards.grantMicros(member));
+    }
+
+    private void updateSlotOf(Hash id) {
+        if (facts.get(id) instanceof Candidate candidate) {
+            update(candidate.slot());
+        }
+    }
+
+    private void update(Slot slot) {
+        slots.review(slot);
+        Candidate winner = requireNonNull(slots.winner(slot));
+        ledger.follow(slot, winner);
+        firm.follow(slot, slots.isDecided(winner) ? winner : null);
+        observer.slotChanged(slot);
+    }
+}

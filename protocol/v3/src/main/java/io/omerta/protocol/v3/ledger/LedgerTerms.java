@@ -1,0 +1,38 @@
+package io.omerta.protocol.v3.ledger;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The constants of a network's ledger.
+ *
+ * @param feeMicros what each entry burns
+ * @param disabled empty except in experiments
+ */
+public record LedgerTerms(long feeMicros, List<Rule> disabled) {
+    public static final LedgerTerms STANDARD = new LedgerTerms(1_000, List.of());
+
+    public LedgerTerms {
+        disabled = List.copyOf(disabled);
+        if (feeMicros < 0 || feeMicros > Integer.MAX_VALUE) {
+            throw new IllegalArgumentException(
+                    "the fee is 0 to " + Integer.MAX_VALUE + " micro-credits, but is " + feeMicros);
+        }
+    }
+
+    public LedgerTerms without(Rule rule) {
+        return new LedgerTerms(feeMicros, Stream.concat(disabled.stream(), Stream.of(rule)).toList());
+    }
+
+    public boolean has(Rule rule) {
+        return !disabled.contains(rule);
+    }
+
+    /** The testimonies that decide a slot. Two quorums share over a third of the witnesses, and so an honest one. */
+    public int quorum(int witnesses) {
+        if (!has(Rule.TESTIMONY)) {
+            return 0;
+        }
+        return (has(Rule.TWO_THIRDS) ? 2 * witnesses / 3 : witnesses / 2) + 1;
+    }
+}

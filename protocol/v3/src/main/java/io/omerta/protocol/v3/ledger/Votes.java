@@ -1,0 +1,81 @@
+package io.omerta.protocol.v3.ledger;
+
+import io.omerta.protocol.v3.ledger.Fact.Testimony;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Map;
+
+/** The testimony in unsealed slots, and for statements that have not arrived. Testimony in a sealed slot ranks nothing. */
+final class Votes {
+    /** One id of a testimony. Its signer need not be a present witness. */
+    record Vote(PeerId witness, Hash testimony) {}
+
+    private final Map<Hash, List<Vote>> byCandidate;
+
+    /** How many votes each testimony still has here. */
+    private final Map<Hash, Integer> remaining;
+
+    private final History.Observer observer;
+
+    Votes(Store store, History.Observer observer) {
+        this.byCandidate = store.summary("votes");
+        this.remaining = store.summary("votes.remaining");
+        this.observer = observer;
+    }
+
+    List<Vote> of(Hash candidate) {
+        return byCandidate.getOrDefault(candidate, List.of());
+    }
+
+    boolean has(Hash candidate, PeerId witness) {
+        return isAmong(of(candidate), witness);
+    }
+
+    /** How many of some witnesses have testified for a candidate. */
+    int count(Hash candidate, List<PeerId> witnesses) {
+        List<Vote> votes = of(candidate);
+        int count = 0;
+        for (PeerId witness : witnesses) {
+            count += isAmong(votes, witness) ? 1 : 0;
+        }
+        return count;
+    }
+
+    private static boolean isAmong(List<Vote> votes, PeerId witness) {
+        for (Vote vote : votes) {
+            if (vote.witness().equals(witness)) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    /** @param unsealed those of the testimony's ids that still matter */
+    void add(Testimony testimony, List<Hash> unsealed) {
+        Vote vote = new Vote(testimony.witness(), testimony.id());
+        for (Hash id : unsealed) {
+            byCandidate.put(id, Lists.with(of(id), vote));
+        }
+        if (!unsealed.isEmpty()) {
+            remaining.put(testimony.id(), unsealed.size());
+        }
+        observer.testimonyMatters(testimony.id(), !unsealed.isEmpty());
+    }
+
+    void forget(Hash candidate) {
+        for (Vote vote : of(candidate)) {
+            if (remaining.merge(vote.testimony(), -1, Integer::sum) == 0) {
+                remaining.remove(vote.testimony());
+                observer.testimonyMatters(vote.testimony(), false);
+            }
+        }
+        byCandidate.remove(candidate);
+    }
+
+    void forgetAll() {
+        byCandidate.clear();
+        remaining.clear();
+    }
+}

@@ -1,0 +1,53 @@
+package io.omerta.protocol.v3.store;
+
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A store in the heap. The nodes of a simulation hold nearly the same history, so {@link #sibling siblings} keep one copy of equal
+ * rows, and each adds a byte for a row. Siblings belong to one thread.
+ */
+public final class HeapStore implements Store {
+    private final Map<String, SharedTable.Rows<?, ?>> shared;
+    private final Map<String, SharedTable<?, ?>> histories = new LinkedHashMap<>();
+    private final Map<String, Map<?, ?>> summaries = new LinkedHashMap<>();
+
+    public HeapStore() {
+        this(new LinkedHashMap<>());
+    }
+
+    private HeapStore(Map<String, SharedTable.Rows<?, ?>> shared) {
+        this.shared = shared;
+    }
+
+    /** An empty store for another node. */
+    public HeapStore sibling() {
+        return new HeapStore(shared);
+    }
+
+    /** A backup: a sibling with the present content. */
+    public HeapStore copy() {
+        HeapStore copy = sibling();
+        histories.forEach((name, table) -> copy.histories.put(name, table.copy()));
+        summaries.forEach((name, table) -> copy.summaries.put(name, new LinkedHashMap<>(table)));
+        return copy;
+    }
+
+    /** The rows that a store on disk would keep in the heap. */
+    public int summaryRows() {
+        return summaries.values().stream().mapToInt(Map::size).sum();
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // a name has one type
+    public <K, V> Table<K, V> history(String name) {
+        SharedTable.Rows<?, ?> rows = shared.computeIfAbsent(name, unused -> new SharedTable.Rows<>());
+        return (Table<K, V>) histories.computeIfAbsent(name, unused -> new SharedTable<>(rows));
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // a name has one type
+    public <K, V> Map<K, V> summary(String name) {
+        return (Map<K, V>) summaries.computeIfAbsent(name, unused -> new LinkedHashMap<>());
+    }
+}

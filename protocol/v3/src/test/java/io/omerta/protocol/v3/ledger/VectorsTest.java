@@ -1,0 +1,115 @@
+package io.omerta.protocol.v3.ledger;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.v3.ledger.Fact.StewardAct;
+import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.Hash;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Random;
+import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.Test;
+
+/** Compares the ledgers with those of the reference model. {@code -Domerta.v3.vectors=FILE} reads more lines, gzipped. */
+class VectorsTest {
+    private static final List<Vector> VECTORS = read();
+
+    private static List<Vector> read() {
+        String file = System.getProperty("omerta.v3.vectors");
+        List<Vector> vectors = new ArrayList<>();
+        try (InputStream in = file == null ? VectorsTest.class.getResourceAsStream("vectors.jsonl.gz") : Files.newInputStream(Path.of(file));
+                var lines = new BufferedReader(new InputStreamReader(new GZIPInputStream(in), StandardCharsets.UTF_8))) {
+            for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+                vectors.add(Vector.parse(line));
+            }
+        } catch (IOException e) {
+            throw new java.io.UncheckedIOException(e);
+        }
+        assertTrue(vectors.size() >= 300, "only " + vectors.size() + " vectors");
+        return vectors;
+    }
+
+    @Test
+    void everyOrderOfStatementsGivesTheModelsLedgers() {
+        for (Vector vector : VECTORS) {
+            Random random = new Random(vector.seed());
+            List<Fact> facts = new ArrayList<>(vector.facts());
+            for (int order = 0; order < 4; order++) {
+                History history = open(new HeapStore(), vector, vector.members());
+                for (Fact fact : facts) {
+                    history.add(fact);
+                    // Reading clears, so both clearing after each statement and clearing once are covered.
+                    if (order % 2 == 0) {
+                        history.ledger().accounts();
+                        history.firm().accounts();
+                    }
+                }
+                assertLedgers(vector, history);
+                Collections.shuffle(facts, random);
+            }
+        }
+    }
+
+    @Test
+    void earlierMemberListsDuplicatesAndRestartsLeaveNoTrace() {
+        for (Vector vector : VECTORS) {
+            Random random = new Random(vector.seed());
+            List<Fact> facts = new ArrayList<>(vector.facts());
+            facts.addAll(vector.facts().subList(0, facts.size() / 3));
+            for (int order = 0; order < 2; order++) {
+                Collections.shuffle(facts, random);
+                HeapStore store = new HeapStore();
+                History history = open(store, vector, drawList(vector, random));
+                int lastListAt = order == 0 ? facts.size() - 1 : random.nextInt(facts.size());
+                for (int i = 0; i < facts.size(); i++) {
+                    history.add(facts.get(i));
+                    if (i == lastListAt || (i < lastListAt && random.nextInt(6) == 0)) {
+                        history.follow(i == lastListAt ? vector.members() : drawList(vector, random));
+                    }
+                    if (random.nextInt(10) == 0) {
+                        store = store.copy();
+                        history = open(store, vector, drawList(vector, random));
+                    }
+                    if (random.nextInt(20) == 0) {
+                        Audit.recompute(history, new HeapStore());
+                    }
+                }
+                assertLedgers(vector, history);
+            }
+        }
+    }
+
+    private static Members drawList(Vector vector, Random random) {
+        List<Hash> pinned = new ArrayList<>(vector.facts().stream()
+                .filter(fact -> fact instanceof StewardAct && random.nextInt(4) == 0)
+                .map(Fact::id)
+                .toList());
+        Collections.shuffle(pinned, random);
+        return new Members(
+                Vector.peer(List.of("s", "t", "u").get(random.nextInt(3))),
+                Stream.of("a", "b", "c", "d", "e").filter(name -> random.nextBoolean()).map(Vector::peer).toList(),
+                random.nextInt(600),
+                pinned);
+    }
+
+    private static History open(Store store, Vector vector, Members members) {
+        return new History(store, vector.terms(), members, History.Observer.NONE);
+    }
+
+    private static void assertLedgers(Vector vector, History history) {
+        assertEquals(vector.ledger(), Vector.Expected.of(history.ledger(), vector.terms()), "ledger, seed " + vector.seed());
+        assertEquals(vector.firm(), Vector.Expected.of(history.firm(), vector.terms()), "firm ledger, seed " + vector.seed());
+    }
+}
