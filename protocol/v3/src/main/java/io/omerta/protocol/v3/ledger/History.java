@@ -1,7 +1,5 @@
 package io.omerta.protocol.v3.ledger;
 
-import static java.util.Objects.requireNonNull;
-
 import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
@@ -15,7 +13,9 @@ import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,7 +33,7 @@ public final class History {
         /** An entry has left the ledger's winning chain. */
         default void displaced(Entry entry) {}
 
-        /** Whether a testimony names anything that is not in a sealed slot. */
+        /** Whether a testimony is of a present witness, and names anything that is not in a sealed slot. */
         default void testimonyMatters(Hash testimony, boolean matters) {}
     }
 
@@ -42,6 +42,7 @@ public final class History {
     private final LedgerTerms terms;
     private final Observer observer;
     private final Table<Hash, Fact> facts;
+    private final Table<Hash, Testimony> testimonies;
     private final Map<String, Members> list;
     private final Stewards stewards;
     private final Votes votes;
@@ -54,6 +55,7 @@ public final class History {
         this.terms = terms;
         this.observer = observer;
         this.facts = store.history("facts");
+        this.testimonies = store.history("testimonies");
         this.list = store.summary("members");
         this.stewards = new Stewards(store, list.computeIfAbsent(IN_FORCE, unused -> first));
         this.votes = new Votes(store, observer);
@@ -108,7 +110,8 @@ public final class History {
             slots.add(candidate);
             update(candidate.slot());
         } else if (fact instanceof Testimony testimony) {
-            hear(testimony).forEach(this::updateSlotOf);
+            testimonies.put(testimony.id(), testimony);
+            hear(testimony).forEach(this::update);
         } else {
             if (fact instanceof Seal seal) {
                 slots.add(seal);
@@ -120,28 +123,40 @@ public final class History {
 
     /** Changes the member list. */
     public void follow(Members members) {
+        List<PeerId> before = members().witnesses();
         list.put(IN_FORCE, members);
-        apply(stewards.follow(members));
+        List<Hash> changed = stewards.follow(members);
+        if (!before.equals(members.witnesses())) {
+            hearAgain(peer -> before.contains(peer) != members.witnesses().contains(peer));
+        }
+        apply(changed);
         stewards.admitted().forEach(this::updateGrant);
         List.copyOf(slots.unsealed()).forEach(this::update);
     }
 
-    /** Returns the ids for which the testimony matters. */
-    private List<Hash> hear(Testimony testimony) {
-        List<Hash> unsealed = new ArrayList<>();
-        for (Hash id : testimony.ids()) {
-            if (!(facts.get(id) instanceof Candidate candidate && slots.isSealed(candidate.slot()))) {
-                unsealed.add(id);
+    /** Returns the slots in which the testimony counts. */
+    private List<Slot> hear(Testimony testimony) {
+        List<Hash> counted = new ArrayList<>();
+        List<Slot> open = new ArrayList<>();
+        if (members().witnesses().contains(testimony.witness())) {
+            for (Hash id : testimony.ids()) {
+                if (!(facts.get(id) instanceof Candidate candidate)) {
+                    counted.add(id);
+                } else if (slots.isOpen(candidate.slot())) {
+                    counted.add(id);
+                    open.add(candidate.slot());
+                }
             }
         }
-        votes.add(testimony, unsealed);
-        return unsealed;
+        votes.add(testimony, counted);
+        return open;
     }
 
     /** @param changed admissions and seals that have begun or ceased to count, or have another seniority */
     private void apply(List<Hash> changed) {
         if (changed.stream().anyMatch(id -> stewards.seniority(id) == null && facts.get(id) instanceof Seal)) {
-            hearAllAgain();
+            // A list has left out seals of a former steward, so their slots are open again.
+            hearAgain(witness -> true);
         }
         for (Hash id : changed) {
             Fact act = facts.get(id);
@@ -153,11 +168,11 @@ public final class History {
         }
     }
 
-    /** A list that leaves out seals of a former steward opens their slots again. Nothing else reads the whole history. */
-    private void hearAllAgain() {
-        votes.forgetAll();
-        facts.forEach(fact -> {
-            if (fact instanceof Testimony testimony) {
+    /** Reads all testimony, which only a change of witnesses or the loss of a seal needs. */
+    private void hearAgain(Predicate<PeerId> witnesses) {
+        votes.forgetWitnesses(witnesses);
+        testimonies.forEach(testimony -> {
+            if (witnesses.test(testimony.witness())) {
                 hear(testimony);
             }
         });
@@ -175,10 +190,14 @@ public final class History {
     }
 
     private void update(Slot slot) {
-        slots.review(slot);
-        Candidate winner = requireNonNull(slots.winner(slot));
-        ledger.follow(slot, winner);
-        firm.follow(slot, slots.isDecided(winner) ? winner : null);
+        Slots.Standing before = slots.reviewed(slot);
+        Slots.Standing after = slots.review(slot);
+        if (before == null || !before.winner().equals(after.winner())) {
+            ledger.follow(slot, after.winner());
+        }
+        if (before == null || !Objects.equals(before.decided(), after.decided())) {
+            firm.follow(slot, after.decided());
+        }
         observer.slotChanged(slot);
     }
 }

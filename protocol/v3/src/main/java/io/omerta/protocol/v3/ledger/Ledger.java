@@ -73,6 +73,11 @@ public final class Ledger {
         return items.get(entry) != null;
     }
 
+    /** The entry that puts one {@link #isOnChain on the chain}: itself, or its repeat. */
+    public Entry link(Hash entry) {
+        return item(entry).entry();
+    }
+
     /** Whether an entry is on its account's winning chain and does not wait. */
     public boolean counts(Hash entry) {
         Item item = items.get(entry);

@@ -24,6 +24,9 @@ public final class Slots {
     /** Proof that a witness has signed for two rivals: the ids of its testimonies, and of the rivals that they name. */
     public record DoubleTestimony(Hash testimony, Hash candidate, Hash otherTestimony, Hash rival) {}
 
+    /** A slot's winner, and the same again if it is decided. */
+    record Standing(Candidate winner, @Nullable Candidate decided) {}
+
     private static final int UNSEALED = Integer.MAX_VALUE;
 
     private final LedgerTerms terms;
@@ -34,7 +37,7 @@ public final class Slots {
     /** For each id the seals that name it, whether they count or not. */
     private final Table<Hash, List<Hash>> seals;
 
-    private final Map<Slot, Boolean> unsealed;
+    private final Map<Slot, Standing> unsealed;
     private final Map<PeerId, DoubleTestimony> doubleTestimonies;
 
     private final Comparator<Candidate> ranking = Comparator.comparingInt(this::seniority)
@@ -60,20 +63,13 @@ public final class Slots {
     /** Null for an empty slot. */
     public @Nullable Candidate winner(Slot slot) {
         List<Candidate> rivals = candidates(slot);
-        if (rivals.isEmpty()) {
-            return null;
-        }
-        return rivals.size() == 1 ? rivals.get(0) : Collections.min(rivals, ranking);
+        return rivals.isEmpty() ? null : best(rivals);
     }
 
     /** The winner if it is sealed or has the testimony of a quorum; otherwise null. */
     public @Nullable Candidate decided(Slot slot) {
         Candidate winner = winner(slot);
-        return winner != null && isDecided(winner) ? winner : null;
-    }
-
-    boolean isDecided(Candidate winner) {
-        return testimonies(winner) >= terms.quorum(witnesses().size()) || seniority(winner) != UNSEALED;
+        return winner != null && (hasQuorum(winner) || seniority(winner) != UNSEALED) ? winner : null;
     }
 
     /** The slots that have a candidate and no sealed one. */
@@ -81,12 +77,12 @@ public final class Slots {
         return Collections.unmodifiableSet(unsealed.keySet());
     }
 
-    /** Whether a peer has testified for a candidate in an unsealed slot. */
+    /** Whether a present witness has testified for a candidate in an unsealed slot. */
     public boolean hasTestified(PeerId witness, Candidate candidate) {
         return votes.has(candidate.id(), witness);
     }
 
-    /** Whether a peer has testified for any candidate in an unsealed slot. */
+    /** Whether a present witness has testified for any candidate in an unsealed slot. */
     public boolean hasTestified(PeerId witness, Slot slot) {
         return candidates(slot).stream().anyMatch(candidate -> hasTestified(witness, candidate));
     }
@@ -113,27 +109,41 @@ public final class Slots {
         }
     }
 
-    boolean isSealed(Slot slot) {
-        for (Candidate candidate : candidates(slot)) {
-            if (seniority(candidate) != UNSEALED) {
-                return true;
-            }
-        }
-        return false;
+    /** Whether a slot that has a candidate can still be won by testimony. */
+    boolean isOpen(Slot slot) {
+        return unsealed.containsKey(slot) || seniority(best(candidates(slot))) == UNSEALED;
+    }
+
+    /** What the last {@link #review} has found in an unsealed slot; null for any other. */
+    @Nullable
+    Standing reviewed(Slot slot) {
+        return unsealed.get(slot);
     }
 
     /** Brings the summary up to date after a change in a slot. */
-    void review(Slot slot) {
+    Standing review(Slot slot) {
         List<Candidate> rivals = candidates(slot);
         if (rivals.size() > 1) {
             findDoubleTestimony(rivals);
         }
-        if (isSealed(slot)) {
+        Candidate winner = best(rivals);
+        boolean isSealed = seniority(winner) != UNSEALED;
+        Standing standing = new Standing(winner, isSealed || hasQuorum(winner) ? winner : null);
+        if (isSealed) {
             unsealed.remove(slot);
             rivals.forEach(rival -> votes.forget(rival.id()));
         } else {
-            unsealed.put(slot, true);
+            unsealed.put(slot, standing);
         }
+        return standing;
+    }
+
+    private Candidate best(List<Candidate> rivals) {
+        return rivals.size() == 1 ? rivals.get(0) : Collections.min(rivals, ranking);
+    }
+
+    private boolean hasQuorum(Candidate candidate) {
+        return testimonies(candidate) >= terms.quorum(witnesses().size());
     }
 
     private void findDoubleTestimony(List<Candidate> rivals) {
@@ -142,7 +152,7 @@ public final class Slots {
         for (Candidate rival : rivals) {
             for (Votes.Vote vote : votes.of(rival.id())) {
                 Said said = first.putIfAbsent(vote.witness(), new Said(vote.testimony(), rival.id()));
-                if (said != null && !said.candidate().equals(rival.id()) && witnesses().contains(vote.witness())) {
+                if (said != null && !said.candidate().equals(rival.id())) {
                     doubleTestimonies.putIfAbsent(
                             vote.witness(), new DoubleTestimony(said.testimony(), said.candidate(), vote.testimony(), rival.id()));
                 }

@@ -6,6 +6,7 @@ import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -31,11 +32,14 @@ final class Stewards {
     /** Where a pinned chain breaks off, because the act has not arrived. */
     private final Set<Hash> awaited = new LinkedHashSet<>();
 
+    private final Map<PeerId, Set<Hash>> heads = new LinkedHashMap<>();
+    private final Set<Hash> followed = new LinkedHashSet<>();
     private Members members;
 
     Stewards(Store store, Members members) {
         this.acts = store.summary("steward.acts");
         this.members = members;
+        acts.values().forEach(this::moveHead);
         follow(members);
     }
 
@@ -59,16 +63,13 @@ final class Stewards {
 
     /** The acts of a steward that none of its others follows: one, unless it was restored. */
     List<Hash> heads(PeerId steward) {
-        List<StewardAct> own = acts.values().stream().filter(act -> act.steward().equals(steward)).toList();
-        Set<Hash> heads = new TreeSet<>();
-        own.forEach(act -> heads.add(act.id()));
-        own.stream().map(StewardAct::previous).filter(Objects::nonNull).forEach(heads::remove);
-        return List.copyOf(heads);
+        return List.copyOf(heads.getOrDefault(steward, Collections.emptySet()));
     }
 
     /** Returns the acts whose seniority has changed. */
     List<Hash> add(StewardAct act) {
         acts.put(act.id(), act instanceof Seal ? new Seal(act.id(), act.steward(), act.previous(), List.of()) : act);
+        moveHead(act);
         if (awaited.contains(act.id())) {
             return follow(members);
         }
@@ -87,6 +88,17 @@ final class Stewards {
         }
         acts.values().forEach(this::countIfPresent);
         return acts.keySet().stream().filter(id -> !Objects.equals(before.get(id), seniority(id))).toList();
+    }
+
+    private void moveHead(StewardAct act) {
+        Set<Hash> own = heads.computeIfAbsent(act.steward(), unused -> new TreeSet<>());
+        if (!followed.contains(act.id())) {
+            own.add(act.id());
+        }
+        if (act.previous() != null) {
+            followed.add(act.previous());
+            own.remove(act.previous());
+        }
     }
 
     private void countChain(Hash head, int seniority) {

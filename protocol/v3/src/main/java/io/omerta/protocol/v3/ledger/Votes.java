@@ -4,12 +4,14 @@ import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 
-/** The testimony in unsealed slots, and for statements that have not arrived. Testimony in a sealed slot ranks nothing. */
+/** The testimony that can rank a statement: that of present witnesses, in unsealed slots or for statements that have not arrived. */
 final class Votes {
-    /** One id of a testimony. Its signer need not be a present witness. */
+    /** One id of a testimony. */
     record Vote(PeerId witness, Hash testimony) {}
 
     private final Map<Hash, List<Vote>> byCandidate;
@@ -74,8 +76,18 @@ final class Votes {
         byCandidate.remove(candidate);
     }
 
-    void forgetAll() {
-        byCandidate.clear();
-        remaining.clear();
+    /** Leaves it to the caller to {@link #add} each testimony of these witnesses again. */
+    void forgetWitnesses(Predicate<PeerId> witnesses) {
+        for (Hash candidate : List.copyOf(byCandidate.keySet())) {
+            List<Vote> kept = new ArrayList<>();
+            for (Vote vote : of(candidate)) {
+                if (witnesses.test(vote.witness())) {
+                    remaining.remove(vote.testimony());
+                } else {
+                    kept.add(vote);
+                }
+            }
+            byCandidate.compute(candidate, (id, old) -> kept.isEmpty() ? null : List.copyOf(kept));
+        }
     }
 }

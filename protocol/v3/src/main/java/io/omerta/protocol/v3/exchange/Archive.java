@@ -1,0 +1,71 @@
+package io.omerta.protocol.v3.exchange;
+
+import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.v3.statement.Kind;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.v3.store.Table;
+import io.omerta.protocol.wire.Hash;
+import java.util.function.Consumer;
+
+/** The signed statements that a node holds. With each one it holds all that it names. */
+public final class Archive {
+    record Held(Statement statement, Key key) {}
+
+    private final Table<Hash, Held> held;
+    private final Index index;
+
+    public Archive(Store store, Hasher hasher) {
+        this.held = store.history("statements");
+        this.index = new Index(store, hasher);
+    }
+
+    public boolean holds(Hash id) {
+        return held.get(id) != null;
+    }
+
+    /** @throws IllegalArgumentException if the node does not hold it */
+    public Statement statement(Hash id) {
+        return held(id).statement();
+    }
+
+    /** Reads the whole history. */
+    public void forEach(Consumer<Statement> action) {
+        held.forEach(row -> action.accept(row.statement()));
+    }
+
+    /** Equal at two nodes if and only if they have nothing to reconcile. */
+    public Hash digest() {
+        return index.digest(Range.ALL);
+    }
+
+    /** Testimony is reconciled only once {@link #setReconciled} says so. */
+    public void add(Statement statement) {
+        boolean isTestimony = statement.kind() == Kind.TESTIMONY;
+        int deepest = 0;
+        for (Hash name : statement.names()) {
+            deepest = Math.max(deepest, held(name).key().depth());
+        }
+        int depth = isTestimony ? 0 : Math.min(deepest + 1, Key.DEPTH_MAX);
+        held.put(statement.id(), new Held(statement, new Key(depth, statement.id())));
+        if (!isTestimony) {
+            setReconciled(statement.id(), true);
+        }
+    }
+
+    public void setReconciled(Hash id, boolean isReconciled) {
+        index.set(held(id).key(), isReconciled);
+    }
+
+    Index index() {
+        return index;
+    }
+
+    private Held held(Hash id) {
+        Held row = held.get(id);
+        if (row == null) {
+            throw new IllegalArgumentException("this node does not hold statement " + id);
+        }
+        return row;
+    }
+}

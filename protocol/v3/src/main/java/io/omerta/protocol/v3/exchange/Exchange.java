@@ -1,0 +1,314 @@
+package io.omerta.protocol.v3.exchange;
+
+import static java.util.Objects.requireNonNull;
+
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.Iterator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** One node's side of the exchange of statements. The node calls {@link #act} after each input, and at the time that it returns. */
+public final class Exchange {
+    /** A push leaves at once if the last one is this old. So statements share a message only when they are frequent. */
+    static final long BATCH_MILLIS = 100;
+
+    /** After a change, one neighbour in this time is told the recent ids. */
+    static final long ANNOUNCE_MILLIS = 30_000;
+
+    /** A younger statement is not announced yet, since it may still be on its way along the tree. */
+    static final long IN_FLIGHT_MILLIS = 5_000;
+
+    static final long GRAFT_MILLIS = 10 * 60_000;
+    static final long ANSWER_MILLIS = 30_000;
+    static final int ATTEMPTS_MAX = 5;
+
+    /** So long after a change, a node reconciles with all neighbours, in case every other means has failed. */
+    static final long SAFETY_NET_MILLIS = 24 * 3_600_000;
+
+    private static final long NEVER = Long.MAX_VALUE;
+
+    private final Archive archive;
+    private final Predicate<PeerId> isListed;
+    private final Transport transport;
+    private final SpanningTree tree;
+    private final Recent recent = new Recent();
+    private final Map<PeerId, Link> links = new LinkedHashMap<>();
+
+    private long questions;
+    private boolean hasNews;
+    private long batchMillis = Long.MIN_VALUE;
+    private long announceMillis = NEVER;
+    private long safetyNetMillis = NEVER;
+
+    public Exchange(PeerId self, Archive archive, Predicate<PeerId> isListed, Transport transport) {
+        this.archive = archive;
+        this.isListed = isListed;
+        this.transport = transport;
+        this.tree = new SpanningTree(self, isListed);
+    }
+
+    public boolean isLinked(PeerId peer) {
+        return links.containsKey(peer);
+    }
+
+    public void linkUp(PeerId peer, long nowMillis) {
+        linkDown(peer);
+        links.put(peer, new Link(peer, isListed.test(peer), recent.end()));
+        reconcile(peer, nowMillis);
+    }
+
+    public void linkDown(PeerId peer) {
+        if (links.remove(peer) != null) {
+            tree.forget(peer);
+            reviewTree();
+        }
+    }
+
+    /** A neighbour that has become listed may hold statements which the node has refused from it. */
+    public void listChanged(long nowMillis) {
+        reviewTree();
+        for (Link link : links.values()) {
+            boolean wasListed = link.isListed;
+            link.isListed = isListed.test(link.peer);
+            if (link.isListed && !wasListed) {
+                endReconciliation(link);
+                reconcile(link.peer, nowMillis);
+            }
+        }
+    }
+
+    private void reviewTree() {
+        tree.review();
+        for (Link link : links.values()) {
+            boolean isInTree = tree.includes(link.peer);
+            // What passed while the tree was broken went past this link.
+            link.owesAnnouncement |= isInTree && !link.isInTree;
+            link.isInTree = isInTree;
+        }
+        hasNews = true;
+    }
+
+    /**
+     * Passes on a statement that the node has taken.
+     *
+     * @param isOld whether it came by reconciliation. The other neighbours may well have it, so they get only its id.
+     */
+    public void spread(Statement statement, PeerId from, boolean isOld, long nowMillis) {
+        recent.add(statement.id(), from, nowMillis);
+        for (Link link : links.values()) {
+            if ((link.isInTree || nowMillis < link.graftedUntilMillis) && !link.peer.equals(from)) {
+                hasNews = true;
+                if (isOld) {
+                    link.owesAnnouncement = true;
+                } else {
+                    link.outbox.add(statement);
+                }
+            }
+        }
+        announceMillis = Math.min(announceMillis, nowMillis + ANNOUNCE_MILLIS);
+        safetyNetMillis = Math.min(safetyNetMillis, nowMillis + SAFETY_NET_MILLIS);
+    }
+
+    /** Asks a neighbour for a statement that it must hold. */
+    public void want(PeerId peer, Hash id) {
+        Link link = links.get(peer);
+        if (link != null && link.wanted.size() < Message.IDS_MAX) {
+            link.wanted.add(id);
+        }
+    }
+
+    /** Reconciles with a neighbour in both directions, unless that is under way. */
+    public void reconcile(PeerId peer, long nowMillis) {
+        Link link = links.get(peer);
+        if (link != null && link.reconciliation == null) {
+            ask(link, new Reconciliation(archive), archive.digest(), nowMillis);
+        }
+    }
+
+    /** Acts on a message whose statements have been offered to the node. */
+    public void receive(PeerId peer, Message message, long nowMillis) {
+        Link link = requireNonNull(links.get(peer), "a message from a peer without a link");
+        if (tree.hear(peer, message.place(), message.isToParent())) {
+            reviewTree();
+        }
+        if (message.body() instanceof Message.News news) {
+            news.announced().stream().filter(id -> !archive.holds(id)).forEach(id -> want(peer, id));
+        } else if (message.body() instanceof Message.Want want) {
+            graft(link, want, nowMillis);
+        } else if (message.body() instanceof Message.Ask ask) {
+            answer(link, ask, nowMillis);
+        } else {
+            advance(link, (Message.Answer) message.body(), nowMillis);
+        }
+    }
+
+    /** Sends what is due, and returns when it must be called again; {@link Long#MAX_VALUE} if only an input can bring work. */
+    public long act(long nowMillis) {
+        if (nowMillis >= safetyNetMillis) {
+            safetyNetMillis = NEVER;
+            links.keySet().forEach(peer -> reconcile(peer, nowMillis));
+        }
+        if (nowMillis >= announceMillis) {
+            announceToOne(nowMillis);
+        }
+        // The second condition holds when the clock was set back.
+        if (hasNews && (nowMillis >= batchMillis || nowMillis < batchMillis - BATCH_MILLIS)) {
+            hasNews = false;
+            links.values().forEach(link -> push(link, nowMillis));
+        }
+        long next = Math.min(hasNews ? batchMillis : NEVER, Math.min(announceMillis, safetyNetMillis));
+        for (Link link : links.values()) {
+            sendWanted(link);
+            if (nowMillis >= link.askAgainMillis) {
+                askAgain(link, nowMillis);
+            }
+            next = Math.min(next, link.askAgainMillis);
+        }
+        return next;
+    }
+
+    // ---- Pushing and announcing
+
+    private void push(Link link, long nowMillis) {
+        List<Hash> announced = link.owesAnnouncement ? announcement(link, recent.end(), nowMillis) : List.of();
+        link.owesAnnouncement = false;
+        boolean hasMoved = !tree.place().equals(link.toldPlace) || tree.isParent(link.peer) != link.toldIsParent;
+        if (link.outbox.isEmpty() && announced.isEmpty() && !hasMoved) {
+            return;
+        }
+        batchMillis = nowMillis + BATCH_MILLIS;
+        Iterator<Statement> outbox = link.outbox.iterator();
+        do {
+            List<Statement> statements = new ArrayList<>();
+            for (int bytes = 0; outbox.hasNext() && bytes < Message.STATEMENT_BYTES; ) {
+                bytes += add(outbox.next(), statements);
+            }
+            send(link, new Message.News(statements, outbox.hasNext() ? List.of() : announced));
+        } while (outbox.hasNext());
+        link.outbox.clear();
+    }
+
+    /** Announcing to all would cost more messages than the tree saves, so the neighbour that has waited longest has its turn. */
+    private void announceToOne(long nowMillis) {
+        long end = recent.endAt(nowMillis - IN_FLIGHT_MILLIS);
+        announceMillis = end < recent.end() ? nowMillis + ANNOUNCE_MILLIS : NEVER;
+        for (Link link : links.values().stream().sorted(Comparator.comparingLong(each -> each.announced)).toList()) {
+            List<Hash> ids = announcement(link, end, nowMillis);
+            if (!ids.isEmpty()) {
+                send(link, new Message.News(List.of(), ids));
+                return;
+            }
+        }
+    }
+
+    private List<Hash> announcement(Link link, long end, long nowMillis) {
+        if (link.announced < recent.start()) {
+            reconcile(link.peer, nowMillis);
+        }
+        List<Hash> ids = recent.between(link.announced, end, link.peer);
+        link.announced = Math.max(link.announced, end);
+        return ids;
+    }
+
+    private void sendWanted(Link link) {
+        if (!link.wanted.isEmpty()) {
+            List<Hash> ids = link.wanted.stream().filter(id -> !archive.holds(id)).toList();
+            link.wanted.clear();
+            if (!ids.isEmpty()) {
+                send(link, new Message.Want(ids));
+            }
+        }
+    }
+
+    private void graft(Link link, Message.Want want, long nowMillis) {
+        link.graftedUntilMillis = nowMillis + GRAFT_MILLIS;
+        List<Statement> statements = new ArrayList<>();
+        int served = lookUp(want.ids(), statements);
+        if (!statements.isEmpty()) {
+            send(link, new Message.News(statements, List.of()));
+        }
+        if (served < want.ids().size()) {
+            reconcile(link.peer, nowMillis);
+        }
+    }
+
+    /** Fills one message, and returns how many of the ids that took. */
+    private int lookUp(List<Hash> ids, List<Statement> into) {
+        int served = 0;
+        for (int bytes = 0; served < ids.size() && bytes < Message.STATEMENT_BYTES; served++) {
+            bytes += archive.holds(ids.get(served)) ? add(archive.statement(ids.get(served)), into) : 0;
+        }
+        return served;
+    }
+
+    private static int add(Statement statement, List<Statement> into) {
+        into.add(statement);
+        return statement.struct().encodedBytes();
+    }
+
+    // ---- Reconciling
+
+    private void ask(Link link, Reconciliation reconciliation, @Nullable Hash digest, long nowMillis) {
+        link.reconciliation = reconciliation;
+        link.ask = reconciliation.ask(++questions, digest);
+        link.attempts = 0;
+        askAgain(link, nowMillis);
+    }
+
+    private void askAgain(Link link, long nowMillis) {
+        Message.Ask ask = link.ask;
+        if (ask == null) {
+            reconcile(link.peer, nowMillis);
+        } else if (link.attempts++ < ATTEMPTS_MAX) {
+            link.askAgainMillis = nowMillis + ANSWER_MILLIS;
+            send(link, ask);
+        } else {
+            // The link is up but does not answer. The sets may differ until it does.
+            endReconciliation(link);
+            link.askAgainMillis = nowMillis + SAFETY_NET_MILLIS;
+        }
+    }
+
+    private void answer(Link link, Message.Ask ask, long nowMillis) {
+        List<Statement> statements = new ArrayList<>();
+        int served = lookUp(ask.wanted(), statements);
+        send(link, new Message.Answer(ask.number(), served, statements, ask.ranges().stream().map(archive.index()::describe).toList()));
+        if (ask.digest() != null && link.reconciliation == null && !ask.digest().equals(archive.digest())) {
+            ask(link, new Reconciliation(archive), null, nowMillis);
+        }
+    }
+
+    private void advance(Link link, Message.Answer answer, long nowMillis) {
+        Reconciliation reconciliation = link.reconciliation;
+        if (reconciliation == null || link.ask == null || answer.number() != link.ask.number()) {
+            return;
+        }
+        if (!reconciliation.advance(link.ask, answer)) {
+            endReconciliation(link);
+        } else if (reconciliation.isDone()) {
+            endReconciliation(link);
+            transport.reconciled(link.peer);
+        } else {
+            ask(link, reconciliation, null, nowMillis);
+        }
+    }
+
+    private static void endReconciliation(Link link) {
+        link.reconciliation = null;
+        link.ask = null;
+        link.askAgainMillis = NEVER;
+    }
+
+    private void send(Link link, Message.Body body) {
+        link.toldPlace = tree.place();
+        link.toldIsParent = tree.isParent(link.peer);
+        transport.send(link.peer, new Message(tree.place(), link.toldIsParent, body));
+    }
+}

@@ -1,0 +1,54 @@
+package io.omerta.protocol.v3.exchange;
+
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** What the {@link Exchange} knows of one neighbour. */
+final class Link {
+    final PeerId peer;
+    boolean isListed;
+
+    /** To be pushed with the next batch. */
+    final List<Statement> outbox = new ArrayList<>();
+
+    /** To be asked for at the end of this input. */
+    final Set<Hash> wanted = new LinkedHashSet<>();
+
+    /** The number in {@link Recent} up to which ids were announced. */
+    long announced;
+
+    /** Whether the next batch announces the rest. */
+    boolean owesAnnouncement;
+
+    boolean isInTree = true;
+
+    /** Until when it gets pushes although it is not in the tree. */
+    long graftedUntilMillis = Long.MIN_VALUE;
+
+    /** What the last message has said of the tree. */
+    @Nullable
+    Place toldPlace;
+
+    boolean toldIsParent;
+
+    /** The running reconciliation and its open question; both are null if there is none. */
+    @Nullable
+    Reconciliation reconciliation;
+
+    Message.@Nullable Ask ask;
+
+    int attempts;
+    long askAgainMillis = Long.MAX_VALUE;
+
+    Link(PeerId peer, boolean isListed, long announced) {
+        this.peer = peer;
+        this.isListed = isListed;
+        this.announced = announced;
+    }
+}

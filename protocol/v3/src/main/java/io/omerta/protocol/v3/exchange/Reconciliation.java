@@ -1,0 +1,88 @@
+package io.omerta.protocol.v3.exchange;
+
+import io.omerta.protocol.wire.Hash;
+import java.util.ArrayList;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Objects;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Fetches what one neighbour holds and this node lacks. It descends into the ranges whose digests differ, in the order of their keys, so
+ * that a history of any length passes a small waiting room. Only the node that asks keeps state.
+ */
+final class Reconciliation {
+    /** What is left to do: a range to compare, or an id to fetch. */
+    private record Step(@Nullable Range range, @Nullable Hash id) {}
+
+    /** An honest neighbour leaves about a full answer's worth for each digit. */
+    private static final int STEPS_MAX = 4 * (Range.DIGITS_MAX + 1) * Message.RANGES_MAX * Range.PARTS;
+
+    private final Archive archive;
+    private List<Step> steps = List.of(new Step(Range.ALL, null));
+    private boolean hasGained;
+    private boolean hasMissed;
+
+    Reconciliation(Archive archive) {
+        this.archive = archive;
+    }
+
+    boolean isDone() {
+        return steps.isEmpty();
+    }
+
+    /** Asks for the ids before the first open range, and for the first ranges. It looks only so far ahead, which bounds the steps. */
+    Message.Ask ask(long number, @Nullable Hash digest) {
+        List<Step> next = steps.subList(0, Math.min(steps.size(), Message.IDS_MAX));
+        return new Message.Ask(
+                number,
+                digest,
+                next.stream().takeWhile(step -> step.id() != null).map(Step::id).toList(),
+                next.stream().map(Step::range).filter(Objects::nonNull).limit(Message.RANGES_MAX).toList());
+    }
+
+    /**
+     * Takes the answer to {@link #ask}, after its statements have been offered to the node.
+     *
+     * @return false if it does not fit the question, or no honest neighbour would give it
+     */
+    boolean advance(Message.Ask ask, Message.Answer answer) {
+        if (answer.descriptions().size() != ask.ranges().size() || answer.served() > ask.wanted().size()) {
+            return false;
+        }
+        for (Hash id : ask.wanted().subList(0, (int) answer.served())) {
+            hasGained |= archive.holds(id);
+            hasMissed |= !archive.holds(id);
+        }
+        Iterator<Message.Description> descriptions = answer.descriptions().iterator();
+        List<Step> next = new ArrayList<>();
+        for (Step step : steps.subList((int) answer.served(), steps.size())) {
+            if (step.range() != null && descriptions.hasNext()) {
+                compare(step.range(), descriptions.next(), next);
+            } else if (step.id() == null || !archive.holds(step.id())) {
+                next.add(step);
+            }
+        }
+        steps = next;
+        if (steps.isEmpty() && hasGained && hasMissed) {
+            // What was refused may be welcome now, as a stranger's payment is once its funding has arrived.
+            steps = List.of(new Step(Range.ALL, null));
+            hasGained = false;
+            hasMissed = false;
+        }
+        return steps.size() <= STEPS_MAX;
+    }
+
+    private void compare(Range range, Message.Description theirs, List<Step> next) {
+        if (theirs.isLeaf()) {
+            theirs.hashes().stream().filter(id -> !archive.holds(id)).forEach(id -> next.add(new Step(null, id)));
+            return;
+        }
+        for (int digit = 0; digit < Range.PARTS && range.hasParts(); digit++) {
+            Hash digest = theirs.hashes().get(digit);
+            if (!digest.equals(Index.EMPTY) && !digest.equals(archive.index().digest(range.part(digit)))) {
+                next.add(new Step(range.part(digit), null));
+            }
+        }
+    }
+}

@@ -1,0 +1,11 @@
+package io.omerta.protocol.v3.exchange;
+
+import io.omerta.protocol.wire.PeerId;
+
+/** Port: the links to a node's neighbours. A link keeps the order of its messages, and may lose some. No method may call the node. */
+public interface Transport {
+    void send(PeerId neighbour, Message message);
+
+    /** The node has been offered all that this neighbour held when their reconciliation began. */
+    default void reconciled(PeerId neighbour) {}
+}

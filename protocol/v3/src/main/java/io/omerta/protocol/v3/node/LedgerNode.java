@@ -1,0 +1,399 @@
+package io.omerta.protocol.v3.node;
+
+import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.exchange.Exchange;
+import io.omerta.protocol.v3.exchange.Message;
+import io.omerta.protocol.v3.exchange.MessageCodec;
+import io.omerta.protocol.v3.exchange.Transport;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Rule;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.LedgerList;
+import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.statement.Refusal;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import java.util.Collection;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One node's ledger, as a state machine without I/O, clock or threads. The host passes the time with each input, and calls {@link #wake}
+ * after it has built the node and whenever {@link #wakeMillis} has come. Each input may change that time.
+ */
+public final class LedgerNode {
+    /**
+     * @param store empty, or that of an earlier run of this node
+     * @param founder whom an empty store takes for the steward until a member list reaches the ledger
+     */
+    public record Setup(Reader reader, Signer signer, Store store, PeerId founder, TrustLimits limits, Transport transport) {}
+
+    private final PeerId self;
+    private final Reader reader;
+    private final Author author;
+    private final Archive archive;
+    private final History history;
+    private final Exchange exchange;
+    private final Intake intake;
+    private final Payer payer;
+    private final Steward steward;
+    private final List<Duty> duties;
+    private final Provider provider;
+    private final WitnessChoice witnessChoice;
+
+    /** The peers that have not answered since this node was restored. */
+    private final Map<PeerId, Boolean> unheard;
+
+    private @Nullable MessageCodec codec;
+
+    /** The newest member list. It says at once who is listed, and reaches the ledger when the node holds all that it names. */
+    private LedgerList list;
+
+    private Predicate<PeerId> listed = peer -> false;
+    private boolean isListPending;
+
+    private boolean isReconciling;
+    private boolean hasSigned;
+    private long wakeMillis = Long.MIN_VALUE;
+
+    public LedgerNode(Setup setup) {
+        Store store = setup.store();
+        Network network = setup.reader().network();
+        Wiring wiring = new Wiring(setup.transport());
+        this.self = setup.signer().peerId();
+        this.reader = setup.reader();
+        this.author = new Author(reader, setup.signer());
+        this.archive = new Archive(store, reader.hasher());
+        this.history = new History(store, network.ledger(), LedgerList.founding(setup.founder()).members(), wiring);
+        this.exchange = new Exchange(self, archive, this::isListed, wiring);
+        this.intake = new Intake(self, network, store, history, archive, this::isListed, wiring);
+        this.payer = new Payer(author, store, history);
+        this.steward = new Steward(author, store, history, this::maySign);
+        this.duties = List.of(payer, new Witness(author, store, history, this::maySign), steward);
+        this.provider = new Provider(self, network, store, history, archive, setup.limits(), this::isListed);
+        this.witnessChoice = new WitnessChoice(store, history);
+        this.unheard = store.summary("restore.unheard");
+        this.list = new LedgerList(history.members(), List.of());
+    }
+
+    // ---- Inputs from the host
+
+    /** {@link Long#MAX_VALUE} if nothing is due before the next input. */
+    public long wakeMillis() {
+        return wakeMillis;
+    }
+
+    public void wake(long nowMillis) {
+        intake.act(nowMillis);
+        long next;
+        do {
+            hasSigned = false;
+            followPendingList();
+            next = Millis.NEVER;
+            for (Duty duty : duties) {
+                next = Math.min(next, duty.act(statement -> publish(statement, nowMillis), nowMillis));
+            }
+        } while (hasSigned);
+        next = Math.min(next, Math.min(provider.act(nowMillis), intake.nextMillis()));
+        wakeMillis = Math.min(next, exchange.act(nowMillis));
+    }
+
+    public void linkUp(PeerId peer, long nowMillis) {
+        exchange.linkUp(peer, nowMillis);
+        wake(nowMillis);
+    }
+
+    public void linkDown(PeerId peer, long nowMillis) {
+        exchange.linkDown(peer);
+        intake.linkDown(peer);
+        wake(nowMillis);
+    }
+
+    /** Never throws, whatever the bytes are. */
+    public void receive(PeerId from, byte[] message, long nowMillis) {
+        if (codec == null) {
+            codec = new MessageCodec(reader);
+        }
+        codec.decode(message, intake::refuse).ifPresent(read -> receive(from, read, nowMillis));
+    }
+
+    /** Ignores a message whose link is down. */
+    public void receive(PeerId from, Message message, long nowMillis) {
+        if (exchange.isLinked(from)) {
+            isReconciling = message.body() instanceof Message.Answer;
+            message.body().statements().forEach(statement -> intake.offer(statement, from, nowMillis));
+            isReconciling = false;
+            exchange.receive(from, message, nowMillis);
+            wake(nowMillis);
+        }
+    }
+
+    /** Gives the node the newest member list that the host has verified: at each start, and whenever there is a new one. */
+    public void follow(LedgerList newest, Predicate<PeerId> isListed, long nowMillis) {
+        list = newest;
+        listed = isListed;
+        isListPending = true;
+        exchange.listChanged(nowMillis);
+        wake(nowMillis);
+    }
+
+    /**
+     * Says that the store comes from a backup; call it before any other input. A steward then signs no list, testimony or seal until it
+     * has reconciled with these peers, since it could otherwise seal a rival of what it has forgotten. Payments need not wait.
+     */
+    public void restored(Collection<PeerId> knownPeers) {
+        knownPeers.stream().filter(peer -> !peer.equals(self)).forEach(peer -> unheard.put(peer, true));
+    }
+
+    /** The owner's word that a restored steward need not wait for the remaining peers. */
+    public void confirmRestore(long nowMillis) {
+        unheard.clear();
+        wake(nowMillis);
+    }
+
+    // ---- Paying
+
+    /** Exchanges statements with a neighbour, and then calls {@link Transport#reconciled}. With a payee, this makes forks rare. */
+    public void reconcile(PeerId peer, long nowMillis) {
+        exchange.reconcile(peer, nowMillis);
+        wake(nowMillis);
+    }
+
+    /** The most that one more payment or lock may take. The account keeps enough for a few fees. */
+    public long spendableMicros() {
+        return payer.spendableMicros();
+    }
+
+    /**
+     * Signs a payment, and returns its id.
+     *
+     * @throws IllegalArgumentException if the amount is not between 1 and {@link #spendableMicros}
+     */
+    public Hash pay(PeerId payee, long amountMicros, long nowMillis) {
+        if (amountMicros < 1 || amountMicros > spendableMicros()) {
+            throw new IllegalArgumentException(
+                    "cannot pay " + amountMicros + " micro-credits: a payment is at least 1, and the account can spend " + spendableMicros());
+        }
+        return publishNow(author.payment(payer.head(), payee, amountMicros, nowMillis), nowMillis);
+    }
+
+    /** The field {@code before} of the account's next lock. */
+    public Hash before() {
+        return author.before(payer.head());
+    }
+
+    /**
+     * Offers a signed lock or closing of one of this node's sessions.
+     *
+     * @return its id, if the node now holds it
+     */
+    public Optional<Hash> submit(Struct signed, long nowMillis) {
+        Optional<Statement> statement = reader.read(signed, intake::refuse);
+        statement.ifPresent(read -> intake.offer(read, self, nowMillis));
+        wake(nowMillis);
+        return statement.map(Statement::id).filter(archive::holds);
+    }
+
+    /** Notes a receipt that a session has signed, so that the lock is released for no less. */
+    public void receiptSigned(Hash lock, long totalMicros) {
+        payer.receiptSigned(lock, totalMicros);
+    }
+
+    // ---- Providing
+
+    /** Whether to serve a lock until its price reaches a total. A session asks again before it serves more, and when the ledger changes. */
+    public Service serve(Hash lock, long totalMicros, long nowMillis) {
+        Service service = provider.serve(lock, totalMicros, nowMillis);
+        wake(nowMillis);
+        return service;
+    }
+
+    /** Says that the service for a lock is over, and what it was worth. */
+    public void served(Hash lock, long totalMicros, long nowMillis) {
+        provider.served(lock, totalMicros, nowMillis);
+        wake(nowMillis);
+    }
+
+    /** What is at risk with a member or lost to it, of the trust that admission grants. */
+    public long memberRiskMicros(PeerId member) {
+        return provider.memberRiskMicros(member);
+    }
+
+    // ---- Commands of the steward's owner
+
+    /**
+     * Signs an admission, and returns its id. The member gets at most the list's grant.
+     *
+     * @throws IllegalStateException if this node is not the steward
+     */
+    public Hash admit(PeerId member, long grantMicros, long nowMillis) {
+        require(steward.isInOffice(), "only the steward admits members, and that is " + history.members().steward());
+        return publishNow(steward.admission(member, grantMicros), nowMillis);
+    }
+
+    /**
+     * Prepares the next member list, which the host must sign and {@link #follow} before any other input. The steward may hand over,
+     * and a node that its owner has appointed may name itself.
+     *
+     * @param witnesses the next steward first
+     * @throws IllegalStateException if this node is neither steward, or is {@link #unheardPeers restored}
+     * @throws IllegalArgumentException if the grant would fall, or the witnesses are not 1 to 15 different peers
+     */
+    public LedgerList nextList(List<PeerId> witnesses, long grantMicros, long nowMillis) {
+        if (witnesses.isEmpty()) {
+            throw new IllegalArgumentException("a member list needs at least one witness: its steward");
+        }
+        PeerId present = list.members().steward();
+        require(self.equals(present) || self.equals(witnesses.get(0)), "only the steward signs member lists, and that is " + present);
+        require(!waitsForPeers(), "this node was restored, and " + unheard.size() + " peers have not answered yet; wait for them, or confirm the restore");
+        wake(nowMillis);
+        LedgerList next = steward.nextList(list, witnesses.get(0), witnesses, grantMicros, seal -> publish(seal, nowMillis), nowMillis);
+        wake(nowMillis);
+        return next;
+    }
+
+    // ---- Reading
+
+    /** For reading only: statements must come through this node's inputs. */
+    public History history() {
+        return history;
+    }
+
+    /** For reading only. */
+    public Archive archive() {
+        return archive;
+    }
+
+    /** How many statements were refused since the start, for each reason that has occurred. */
+    public Map<Refusal, Long> refusals() {
+        return intake.refusals();
+    }
+
+    /** How many statements of each signer the node has taken on the last day with any. A member that exhausts the node stands out. */
+    public Map<PeerId, Integer> signers() {
+        return intake.signers();
+    }
+
+    /** The statements in the waiting room. */
+    public int waitingStatements() {
+        return intake.waiting();
+    }
+
+    /** The witnesses that have owed a testimony for 14 days. If they are a third or more, nothing becomes firm. */
+    public List<PeerId> silentWitnesses(long nowMillis) {
+        return witnessChoice.silent(nowMillis);
+    }
+
+    /** The peers that a restored steward still waits for. */
+    public List<PeerId> unheardPeers() {
+        return List.copyOf(unheard.keySet());
+    }
+
+    // ---- Between the parts
+
+    private boolean isListed(PeerId peer) {
+        return listed.test(peer);
+    }
+
+    private boolean waitsForPeers() {
+        return !unheard.isEmpty() && history.terms().has(Rule.RESTORED_STEWARD_WAITS);
+    }
+
+    private boolean maySign() {
+        return !(waitsForPeers() && (steward.isInOffice() || list.members().steward().equals(self)));
+    }
+
+    private void followPendingList() {
+        if (isListPending && list.names().stream().allMatch(archive::holds)) {
+            isListPending = false;
+            if (!list.members().equals(history.members())) {
+                history.follow(list.members());
+                witnessChoice.listChanged();
+            }
+        }
+    }
+
+    private Hash publishNow(Statement statement, long nowMillis) {
+        publish(statement, nowMillis);
+        wake(nowMillis);
+        return statement.id();
+    }
+
+    private void publish(Statement statement, long nowMillis) {
+        intake.offer(statement, self, nowMillis);
+        if (!archive.holds(statement.id())) {
+            throw new IllegalStateException("the node has refused its own " + statement + "; its key may not match its id");
+        }
+        hasSigned = true;
+    }
+
+    private static void require(boolean holds, String otherwise) {
+        if (!holds) {
+            throw new IllegalStateException(otherwise);
+        }
+    }
+
+    /** Carries what one part reports to the parts that need it. */
+    private final class Wiring implements History.Observer, Intake.Listener, Transport {
+        private final Transport transport;
+
+        Wiring(Transport transport) {
+            this.transport = transport;
+        }
+
+        @Override
+        public void slotChanged(Slot slot) {
+            for (Duty duty : duties) {
+                duty.slotChanged(slot);
+            }
+        }
+
+        @Override
+        public void displaced(Entry entry) {
+            payer.slotChanged(entry.slot());
+        }
+
+        @Override
+        public void testimonyMatters(Hash testimony, boolean matters) {
+            archive.setReconciled(testimony, matters);
+        }
+
+        @Override
+        public void taken(Statement statement, Fact fact, PeerId from, long nowMillis) {
+            witnessChoice.taken(fact, nowMillis);
+            exchange.spread(statement, from, isReconciling, nowMillis);
+        }
+
+        @Override
+        public void missing(Hash id, PeerId from) {
+            exchange.want(from, id);
+        }
+
+        @Override
+        public void overflowed(PeerId from, long nowMillis) {
+            exchange.reconcile(from, nowMillis);
+        }
+
+        @Override
+        public void send(PeerId neighbour, Message message) {
+            transport.send(neighbour, message);
+        }
+
+        @Override
+        public void reconciled(PeerId neighbour) {
+            unheard.remove(neighbour);
+            transport.reconciled(neighbour);
+        }
+    }
+}

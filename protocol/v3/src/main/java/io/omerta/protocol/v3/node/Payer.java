@@ -1,0 +1,144 @@
+package io.omerta.protocol.v3.node;
+
+import static java.util.Objects.requireNonNull;
+
+import io.omerta.protocol.v3.ledger.Account;
+import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.Fact.Lock;
+import io.omerta.protocol.v3.ledger.Fact.Outcome;
+import io.omerta.protocol.v3.ledger.Fact.TopUp;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Ledger;
+import io.omerta.protocol.v3.ledger.Rule;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.v3.store.Table;
+import io.omerta.protocol.wire.Hash;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Sees to it that an account pays what it has signed, exactly once. It repeats entries that have lost their slot, releases locks that
+ * nobody has closed, and tops up those that have paid too little. So a fork convicts nobody, and a restored node pays at once.
+ */
+final class Payer implements Duty {
+    /** Fees that an account keeps, so that it can still repeat and top up. */
+    static final int FEES_KEPT = 10;
+
+    static final long TOP_UP_PAUSE_MILLIS = Millis.DAY;
+
+    private final Author author;
+    private final History history;
+    private final Set<Slot> changed = new LinkedHashSet<>();
+
+    /** When to look at each payment or lock again. */
+    private final Map<Hash, Long> watched;
+
+    /** The highest total that this node has signed a receipt for, for each lock without an outcome. */
+    private final Map<Hash, Long> receipts;
+
+    private final Table<Hash, Long> lastTopUpMillis;
+    private long nextMillis = Long.MIN_VALUE;
+
+    Payer(Author author, Store store, History history) {
+        this.author = author;
+        this.history = history;
+        this.watched = store.summary("payer.watched");
+        this.receipts = store.summary("payer.receipts");
+        this.lastTopUpMillis = store.history("payer.top_ups");
+    }
+
+    /** The most that one more payment or lock may take. */
+    long spendableMicros() {
+        Account account = history.ledger().account(author.id());
+        return account.waits() ? 0 : Math.max(0, account.balanceMicros() - (1 + FEES_KEPT) * history.terms().feeMicros());
+    }
+
+    @Nullable
+    Hash head() {
+        return history.ledger().head(author.id());
+    }
+
+    void receiptSigned(Hash lock, long totalMicros) {
+        if (history.fact(lock) instanceof Lock own && own.account().equals(author.id()) && history.slots().winner(Slot.outcomeOf(own)) == null) {
+            receipts.merge(lock, Math.max(0, Math.min(totalMicros, own.amountMicros())), Math::max);
+        }
+    }
+
+    @Override
+    public void slotChanged(Slot slot) {
+        if (slot.account().equals(author.id())) {
+            changed.add(slot);
+        }
+    }
+
+    @Override
+    public long act(Consumer<Statement> publish, long nowMillis) {
+        if (changed.isEmpty() && nowMillis < nextMillis) {
+            return nextMillis;
+        }
+        for (Slot slot : changed) {
+            history.slots().candidates(slot).forEach(candidate -> watched.put(originOf(candidate), nowMillis));
+        }
+        changed.clear();
+        for (Hash id : List.copyOf(watched.keySet())) {
+            if (watched.getOrDefault(id, Millis.NEVER) <= nowMillis) {
+                long again = review((Entry) requireNonNull(history.fact(id)), publish, nowMillis);
+                watched.compute(id, (unused, old) -> again == Millis.NEVER ? null : again);
+            }
+        }
+        nextMillis = watched.values().stream().reduce(Millis.NEVER, Math::min);
+        return nextMillis;
+    }
+
+    /** The payment or lock that a statement is about. */
+    private static Hash originOf(Candidate candidate) {
+        if (candidate instanceof Outcome outcome) {
+            return outcome.lock().id();
+        }
+        return candidate instanceof TopUp topUp ? topUp.lock() : ((Entry) candidate).origin().id();
+    }
+
+    private long review(Entry origin, Consumer<Statement> publish, long nowMillis) {
+        if (!history.ledger().isOnChain(origin.id()) && history.terms().has(Rule.REPEAT)) {
+            publish.accept(author.repeat(head(), origin.id()));
+        }
+        if (!(origin instanceof Lock lock)) {
+            return Millis.NEVER;
+        }
+        if (history.slots().winner(Slot.outcomeOf(lock)) == null) {
+            if (nowMillis < lock.dueSeconds() * Millis.SECOND) {
+                return lock.dueSeconds() * Millis.SECOND;
+            }
+            publish.accept(author.release(lock.id(), receipts.getOrDefault(lock.id(), 0L)));
+        }
+        receipts.remove(lock.id());
+        return topUp(lock, publish, nowMillis);
+    }
+
+    private long topUp(Lock lock, Consumer<Statement> publish, long nowMillis) {
+        long owed = history.slots().candidates(Slot.outcomeOf(lock)).stream()
+                .mapToLong(outcome -> ((Outcome) outcome).totalMicros())
+                .max()
+                .orElse(0);
+        Ledger ledger = history.ledger();
+        if (!ledger.isOnChain(lock.id()) || ledger.promisedMicros(lock.id()) >= owed || !history.terms().has(Rule.TOP_UP)) {
+            return Millis.NEVER;
+        }
+        // Without the pause, a provider could burn the consumer's money in fees by showing its receipts one by one.
+        long allowedMillis = Millis.pauseEnd(lastTopUpMillis.get(lock.id()), TOP_UP_PAUSE_MILLIS, nowMillis);
+        if (nowMillis < allowedMillis) {
+            return allowedMillis;
+        }
+        lastTopUpMillis.put(lock.id(), nowMillis);
+        publish.accept(author.topUp(head(), lock.id(), owed));
+        return Millis.NEVER;
+    }
+}

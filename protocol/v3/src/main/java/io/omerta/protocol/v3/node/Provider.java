@@ -1,0 +1,202 @@
+package io.omerta.protocol.v3.node;
+
+import static java.util.Objects.requireNonNull;
+
+import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.Belief;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.Fact.Lock;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.ledger.Slots;
+import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What a provider risks. It serves a firm lock without limit. For any other it charges what it serves to its trust in the consumer,
+ * then to the allowance, until the lock counts in the firm ledger or has counted for 14 days. Only firm income adds trust.
+ */
+final class Provider {
+    /** So that trade goes on when witnesses and steward have left. */
+    static final long RELEASE_MILLIS = 14 * Millis.DAY;
+
+    static final long STRANGER_WAIT_MILLIS = Beginning.RIVAL_WAIT_SECONDS * Millis.SECOND;
+
+    /**
+     * A lock that this node was asked to serve.
+     *
+     * @param countsSinceMillis {@link Millis#NEVER} while the lock does not count
+     * @param memberMicros what is charged to the trust that admission grants
+     * @param otherMicros what is charged to earned trust and the allowance
+     */
+    record Sale(PeerId consumer, long askedMillis, long countsSinceMillis, long memberMicros, long otherMicros) {
+        Sale charged(long member, long other) {
+            return new Sale(consumer, askedMillis, countsSinceMillis, member, other);
+        }
+    }
+
+    private final PeerId self;
+    private final Network network;
+    private final History history;
+    private final Archive archive;
+    private final TrustLimits limits;
+    private final Predicate<PeerId> isListed;
+    private final Map<Hash, Sale> sales;
+
+    /** Charges to a member's trust for locks that had ceased to count when their sale was forgotten. */
+    private final Map<PeerId, Long> lostMicros;
+
+    Provider(PeerId self, Network network, Store store, History history, Archive archive, TrustLimits limits, Predicate<PeerId> isListed) {
+        this.self = self;
+        this.network = network;
+        this.history = history;
+        this.archive = archive;
+        this.limits = limits;
+        this.isListed = isListed;
+        this.sales = store.summary("provider.sales");
+        this.lostMicros = store.summary("provider.lost");
+    }
+
+    /** Decides whether to serve a lock up to a total, and charges that total if so. */
+    Service serve(Hash id, long totalMicros, long nowMillis) {
+        Service.Refuse refusal = refusal(id, nowMillis);
+        if (refusal != null) {
+            return refusal;
+        }
+        MoneyLock lock = archive.statement(id).lock();
+        Sale sale = sales.computeIfAbsent(id, unused -> new Sale(lock.account(), nowMillis, nowMillis, 0, 0));
+        if (history.firm().counts(id)) {
+            return new Service.Serve(true);
+        }
+        long total = Math.min(totalMicros, lock.amountMicros());
+        if (total > sale.memberMicros() + sale.otherMicros()) {
+            long other = total - memberShare(sale, total);
+            long nowSeconds = nowMillis / Millis.SECOND;
+            if (other > 0 && !limits.belief().canRisk(id, other, lock.account(), List.of(), nowSeconds)) {
+                return new Service.LimitReached(missingWitnesses(id));
+            }
+            boolean isStranger = !isListed.test(lock.account())
+                    && sale.otherMicros() == 0
+                    && limits.belief().needMicros(other, lock.account(), List.of(), nowSeconds) > 0;
+            if (isStranger && nowMillis < sale.askedMillis() + STRANGER_WAIT_MILLIS) {
+                return new Service.Wait(sale.askedMillis() + STRANGER_WAIT_MILLIS);
+            }
+            charge(id, sale, total, nowMillis);
+        }
+        return new Service.Serve(false);
+    }
+
+    /** The service is over, and its charge becomes what was really served, whatever the limits are. */
+    void served(Hash id, long totalMicros, long nowMillis) {
+        Sale sale = sales.get(id);
+        if (sale != null) {
+            charge(id, sale, Math.max(0, Math.min(totalMicros, lockOf(id).amountMicros())), nowMillis);
+        }
+    }
+
+    /** What is at risk with a consumer or lost to it, of the trust that admission grants. */
+    long memberRiskMicros(PeerId consumer) {
+        return lostMicros.getOrDefault(consumer, 0L)
+                + sales.values().stream().filter(sale -> sale.consumer().equals(consumer)).mapToLong(Sale::memberMicros).sum();
+    }
+
+    /** Follows the ledgers, and returns when the next sale ends if they do not change. */
+    long act(long nowMillis) {
+        long next = Millis.NEVER;
+        for (Hash id : List.copyOf(sales.keySet())) {
+            next = Math.min(next, review(id, requireNonNull(sales.get(id)), nowMillis));
+        }
+        return next;
+    }
+
+    private Service.@Nullable Refuse refusal(Hash id, long nowMillis) {
+        if (!(history.fact(id) instanceof Lock lock) || !lock.payee().equals(self)) {
+            return Service.Refuse.UNKNOWN_LOCK;
+        }
+        MoneyLock terms = archive.statement(id).lock();
+        if (limits.belief().isExcluded(lock.account())) {
+            return Service.Refuse.EXCLUDED;
+        }
+        if (terms.graceSeconds() < network.locks().graceSeconds()) {
+            return Service.Refuse.SHORT_GRACE;
+        }
+        if (nowMillis >= terms.endSeconds() * Millis.SECOND) {
+            return Service.Refuse.ENDED;
+        }
+        if (history.slots().winner(Slot.outcomeOf(lock)) != null) {
+            return Service.Refuse.HAS_OUTCOME;
+        }
+        return history.ledger().counts(id) ? null : Service.Refuse.DOES_NOT_COUNT;
+    }
+
+    private long memberShare(Sale sale, long totalMicros) {
+        long limit = isListed.test(sale.consumer()) ? limits.memberMicros().applyAsLong(sale.consumer()) : 0;
+        long spare = Math.max(0, limit - memberRiskMicros(sale.consumer()));
+        return Math.min(totalMicros, sale.memberMicros() + spare);
+    }
+
+    private Sale charge(Hash id, Sale sale, long totalMicros, long nowMillis) {
+        long member = memberShare(sale, totalMicros);
+        long other = totalMicros - member;
+        if (other == 0) {
+            limits.account().release(id, nowMillis / Millis.SECOND);
+        } else if (other != sale.otherMicros()) {
+            limits.account().risk(archive.statement(id).lock(), other, List.of(), false, nowMillis / Millis.SECOND);
+        }
+        Sale charged = sale.charged(member, other);
+        sales.put(id, charged);
+        return charged;
+    }
+
+    private long review(Hash id, Sale before, long nowMillis) {
+        long since = history.ledger().counts(id) ? Math.min(before.countsSinceMillis(), nowMillis) : Millis.NEVER;
+        Sale sale = new Sale(before.consumer(), before.askedMillis(), since, before.memberMicros(), before.otherMicros());
+        if (!sale.equals(before)) {
+            sales.put(id, sale);
+        }
+        boolean isFirm = history.firm().counts(id);
+        long endMillis = since == Millis.NEVER ? sale.askedMillis() + Belief.RISK_SECONDS * Millis.SECOND : since + RELEASE_MILLIS;
+        if (isFirm && history.slots().decided(Slot.outcomeOf(lockOf(id))) != null) {
+            earn(id, nowMillis);
+            endMillis = nowMillis;
+        }
+        if (sale.memberMicros() + sale.otherMicros() > 0 && (isFirm || (since != Millis.NEVER && nowMillis >= endMillis))) {
+            sale = charge(id, sale, 0, nowMillis);
+        }
+        if (nowMillis < endMillis) {
+            return endMillis;
+        }
+        if (sale.memberMicros() > 0) {
+            lostMicros.merge(sale.consumer(), sale.memberMicros(), Long::sum);
+        }
+        sales.remove(id);
+        return Millis.NEVER;
+    }
+
+    private void earn(Hash id, long nowMillis) {
+        long paid = history.firm().paidMicros(id);
+        if (paid > 0) {
+            limits.account().paid(archive.statement(id).lock(), paid, nowMillis / Millis.SECOND);
+        }
+    }
+
+    private List<PeerId> missingWitnesses(Hash id) {
+        Slots slots = history.slots();
+        Candidate link = history.ledger().link(id);
+        return slots.unsealed().contains(link.slot())
+                ? history.members().witnesses().stream().filter(witness -> !slots.hasTestified(witness, link)).toList()
+                : List.of();
+    }
+
+    private Lock lockOf(Hash id) {
+        return (Lock) requireNonNull(history.fact(id));
+    }
+}

@@ -1,0 +1,153 @@
+package io.omerta.protocol.v3.node;
+
+import static java.util.Objects.requireNonNull;
+
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.protocol.v3.ledger.Rule;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.ledger.Slots;
+import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.LedgerList;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayDeque;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Queue;
+import java.util.Set;
+import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Seals what is decided, admits members, and prepares member lists. It never changes the witnesses by itself. */
+final class Steward implements Duty {
+    static final long SEAL_PAUSE_MILLIS = Millis.DAY;
+
+    /** Honest restores can split the witnesses so that no quorum is possible. After this long without news, the winner is sealed. */
+    static final long SPLIT_MILLIS = 3 * Millis.DAY;
+
+    private static final String LAST = "last seal";
+
+    /** An undecided slot in which every witness has testified. */
+    record Split(int testimonies, long sinceMillis) {}
+
+    private final Author author;
+    private final History history;
+    private final BooleanSupplier maySign;
+    private final Map<String, Long> times;
+    private final Map<Slot, Split> splits;
+    private final Queue<Slot> changed;
+    private final Set<Slot> decided = new LinkedHashSet<>();
+
+    Steward(Author author, Store store, History history, BooleanSupplier maySign) {
+        this.author = author;
+        this.history = history;
+        this.maySign = maySign;
+        this.times = store.summary("steward.times");
+        this.splits = store.summary("steward.splits");
+        this.changed = new ArrayDeque<>(history.slots().unsealed());
+    }
+
+    boolean isInOffice() {
+        return history.members().steward().equals(author.id());
+    }
+
+    Statement admission(PeerId member, long grantMicros) {
+        return author.admission(head(), member, grantMicros);
+    }
+
+    /**
+     * The list that follows another. Testimony of former witnesses does not count, so all that they have decided is sealed first. A
+     * change of steward pins the heads of the former one.
+     */
+    LedgerList nextList(
+            LedgerList last, PeerId steward, List<PeerId> witnesses, long grantMicros, Consumer<Statement> publish, long nowMillis) {
+        Members before = last.members();
+        if (grantMicros < before.grantMicros()) {
+            throw new IllegalArgumentException(
+                    "the grant can only rise: it is " + before.grantMicros() + " micro-credits, and " + grantMicros + " were given");
+        }
+        if (isInOffice() && !witnesses.equals(before.witnesses())) {
+            review(nowMillis);
+            seal(publish, nowMillis);
+        }
+        Set<Hash> pinned = new LinkedHashSet<>(before.pinned());
+        if (!steward.equals(before.steward())) {
+            pinned.addAll(history.heads(before.steward()));
+        }
+        return new LedgerList(new Members(steward, witnesses, grantMicros, List.copyOf(pinned)), history.heads(steward));
+    }
+
+    @Override
+    public void slotChanged(Slot slot) {
+        if (isInOffice()) {
+            changed.add(slot);
+        }
+    }
+
+    @Override
+    public long act(Consumer<Statement> publish, long nowMillis) {
+        if (!isInOffice()) {
+            changed.clear();
+            decided.clear();
+            splits.clear();
+            return Millis.NEVER;
+        }
+        review(nowMillis);
+        long dueMillis = decided.isEmpty() ? Millis.NEVER : nowMillis;
+        for (Split split : splits.values()) {
+            dueMillis = Math.min(dueMillis, split.sinceMillis() + SPLIT_MILLIS);
+        }
+        if (dueMillis == Millis.NEVER || !maySign.getAsBoolean() || !history.terms().has(Rule.SEAL)) {
+            return Millis.NEVER;
+        }
+        dueMillis = Math.max(dueMillis, Millis.pauseEnd(times.get(LAST), SEAL_PAUSE_MILLIS, nowMillis));
+        if (nowMillis < dueMillis) {
+            return dueMillis;
+        }
+        seal(publish, nowMillis);
+        return Millis.NEVER;
+    }
+
+    private void review(long nowMillis) {
+        Slots slots = history.slots();
+        for (Slot slot : changed) {
+            decided.remove(slot);
+            Split before = splits.remove(slot);
+            if (!slots.unsealed().contains(slot)) {
+                continue;
+            }
+            if (slots.decided(slot) != null) {
+                decided.add(slot);
+            } else if (history.members().witnesses().stream().allMatch(witness -> slots.hasTestified(witness, slot))) {
+                int testimonies = slots.candidates(slot).stream().mapToInt(slots::testimonies).sum();
+                splits.put(slot, before != null && before.testimonies() == testimonies ? before : new Split(testimonies, nowMillis));
+            }
+        }
+        changed.clear();
+    }
+
+    private void seal(Consumer<Statement> publish, long nowMillis) {
+        Stream<Slot> quiet = splits.entrySet().stream()
+                .filter(split -> nowMillis >= split.getValue().sinceMillis() + SPLIT_MILLIS)
+                .map(Map.Entry::getKey);
+        List<Hash> winners = Stream.concat(decided.stream(), quiet)
+                .map(slot -> requireNonNull(history.slots().winner(slot)).id())
+                .toList();
+        if (!winners.isEmpty() && history.terms().has(Rule.SEAL)) {
+            times.put(LAST, nowMillis);
+            Batches.of(winners).forEach(ids -> publish.accept(author.seal(head(), ids)));
+        }
+    }
+
+    /** After a restore there may be several. All count, and a handover pins them all. */
+    private @Nullable Hash head() {
+        List<Hash> heads = history.heads(author.id());
+        return heads.isEmpty() ? null : heads.get(0);
+    }
+}

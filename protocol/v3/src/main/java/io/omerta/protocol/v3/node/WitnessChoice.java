@@ -1,0 +1,64 @@
+package io.omerta.protocol.v3.node;
+
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.Fact.Testimony;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+
+/** What a node proposes to the steward's owner, who alone changes the witnesses. */
+public final class WitnessChoice {
+    static final long SILENT_MILLIS = 14 * Millis.DAY;
+
+    /** With these numbers of witnesses two, one or none may lie. Two or three would need unanimity, and bear no liar either. */
+    private static final List<Integer> SIZES = List.of(7, 4, 1);
+
+    private final History history;
+
+    /** When the first statement arrived that a witness has not answered with any testimony. */
+    private final Map<PeerId, Long> owingSinceMillis;
+
+    WitnessChoice(Store store, History history) {
+        this.history = history;
+        this.owingSinceMillis = store.summary("witnesses.owing");
+    }
+
+    /**
+     * Adds witnesses up to the greatest default number that can be reached, and removes none.
+     *
+     * @param present the steward first
+     * @param candidates the members that have a grant, those seen most first
+     */
+    public static List<PeerId> fill(List<PeerId> present, List<PeerId> candidates) {
+        List<PeerId> all = Stream.concat(present.stream(), candidates.stream()).distinct().toList();
+        int size = SIZES.stream().filter(places -> places <= all.size()).findFirst().orElse(0);
+        return List.copyOf(all.subList(0, Math.max(size, present.size())));
+    }
+
+    /** The witnesses that have owed a testimony for 14 days. In an idle network nobody owes one. */
+    List<PeerId> silent(long nowMillis) {
+        return history.members().witnesses().stream()
+                .filter(witness -> nowMillis - owingSinceMillis.getOrDefault(witness, nowMillis) >= SILENT_MILLIS)
+                .toList();
+    }
+
+    void taken(Fact fact, long nowMillis) {
+        if (fact instanceof Testimony testimony) {
+            owingSinceMillis.remove(testimony.witness());
+        } else if (fact instanceof Candidate candidate) {
+            for (PeerId witness : history.members().witnesses()) {
+                if (!owingSinceMillis.containsKey(witness) && !history.slots().hasTestified(witness, candidate.slot())) {
+                    owingSinceMillis.put(witness, nowMillis);
+                }
+            }
+        }
+    }
+
+    void listChanged() {
+        owingSinceMillis.keySet().retainAll(history.members().witnesses());
+    }
+}

@@ -1,0 +1,15 @@
+/**
+ * An honest node. {@link io.omerta.protocol.v3.node.LedgerNode} is the one class that a host calls; the others are its parts:
+ *
+ * <ul>
+ *   <li>{@code Intake} and its {@code WaitingRoom} decide which statements reach the ledger.
+ *   <li>{@code Payer}, {@code Witness} and {@code Steward} sign what each role owes. They wake at changes and deadlines.
+ *   <li>{@code Provider} decides whom to serve, and charges what may stay unpaid to a limit.
+ * </ul>
+ *
+ * <p>Imports all other packages of this module.
+ */
+@NullMarked
+package io.omerta.protocol.v3.node;
+
+import org.jspecify.annotations.NullMarked;

@@ -1,0 +1,76 @@
+package io.omerta.protocol.v3.statement;
+
+import static io.omerta.protocol.wire.TypeDescriptor.Primitive.HASH;
+import static io.omerta.protocol.wire.TypeDescriptor.Primitive.PEER_ID;
+
+import io.omerta.protocol.chain.Parsed;
+import io.omerta.protocol.chain.RecordCodec;
+import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.StructShape;
+import io.omerta.protocol.wire.TypeDescriptor.ListOf;
+import io.omerta.protocol.wire.TypeDescriptor.StructOf;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * The ledger's part of a member list. The list has its steward and grant already; the rest travels in its {@link #extension}.
+ *
+ * @param heads of the steward's chain when the list was signed. A node that followed the list without them would empty all accounts.
+ */
+public record LedgerList(Members members, List<Hash> heads) {
+    /** Of the pinned heads, and of the steward's own. */
+    public static final int HEADS_MAX = 256;
+
+    private static final StructShape SHAPE = StructShape.of("LedgerList", "witnesses", "pinned", "heads");
+    private static final RecordCodec<List<Value>> CODEC = new RecordCodec<>(
+            new StructOf(SHAPE, List.of(new ListOf(PEER_ID), new ListOf(HASH), new ListOf(HASH))),
+            20 << 10,
+            values -> Struct.of(SHAPE, values),
+            values -> values);
+
+    public LedgerList {
+        heads = List.copyOf(heads);
+        if (members.witnesses().indexOf(members.steward()) != 0) {
+            throw new IllegalArgumentException("the first witness must be the steward, " + members.steward());
+        }
+        if (Math.max(heads.size(), members.pinned().size()) > HEADS_MAX) {
+            throw new IllegalArgumentException("a member list names at most " + HEADS_MAX + " heads of stewards' chains");
+        }
+    }
+
+    /** What holds before a network's first list: no money, and the founder as the only witness. */
+    public static LedgerList founding(PeerId steward) {
+        return new LedgerList(new Members(steward, List.of(steward), 0, List.of()), List.of());
+    }
+
+    /** Reads the extension of a verified list. Never throws. */
+    public static Parsed<LedgerList> read(PeerId steward, long grantMicros, ByteString extension) {
+        Parsed<List<Value>> parsed = CODEC.parse(extension);
+        if (parsed instanceof Parsed.Unreadable<List<Value>> unreadable) {
+            return new Parsed.Unreadable<>(unreadable.message());
+        }
+        List<ValueList> lists = ((Parsed.Read<List<Value>>) parsed).record().stream().map(ValueList.class::cast).toList();
+        try {
+            Members members = new Members(steward, lists.get(0).elements(PeerId.class), grantMicros, lists.get(1).elements(Hash.class));
+            return new Parsed.Read<>(new LedgerList(members, lists.get(2).elements(Hash.class)));
+        } catch (IllegalArgumentException broken) {
+            return new Parsed.Unreadable<>(String.valueOf(broken.getMessage()));
+        }
+    }
+
+    public ByteString extension() {
+        return ByteString.ofOwned(
+                CODEC.encode(List.of(ValueList.of(members.witnesses()), ValueList.of(members.pinned()), ValueList.of(heads))));
+    }
+
+    /** What a node must hold before its ledger follows this list. */
+    public List<Hash> names() {
+        return Stream.concat(members.pinned().stream(), heads.stream()).toList();
+    }
+}

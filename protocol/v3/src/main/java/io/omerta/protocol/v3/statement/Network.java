@@ -1,0 +1,23 @@
+package io.omerta.protocol.v3.statement;
+
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.wire.Hash;
+
+/**
+ * What all nodes of a network agree on from its beginning.
+ *
+ * @param id binds statements to this network
+ * @param locks of which v3 reads only the longest session and the grace period
+ */
+public record Network(Hash id, MoneyTerms locks, LedgerTerms ledger) {
+    public static final int GRACE_DAYS_MIN = 7;
+
+    public Network {
+        if (locks.graceSeconds() < (long) GRACE_DAYS_MIN * MoneyTerms.DAY || locks.graceFromSeconds() != 0) {
+            throw new IllegalArgumentException("protocol v3 needs a grace period of at least " + GRACE_DAYS_MIN
+                    + " days for all locks, but the terms give " + locks.graceSeconds() / MoneyTerms.DAY
+                    + " days from second " + locks.graceFromSeconds());
+        }
+    }
+}

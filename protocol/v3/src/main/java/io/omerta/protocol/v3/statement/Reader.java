@@ -1,0 +1,120 @@
+package io.omerta.protocol.v3.statement;
+
+import static java.util.Objects.requireNonNull;
+
+import io.omerta.protocol.crypto.HashDomain;
+import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.crypto.Verifier;
+import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.CanonicalDecoder;
+import io.omerta.protocol.wire.Decoded;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.TypedCodec;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** Reads the statements of one network. The simulated nodes of one thread may share it. */
+public final class Reader {
+    /** Of one testimony or seal. */
+    public static final int IDS_MAX = 1_024;
+
+    /** Room for the longest testimony or seal. */
+    public static final int STATEMENT_BYTES_MAX = 36 << 10;
+
+    private static final HashDomain SIGNED = HashDomain.of("omerta.v3.statement");
+    private static final HashDomain OUTCOME = HashDomain.of("omerta.v3.outcome");
+    private static final HashDomain BEGINNING = HashDomain.of("omerta.v3.beginning");
+
+    private final Network network;
+    private final Hasher hasher;
+    private final Verifier verifier;
+    private final StatementReader sessions;
+    private final CanonicalDecoder decoder = TypedCodec.decoderOf(Stream.of(Kind.values()).map(Kind::form).toList());
+    private final Map<Kind, TypedCodec> codecs = new EnumMap<>(Kind.class);
+
+    public Reader(Network network, Hasher hasher, Verifier verifier) {
+        this.network = network;
+        this.hasher = hasher;
+        this.verifier = verifier;
+        this.sessions = new StatementReader(hasher, verifier);
+        for (Kind kind : Kind.values()) {
+            codecs.put(kind, new TypedCodec("statement", kind.form()));
+        }
+    }
+
+    public Network network() {
+        return network;
+    }
+
+    public Hasher hasher() {
+        return hasher;
+    }
+
+    /** Checks the form, but no signature. Never throws: for anything else it names the reason and returns nothing. */
+    public Optional<Statement> read(ByteString bytes, Consumer<Refusal> refused) {
+        if (bytes.length() > STATEMENT_BYTES_MAX) {
+            return refuse(Refusal.OVERSIZED, refused);
+        }
+        return decoder.decode(bytes) instanceof Decoded.Accepted accepted && accepted.value() instanceof Struct struct
+                ? read(struct, refused)
+                : refuse(Refusal.MALFORMED, refused);
+    }
+
+    /** The same for a lock or closing as a session has it. */
+    public Optional<Statement> read(Struct struct, Consumer<Refusal> refused) {
+        for (Kind kind : Kind.values()) {
+            if (kind.form().shape().equals(struct.shape()) && requireNonNull(codecs.get(kind)).check(struct) == null) {
+                if (isOversized(struct)) {
+                    return refuse(Refusal.OVERSIZED, refused);
+                }
+                return struct.get("network") instanceof Hash id && !id.equals(network.id())
+                        ? refuse(Refusal.FOREIGN, refused)
+                        : Optional.of(new Statement(this, kind, struct));
+            }
+        }
+        return refuse(Refusal.MALFORMED, refused);
+    }
+
+    /** What the first statement of a chain names as the one before it. This binds locks, which have no other field for it, to the network. */
+    public Hash beginning(PeerId signer) {
+        return hasher.hash(BEGINNING, ValueList.of(network.id(), signer));
+    }
+
+    private static boolean isOversized(Struct struct) {
+        return struct.get("ids") instanceof ValueList ids
+                ? ids.size() > IDS_MAX
+                : struct.encodedBytes() > StatementReader.ENCODED_BYTES_MAX;
+    }
+
+    private static Optional<Statement> refuse(Refusal reason, Consumer<Refusal> refused) {
+        refused.accept(reason);
+        return Optional.empty();
+    }
+
+    StatementReader sessions() {
+        return sessions;
+    }
+
+    Verifier verifier() {
+        return verifier;
+    }
+
+    /** What is signed: the kind, and all fields before the signature. */
+    Hash signedHash(Kind kind, List<Value> fields) {
+        return hasher.hash(SIGNED, ValueList.of(new io.omerta.protocol.wire.Text(kind.form().shape().name()), ValueList.of(fields)));
+    }
+
+    /** A closing and a release that agree have one id, so they are no rivals. */
+    Hash outcomeId(Hash lock, long totalMicros) {
+        return hasher.hash(OUTCOME, ValueList.of(lock, new Value.Int(totalMicros)));
+    }
+}

@@ -1,0 +1,227 @@
+package io.omerta.protocol.v3.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.v3.ledger.Audit;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.ledger.Slots;
+import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.Kind;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.math.BigInteger;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+
+class DutiesTest {
+    private final Club club = Club.of(6, 4);
+    private final Member steward = club.get(0);
+    private final Member payer = club.get(4);
+    private final Member payee = club.get(5);
+
+    @Test
+    void aPaymentCountsAtOnceBetweenTwoNodesThatSeeNobodyElseAndIsFirmOnceWitnessesHearOfIt() {
+        club.isolate(payer);
+        club.isolate(payee);
+        club.link(payer, payee);
+        Hash payment = payer.pay(payee, 7);
+        club.run(Millis.SECOND);
+        assertEquals(Club.GRANT + 7, payee.ledger().balanceMicros(payee.id));
+        assertFalse(payee.firm().counts(payment));
+
+        club.link(payee, club.get(1));
+        club.run(5 * Millis.SECOND);
+
+        assertTrue(payee.firm().counts(payment));
+    }
+
+    @Test
+    void aRestoredNodePaysAtOnceAndEachOfTwoEqualPaymentsCountsOnce() {
+        Member.Backup backup = payer.backup();
+        payer.pay(payee, 7);
+        club.run(Club.HOUR);
+        payer.restore(backup);
+        payer.pay(payee, 7);
+
+        club.linkAll(club.members);
+        club.run(Club.HOUR);
+
+        assertEquals(Club.GRANT + 14, steward.firm().balanceMicros(payee.id));
+        assertEquals(Club.GRANT - 14 - 2 * Club.FEE, steward.firm().balanceMicros(payer.id));
+    }
+
+    @Test
+    void anAccountKeepsMoneyForAFewFees() {
+        long spendable = payer.node.spendableMicros();
+        assertThrows(IllegalArgumentException.class, () -> payer.pay(payee, spendable + 1));
+
+        payer.pay(payee, spendable);
+
+        assertEquals(Payer.FEES_KEPT * Club.FEE, payer.ledger().balanceMicros(payer.id));
+    }
+
+    @Test
+    void aDueLockIsReleasedForTheHighestReceiptAlsoAfterARestart() {
+        Statement lock = payer.lock(payee, 100);
+        payer.node.receiptSigned(lock.id(), 30);
+        payer.node.receiptSigned(lock.id(), 20);
+        payer.restart();
+        club.linkAll(club.members);
+
+        club.run(Club.GRACE + 11 * Club.HOUR);
+
+        assertEquals(30, steward.firm().paidMicros(lock.id()));
+        assertEquals(Club.GRANT - 30 - Club.FEE, steward.firm().balanceMicros(payer.id));
+    }
+
+    @Test
+    void higherOutcomesAreToppedUpAtMostOnceADay() {
+        Statement lock = payer.lock(payee, 100);
+        club.run(Club.GRACE + 11 * Club.HOUR);
+        for (long total = 10; total <= 50; total += 10) {
+            payee.submit(payee.identity.closing(lock.id(), payer.identity, total));
+            club.run(Club.HOUR);
+        }
+        assertEquals(10, payee.ledger().paidMicros(lock.id()));
+
+        club.run(Millis.DAY);
+
+        assertEquals(50, payee.firm().paidMicros(lock.id()));
+        assertEquals(2, payee.count(Kind.TOP_UP));
+    }
+
+    @Test
+    void aWitnessTestifiesAtOnceAndThenOnlyAfterTenMinutes() {
+        Hash first = payer.pay(payee, 1);
+        club.run(2 * Millis.SECOND);
+        assertTrue(payee.firm().counts(first));
+        payer.pay(payee, 2);
+        Hash third = payer.pay(payee, 3);
+
+        club.run(9 * Millis.MINUTE);
+        assertFalse(payee.firm().counts(third));
+        club.run(Millis.MINUTE);
+
+        assertTrue(payee.firm().counts(third));
+        assertEquals(2 * 4, payee.count(Kind.TESTIMONY));
+    }
+
+    @Test
+    void theStewardSealsOnceADayAndBeforeItChangesTheWitnesses() {
+        for (int hour = 0; hour < 30; hour++) {
+            payer.pay(payee, 1);
+            club.run(Club.HOUR);
+        }
+        assertEquals(2, payee.count(Kind.SEAL));
+        assertFalse(payee.slots().unsealed().isEmpty());
+
+        steward.signList(List.of(steward.id), steward.roll.listed());
+        club.run(Millis.SECOND);
+
+        assertEquals(Set.of(), payee.slots().unsealed());
+    }
+
+    @Test
+    void aSlotThatSplitsTheWitnessesIsSealedAfterThreeQuietDays() {
+        Identity cheat = club.funded(true);
+        club.members.forEach(club::isolate);
+        for (int i = 0; i < 4; i++) {
+            club.get(i).tell(cheat.id, List.of(cheat.author.payment(null, payee.id, 1 + i % 2, club.now)));
+        }
+        club.linkAll(club.members);
+
+        club.run(3 * Millis.DAY - Millis.MINUTE);
+        assertNull(payee.firm().head(cheat.id));
+        club.run(2 * Millis.MINUTE);
+
+        assertNotNull(payee.firm().head(cheat.id));
+    }
+
+    @Test
+    void aRestoredStewardSignsNothingUntilItsPeersHaveAnsweredOrItsOwnerConfirms() {
+        steward.restore(steward.backup());
+        club.members.subList(1, 5).forEach(member -> club.link(steward, member));
+        payer.pay(payee, 1);
+        club.run(2 * Millis.DAY);
+
+        assertEquals(List.of(payee.id), steward.node.unheardPeers());
+        assertEquals(List.of(3L, 0L), List.of(steward.count(Kind.TESTIMONY), steward.count(Kind.SEAL)));
+        assertThrows(IllegalStateException.class, () -> steward.signList(List.of(steward.id), steward.roll.listed()));
+
+        steward.run(node -> node.confirmRestore(club.now));
+
+        assertEquals(List.of(4L, 1L), List.of(steward.count(Kind.TESTIMONY), steward.count(Kind.SEAL)));
+    }
+
+    @Test
+    void anAppointedStewardKeepsTheGrantsAndTheFormerOneCreatesNoMore() {
+        club.isolate(steward);
+        payer.signList(List.of(payer.id), steward.roll.listed());
+        steward.call(node -> node.admit(club.identity().id, 5, club.now));
+
+        club.linkAll(club.members);
+        club.run(Millis.MINUTE);
+
+        for (Member member : club.members) {
+            assertEquals(BigInteger.valueOf(6 * Club.GRANT), Audit.of(member.ledger(), LedgerTerms.STANDARD).grantsMicros());
+        }
+    }
+
+    @Test
+    void onlyTheStewardAdmitsAndTheGrantNeverFalls() {
+        assertThrows(IllegalStateException.class, () -> payer.node.admit(payee.id, 1, club.now));
+        assertThrows(IllegalStateException.class, () -> payer.node.nextList(List.of(payee.id), Club.GRANT, club.now));
+        assertThrows(IllegalArgumentException.class, () -> steward.node.nextList(List.of(steward.id), Club.GRANT - 1, club.now));
+    }
+
+    @Test
+    void aWitnessThatSignsForTwoRivalsIsShownWithTheProof() {
+        Identity cheat = club.funded(true);
+        Author liar = club.get(3).identity.author;
+        club.isolate(club.get(3));
+        Statement one = cheat.author.payment(null, payee.id, 1, club.now);
+        Statement other = cheat.author.payment(null, payee.id, 2, club.now);
+        Statement forOne = liar.testimony(List.of(one.id()));
+        Statement forOther = liar.testimony(List.of(other.id()));
+
+        payee.tell(cheat.id, List.of(one, other, forOne, forOther));
+        club.run(Millis.MINUTE);
+
+        assertEquals(
+                Map.of(liar.id(), new Slots.DoubleTestimony(forOne.id(), one.id(), forOther.id(), other.id())),
+                payer.slots().doubleTestimonies());
+    }
+
+    @Test
+    void aWitnessIsSilentOnlyAfterFourteenDaysInWhichItOwedATestimony() {
+        club.isolate(club.get(3));
+        club.run(20 * Millis.DAY);
+        payer.pay(payee, 1);
+        club.run(13 * Millis.DAY);
+        assertEquals(List.of(), steward.node.silentWitnesses(club.now));
+
+        club.run(2 * Millis.DAY);
+
+        assertEquals(List.of(club.get(3).id), steward.node.silentWitnesses(club.now));
+    }
+
+    @Test
+    void placesAreFilledToOneFourOrSevenAndNobodyIsRemoved() {
+        List<PeerId> peers = Stream.generate(() -> club.identity().id).limit(9).toList();
+
+        assertEquals(
+                List.of(1, 1, 1, 4, 4, 4, 7, 7, 7),
+                IntStream.rangeClosed(1, 9).mapToObj(count -> WitnessChoice.fill(peers.subList(0, 1), peers.subList(0, count)).size()).toList());
+        assertEquals(peers.subList(0, 5), WitnessChoice.fill(peers.subList(0, 5), peers.subList(0, 6)));
+    }
+}

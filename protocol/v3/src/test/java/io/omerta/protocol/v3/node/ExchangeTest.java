@@ -1,0 +1,194 @@
+package io.omerta.protocol.v3.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.v3.exchange.Message;
+import io.omerta.protocol.v3.exchange.Place;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.statement.Kind;
+import io.omerta.protocol.v3.statement.Refusal;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+class ExchangeTest {
+    private static final int NODES = Integer.getInteger("omerta.v3.nodes", 40);
+
+    /** A ring with random chords, so that a node has about eight neighbours. */
+    static Club mesh(int size, int witnesses) {
+        Club club = Club.unlinked(1, LedgerTerms.STANDARD, size, witnesses);
+        for (int i = 0; i < size; i++) {
+            club.link(club.get(i), club.get((i + 1) % size));
+            for (int chord = 0; chord < 3; chord++) {
+                club.link(club.get(i), club.any(club.members));
+            }
+        }
+        club.run(Club.HOUR);
+        return club;
+    }
+
+    private static long statements(Member member) {
+        return World.facts(member.node.history()).size();
+    }
+
+    private static long duplicates(Club club) {
+        return club.members.stream().mapToLong(member -> member.refused(Refusal.REPLAYED)).sum();
+    }
+
+    private static void assertAllHold(List<Member> members, Hash id) {
+        assertEquals(members.size(), members.stream().filter(member -> member.holds(id)).count());
+    }
+
+    /** Rentals of an hour between random members, followed by silence. */
+    private static double messagesForEachStatementAndNode(Club club, int rentals, long pauseMillis) {
+        long before = statements(club.get(0));
+        club.messages = 0;
+        for (int i = 0; i < rentals; i++) {
+            Member consumer = club.any(club.members);
+            Member provider = club.any(club.members);
+            Statement lock = consumer.lock(provider, 1_000);
+            club.at(club.now + Club.HOUR, () -> provider.submit(provider.identity.closing(lock.id(), consumer.identity, 500)));
+            club.run(1 + club.random.nextLong(2 * pauseMillis));
+        }
+        club.run(3 * Millis.DAY);
+        assertEquals(1, club.members.stream().map(member -> member.node.archive().digest()).distinct().count());
+        double ratio = (double) club.messages / (statements(club.get(0)) - before) / club.members.size();
+        System.out.printf(Locale.ROOT, "%d nodes, a rental every %d s: %.2f messages for each statement and node%n", club.members.size(), pauseMillis / 1000, ratio);
+        return ratio;
+    }
+
+    @ParameterizedTest
+    @ValueSource(longs = {20, 600})
+    void aStatementCostsANodeAtMostTwoMessages(long pauseSeconds) {
+        assertTrue(messagesForEachStatementAndNode(mesh(NODES, 7), Math.max(60, NODES), pauseSeconds * 1000) <= 2);
+    }
+
+    @Test
+    void soItDoesInAClubWithAFewRentalsADay() {
+        assertTrue(messagesForEachStatementAndNode(Club.of(7, 7), 32, 6 * Club.HOUR) <= 2);
+    }
+
+    @Test
+    void anIdleNetworkIsSilent() {
+        Club club = Club.of(5, 4);
+        club.get(1).pay(club.get(2), 1);
+        club.run(3 * Millis.DAY);
+        assertTrue(club.isAtRest());
+        club.messages = 0;
+
+        club.run(365 * Millis.DAY);
+
+        assertEquals(0, club.messages);
+    }
+
+    @Test
+    void theTreeStaysWholeAndHasNoCycleWhileNodesComeAndGo() {
+        Club club = mesh(24, 1);
+        for (Member leaving : club.members.subList(1, 24)) {
+            List<Member> neighbours = List.copyOf(leaving.links.keySet());
+            club.isolate(leaving);
+            // Long enough for the tree's repair, and for grafts to end.
+            club.run(Club.HOUR);
+            long duplicates = duplicates(club);
+            Hash payment = club.get(0).pay(leaving, 1);
+            club.run(3 * Millis.SECOND);
+
+            assertAllHold(club.members.stream().filter(member -> !member.equals(leaving)).toList(), payment);
+            assertEquals(duplicates, duplicates(club));
+            neighbours.forEach(neighbour -> club.link(leaving, neighbour));
+            club.run(Millis.MINUTE);
+        }
+    }
+
+    @Test
+    void aMemberThatDrawsTheTreeToItselfAndPassesNothingOnIsBypassed() {
+        Club club = Club.of(6, 1);
+        Identity sink = club.funded(true);
+        club.members.forEach(member -> member.tell(sink.id, new Message(new Place(99, sink.id, 0), false, new Message.Want(List.of()))));
+        club.run(Club.HOUR);
+
+        Hash payment = club.get(1).pay(club.get(2), 1);
+        club.run(5 * Millis.SECOND);
+        assertFalse(club.get(2).holds(payment));
+        club.run(5 * Millis.MINUTE);
+
+        assertAllHold(club.members, payment);
+    }
+
+    @Test
+    void anUnlistedNeighbourCannotDrawTheTreeToItself() {
+        Club club = Club.of(6, 1);
+        PeerId sink = club.identity().id;
+        club.members.forEach(member -> member.tell(sink, new Message(new Place(99, sink, 0), false, new Message.Want(List.of()))));
+
+        Hash payment = club.get(1).pay(club.get(2), 1);
+        club.run(Millis.SECOND);
+
+        assertAllHold(club.members, payment);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 100})
+    void theSafetyNetBringsWhatEveryOtherMeansHasLost(int outageHours) {
+        Club club = Club.of(2, 1);
+        club.run(2 * Millis.DAY);
+        club.lossRate = 1;
+        Hash payment = club.get(1).pay(club.get(0), 1);
+        club.run(outageHours * Club.HOUR);
+        club.lossRate = 0;
+        assertFalse(club.get(0).holds(payment));
+
+        club.run(Millis.DAY);
+
+        assertTrue(club.get(0).holds(payment));
+    }
+
+    @Test
+    void aNewcomerTakesALongHistoryWithoutItsWaitingRoomAndWithoutSealedTestimony() {
+        Club club = Club.of(3, 1);
+        for (int i = 0; i < 3_000; i++) {
+            club.any(club.members).pay(club.any(club.members), 1 + i);
+            club.run(Millis.MINUTE);
+        }
+        club.run(2 * Millis.DAY);
+        Member newcomer = club.join(club.identity(), club.get(0).id);
+        club.encodes = true;
+        club.messages = 0;
+
+        club.link(newcomer, club.get(1));
+        for (int tenth = 0; tenth < 200; tenth++) {
+            club.run(100);
+            assertEquals(0, newcomer.node.waitingStatements());
+        }
+
+        assertEquals(World.balances(club.get(1).firm()), World.balances(newcomer.firm()));
+        assertEquals(0, newcomer.count(Kind.TESTIMONY));
+        assertTrue(club.messages < 100, club.messages + " messages");
+    }
+
+    @Test
+    void aStrangersPaymentIsFetchedAgainOnceItsFundingHasArrived() {
+        Club club = Club.of(2, 1);
+        Member node = club.get(1);
+        Identity rich = club.funded(false);
+        Member stranger = club.join(club.identity(), club.get(0).id);
+        club.meet(stranger, node);
+        Identity free = club.identity();
+        node.tell(free.id, IntStream.range(0, 64).mapToObj(i -> free.author.payment(null, node.id, i, 0)).toList());
+        Statement first = stranger.submit(rich.author.payment(null, node.id, 1, club.now));
+        stranger.submit(rich.author.payment(first.id(), stranger.id, 50 * Club.FEE, club.now));
+        Hash payment = stranger.pay(node, 9);
+
+        club.meet(stranger, node);
+
+        assertEquals(9, node.ledger().paidMicros(payment));
+    }
+}

@@ -1,0 +1,153 @@
+package io.omerta.protocol.v3.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.money.Belief;
+import io.omerta.protocol.v3.exchange.Message;
+import io.omerta.protocol.v3.exchange.Place;
+import io.omerta.protocol.v3.exchange.Transport;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.protocol.v3.statement.LedgerList;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.lang.management.ManagementFactory;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Test;
+
+/**
+ * One node takes the rentals of 100 accounts, with the testimony of four witnesses and daily seals. {@code
+ * -Domerta.v3.statements=1000000} makes this a benchmark: it prints the CPU time of a statement for each tenth of the history.
+ */
+class GrowthTest {
+    private static final int STATEMENTS = Integer.getInteger("omerta.v3.statements", 5_000);
+
+    /** Rentals between two testimonies of a witness, and testimonies between two seals. */
+    private static final int RENTALS = 25;
+
+    private static final int ROUNDS = 10;
+
+    private final Club club = new Club(1, LedgerTerms.STANDARD);
+    private final List<Identity> accounts = Stream.generate(club::identity).limit(100).toList();
+    private final Identity steward = accounts.get(0);
+    private final Identity own = club.identity();
+    private final CountingStore store = new CountingStore();
+    private final Map<PeerId, Hash> heads = new LinkedHashMap<>();
+    private final java.lang.management.ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    private @Nullable Hash stewardHead;
+    private long cpuNanos;
+    private final List<Statement> signed = new ArrayList<>();
+    private final List<Message> sent = new ArrayList<>();
+
+    private LedgerNode start() {
+        return start(own, store, (to, message) -> sent.add(message));
+    }
+
+    /** Its only neighbour is called the steward. */
+    private LedgerNode start(Identity identity, Store its, Transport transport) {
+        LedgerNode node = new LedgerNode(new LedgerNode.Setup(
+                club.reader, identity.signer, its, steward.id, Member.limits(new Belief(club.reader.network().locks(), 0)), transport));
+        List<PeerId> witnesses = accounts.stream().limit(4).map(witness -> witness.id).toList();
+        node.follow(new LedgerList(new Members(steward.id, witnesses, Club.GRANT, List.of()), List.of()), peer -> true, club.now);
+        node.linkUp(steward.id, club.now);
+        return node;
+    }
+
+    private Hash give(Statement statement) {
+        signed.add(statement);
+        return statement.id();
+    }
+
+    /** One message for each statement. Signing them is not measured; verifying their simulated signatures is. */
+    private void deliver(LedgerNode node) {
+        long before = threads.getCurrentThreadCpuTime();
+        for (Statement statement : signed) {
+            Message.News news = new Message.News(List.of(statement), List.of());
+            node.receive(steward.id, new Message(new Place(0, steward.id, 0), false, news), club.now);
+            node.spendableMicros();
+        }
+        cpuNanos += threads.getCurrentThreadCpuTime() - before;
+        signed.clear();
+        sent.clear();
+    }
+
+    private void day(LedgerNode node) {
+        List<Hash> unsealed = new ArrayList<>();
+        for (int round = 0; round < ROUNDS; round++) {
+            List<Hash> fresh = new ArrayList<>();
+            for (int rental = 0; rental < RENTALS; rental++) {
+                Identity consumer = club.any(accounts);
+                Identity provider = club.any(accounts);
+                Hash lock = give(consumer.lock(heads.get(consumer.id), provider.id, 1_000, club.now));
+                heads.put(consumer.id, lock);
+                fresh.addAll(List.of(lock, give(provider.closing(lock, consumer, 500))));
+            }
+            accounts.subList(0, 4).forEach(witness -> give(witness.author.testimony(fresh)));
+            unsealed.addAll(fresh);
+            club.now += Millis.DAY / ROUNDS;
+        }
+        stewardHead = give(steward.author.seal(stewardHead, unsealed));
+        deliver(node);
+    }
+
+    @Test
+    void neitherTheWorkForAStatementNorTheHeapNorAStartGrowsWithTheHistory() {
+        LedgerNode node = start();
+        accounts.forEach(account -> stewardHead = give(steward.author.admission(stewardHead, account.id, Club.GRANT)));
+        deliver(node);
+        int perDay = ROUNDS * (2 * RENTALS + 4) + 1;
+        int days = Math.max(1, Math.round(STATEMENTS / 10f / perDay));
+        List<Long> accesses = new ArrayList<>();
+        for (int tenth = 1; tenth <= 10; tenth++) {
+            store.accesses = 0;
+            cpuNanos = 0;
+            for (int day = 0; day < days; day++) {
+                day(node);
+            }
+            accesses.add(store.accesses);
+            long taken = (long) days * perDay;
+            System.out.printf(
+                    Locale.ROOT,
+                    "%,d statements: %.1f us and %.1f table accesses each, %d rows in the heap%n",
+                    tenth * taken, cpuNanos / 1e3 / taken, (double) store.accesses / taken, store.heap.summaryRows());
+        }
+
+        assertEquals(Map.of(), node.refusals());
+        assertEquals(World.balances(node.history().ledger()), World.balances(node.history().firm()));
+        assertTrue(accesses.get(9) < 1.1 * accesses.get(0), accesses.toString());
+        // Two rows and an admission for each account, a batch of the index, and one row for each seal.
+        assertTrue(store.heap.summaryRows() < 3 * accounts.size() + 256 + 10 * days + 10, store.heap.summaryRows() + " rows");
+        assertANewcomerCatchesUp(node);
+        store.accesses = 0;
+        assertEquals(World.balances(node.history().firm()), World.balances(start().history().firm()));
+        assertTrue(store.accesses < 10, store.accesses + " accesses at a start");
+    }
+
+    /** Drives the newcomer's reconciliation by hand, so that every step is seen. */
+    private void assertANewcomerCatchesUp(LedgerNode old) {
+        Deque<Message> toOld = new ArrayDeque<>();
+        LedgerNode newcomer = start(club.identity(), store.heap.sibling(), (to, message) -> toOld.add(message));
+        int steps = 0;
+        long before = threads.getCurrentThreadCpuTime();
+        for (; !toOld.isEmpty(); steps++) {
+            sent.clear();
+            old.receive(steward.id, toOld.remove(), club.now);
+            sent.stream().filter(message -> message.body() instanceof Message.Answer).forEach(message -> newcomer.receive(steward.id, message, club.now));
+            assertEquals(0, newcomer.waitingStatements());
+        }
+        System.out.printf(Locale.ROOT, "a newcomer: %d round trips, %.1f CPU s%n", steps, (threads.getCurrentThreadCpuTime() - before) / 1e9);
+        assertEquals(old.archive().digest(), newcomer.archive().digest());
+        assertEquals(World.balances(old.history().firm()), World.balances(newcomer.history().firm()));
+    }
+}

@@ -1,0 +1,50 @@
+package io.omerta.protocol.v3.node;
+
+import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.money.statement.StatementWriter;
+import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** A key, and all that it can sign. */
+final class Identity {
+    final PeerId id;
+    final Signer signer;
+    final Author author;
+    final StatementWriter sessions;
+    private final Reader reader;
+
+    Identity(Reader reader, Signer signer) {
+        this.id = signer.peerId();
+        this.signer = signer;
+        this.reader = reader;
+        this.author = new Author(reader, signer);
+        this.sessions = new StatementWriter(signer, reader.hasher());
+    }
+
+    /** For ten hours of service. */
+    Statement lock(@Nullable Hash previous, PeerId provider, long amountMicros, long startMillis) {
+        return lock(previous, provider, amountMicros, startMillis, 10 * Club.HOUR + Club.GRACE);
+    }
+
+    Statement lock(@Nullable Hash previous, PeerId provider, long amountMicros, long startMillis, long lengthMillis) {
+        long start = startMillis / 1000;
+        Struct lock = sessions.lock(
+                author.before(previous), provider, amountMicros, Member.RATE, start, start + lengthMillis / 1000,
+                List.of(), start, List.of(), Hash.ofWords(startMillis, 0, 0, 0));
+        return read(sessions.signed(lock, List.of()));
+    }
+
+    Statement closing(Hash lock, Identity consumer, long totalMicros) {
+        return read(sessions.closing(lock, totalMicros, consumer.sessions.receipt(lock, totalMicros)));
+    }
+
+    Statement read(Struct struct) {
+        return reader.read(struct, refusal -> {}).orElseThrow();
+    }
+}

@@ -1,0 +1,260 @@
+package io.omerta.protocol.v3.node;
+
+import io.omerta.protocol.money.Belief;
+import io.omerta.protocol.money.RiskAccount;
+import io.omerta.protocol.v3.exchange.Message;
+import io.omerta.protocol.v3.exchange.MessageCodec;
+import io.omerta.protocol.v3.exchange.Place;
+import io.omerta.protocol.v3.exchange.Transport;
+import io.omerta.protocol.v3.ledger.Ledger;
+import io.omerta.protocol.v3.ledger.Slots;
+import io.omerta.protocol.v3.statement.Kind;
+import io.omerta.protocol.v3.statement.LedgerList;
+import io.omerta.protocol.v3.statement.Refusal;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Consumer;
+import java.util.function.Function;
+
+/** The host of one honest node of a {@link Club}. */
+final class Member implements Transport {
+    static final long RATE = 1_000_000;
+    static final long ALLOWANCE = 2 * RATE;
+
+    /** One direction of one connection. What is on its way is lost when the link goes down. */
+    static final class Wire {
+        final long delayMillis;
+
+        Wire(long delayMillis) {
+            this.delayMillis = delayMillis;
+        }
+    }
+
+    record Backup(HeapStore store, Club.Roll roll) {}
+
+    final Identity identity;
+    final PeerId id;
+    final Map<Member, Wire> links = new LinkedHashMap<>();
+    final Belief belief;
+
+    /** What was sent to peers without a node. */
+    final List<Message> toOutsiders = new ArrayList<>();
+
+    HeapStore store;
+    LedgerNode node;
+    Club.Roll roll;
+    long clockErrorMillis;
+
+    private final Club club;
+    private final PeerId founder;
+    private final Set<PeerId> outsiders = new LinkedHashSet<>();
+    private long alarmMillis = Long.MAX_VALUE;
+
+    Member(Club club, Identity identity, PeerId founder) {
+        this.club = club;
+        this.identity = identity;
+        this.id = identity.id;
+        this.founder = founder;
+        this.belief = new Belief(club.reader.network().locks(), ALLOWANCE);
+        this.store = club.stores.sibling();
+        this.roll = new Club.Roll(0, LedgerList.founding(founder), Set.of(founder));
+        this.node = open();
+    }
+
+    private LedgerNode open() {
+        return new LedgerNode(new LedgerNode.Setup(club.reader, identity.signer, store, founder, limits(belief), this));
+    }
+
+    static TrustLimits limits(Belief belief) {
+        return new TrustLimits(belief, new RiskAccount(belief, new Unjournalled()), peer -> TrustLimits.ofAdmission(RATE));
+    }
+
+    /** The belief outlives a restart here, so its changes need no journal. */
+    private static final class Unjournalled implements RiskAccount.Changes {
+        @Override
+        public void risked(Hash lock, long micros, PeerId consumer, List<PeerId> guarantors, long nowSeconds) {}
+
+        @Override
+        public void replaced(Hash lock, Belief.Risk risk) {}
+
+        @Override
+        public void reduced(Hash lock, long micros, long nowSeconds) {}
+
+        @Override
+        public void traded(Hash lock, PeerId peer, long micros, long nowSeconds) {}
+
+        @Override
+        public void excluded(PeerId peer, long nowSeconds) {}
+    }
+
+    long now() {
+        return club.now + clockErrorMillis;
+    }
+
+    Ledger ledger() {
+        return node.history().ledger();
+    }
+
+    Ledger firm() {
+        return node.history().firm();
+    }
+
+    Slots slots() {
+        return node.history().slots();
+    }
+
+    boolean holds(Hash statement) {
+        return node.archive().holds(statement);
+    }
+
+    long refused(Refusal reason) {
+        return node.refusals().getOrDefault(reason, 0L);
+    }
+
+    /** The statements of a kind that this node holds. */
+    long count(Kind kind) {
+        List<Statement> all = new ArrayList<>();
+        node.archive().forEach(all::add);
+        return all.stream().filter(statement -> statement.kind() == kind).count();
+    }
+
+    // ---- Inputs
+
+    <T> T call(Function<LedgerNode, T> input) {
+        T result = input.apply(node);
+        setAlarm();
+        return result;
+    }
+
+    void run(Consumer<LedgerNode> input) {
+        input.accept(node);
+        setAlarm();
+    }
+
+    private void setAlarm() {
+        long millis = node.wakeMillis();
+        if (millis < alarmMillis) {
+            alarmMillis = millis;
+            club.at(Math.max(millis, now()) - clockErrorMillis, () -> {
+                if (alarmMillis == millis) {
+                    alarmMillis = Long.MAX_VALUE;
+                    run(own -> own.wake(now()));
+                }
+            });
+        }
+    }
+
+    Hash pay(Member payee, long micros) {
+        return call(own -> own.pay(payee.id, micros, now()));
+    }
+
+    Statement lock(Member provider, long micros) {
+        return submit(identity.lock(ledger().head(id), provider.id, micros, now()));
+    }
+
+    Statement submit(Statement statement) {
+        call(own -> own.submit(statement.struct(), now()));
+        return statement;
+    }
+
+    Service serve(Statement lock, long totalMicros) {
+        return call(own -> own.serve(lock.id(), totalMicros, now()));
+    }
+
+    /** A peer without a node pushes statements, and answers nothing. */
+    void tell(PeerId from, List<Statement> statements) {
+        tell(from, new Message(new Place(0, from, 0), false, new Message.News(statements, List.of())));
+    }
+
+    void tell(PeerId from, Message message) {
+        if (outsiders.add(from)) {
+            node.linkUp(from, now());
+        }
+        run(own -> own.receive(from, message, now()));
+    }
+
+    void dropOutsiders() {
+        outsiders.forEach(peer -> run(own -> own.linkDown(peer, now())));
+        outsiders.clear();
+    }
+
+    void linkUp(Member other) {
+        run(own -> own.linkUp(other.id, now()));
+        gossip(other);
+    }
+
+    void signList(List<PeerId> witnesses, Collection<PeerId> listed) {
+        LedgerList list = call(own -> own.nextList(witnesses, Club.GRANT, now()));
+        hear(new Club.Roll(roll.number() + 1, list, new LinkedHashSet<>(listed)));
+    }
+
+    void hear(Club.Roll newer) {
+        if (newer.number() > roll.number()) {
+            roll = newer;
+            run(own -> own.follow(newer.list(), newer.listed()::contains, now()));
+            links.keySet().forEach(this::gossip);
+        }
+    }
+
+    private void gossip(Member to) {
+        Club.Roll sent = roll;
+        club.at(club.now + club.random.nextInt(300), () -> to.hear(sent));
+    }
+
+    Backup backup() {
+        return new Backup(store.copy(), roll);
+    }
+
+    /** Starts a new process on the same store, without links. */
+    void restart() {
+        start(backup(), List.of());
+    }
+
+    void restore(Backup backup) {
+        start(backup, Club.ids(club.members));
+    }
+
+    private void start(Backup backup, List<PeerId> knownPeers) {
+        club.isolate(this);
+        outsiders.clear();
+        store = backup.store().copy();
+        roll = backup.roll();
+        node = open();
+        node.restored(knownPeers);
+        run(own -> own.follow(roll.list(), roll.listed()::contains, now()));
+    }
+
+    @Override
+    public void send(PeerId neighbour, Message message) {
+        club.messages++;
+        Member to = club.byId.get(neighbour);
+        Wire wire = links.get(to);
+        if (to == null) {
+            toOutsiders.add(message);
+        } else if (wire != null && club.random.nextDouble() >= club.lossRate) {
+            club.at(club.now + wire.delayMillis, () -> {
+                if (wire.equals(links.get(to))) {
+                    to.deliver(id, message);
+                }
+            });
+        }
+    }
+
+    private void deliver(PeerId from, Message message) {
+        if (club.encodes) {
+            node.receive(from, MessageCodec.encode(message), now());
+        } else {
+            node.receive(from, message, now());
+        }
+        setAlarm();
+    }
+}

@@ -1,0 +1,134 @@
+package io.omerta.protocol.v3.node;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertInstanceOf;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.v3.statement.Statement;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+
+class ProviderTest {
+    private static final long HOURS_72 = 72 * Member.RATE;
+
+    private final Club club = Club.of(6, 4);
+    private final Member provider = club.get(4);
+    private final Member consumer = club.get(5);
+
+    private void witnessesLeave() {
+        club.members.subList(0, 4).forEach(club::isolate);
+    }
+
+    private Statement lock(long micros) {
+        Statement lock = consumer.lock(provider, micros);
+        club.run(5 * Millis.SECOND);
+        return lock;
+    }
+
+    private void close(Statement lock, Identity payer, long micros) {
+        provider.run(node -> node.served(lock.id(), micros, club.now));
+        provider.submit(provider.identity.closing(lock.id(), payer, micros));
+    }
+
+    @Test
+    void aFirmLockIsServedWithoutLimitAndItsFirmIncomeAddsTrust() {
+        Statement lock = lock(10 * HOURS_72);
+
+        assertEquals(new Service.Serve(true), provider.serve(lock, 10 * HOURS_72));
+        close(lock, consumer.identity, 500);
+        assertEquals(0, provider.belief.believedMicros(consumer.id, club.now / 1000));
+        club.run(Club.HOUR);
+
+        assertEquals(500, provider.belief.believedMicros(consumer.id, club.now / 1000));
+    }
+
+    @Test
+    void withoutWitnessesAMemberGetsSeventyTwoHoursAndTheAllowanceOverAllItsLocks() {
+        club.isolate(club.get(1));
+        club.isolate(club.get(2));
+        Statement first = lock(2 * HOURS_72);
+        Statement second = lock(2 * HOURS_72);
+        club.run(Club.HOUR);
+
+        assertEquals(new Service.Serve(false), provider.serve(first, HOURS_72 - 5));
+        assertEquals(new Service.Serve(false), provider.serve(second, 5 + Member.ALLOWANCE));
+        assertEquals(new Service.LimitReached(List.of(club.get(1).id, club.get(2).id)), provider.serve(second, 6 + Member.ALLOWANCE));
+
+        club.link(provider, club.get(1));
+        club.run(Millis.MINUTE);
+
+        assertEquals(0, provider.node.memberRiskMicros(consumer.id));
+        assertEquals(Member.ALLOWANCE, provider.belief.leftMicros(club.now / 1000));
+    }
+
+    @Test
+    void theChargeFallsToWhatWasServedAndIsReleasedAfterFourteenDaysWithoutAddingTrust() {
+        witnessesLeave();
+        Statement lock = lock(HOURS_72);
+        provider.serve(lock, HOURS_72);
+        close(lock, consumer.identity, 900);
+        provider.restart();
+
+        club.run(14 * Millis.DAY - 1);
+        assertEquals(900, provider.node.memberRiskMicros(consumer.id));
+        club.run(1);
+
+        assertEquals(0, provider.node.memberRiskMicros(consumer.id));
+        assertEquals(0, provider.belief.believedMicros(consumer.id, club.now / 1000));
+    }
+
+    @Test
+    void serviceStopsWhenTheLockLosesItsSlotAndTheLossStaysCharged() {
+        Identity cheat = club.funded(true);
+        club.isolate(provider);
+        Statement lock = provider.submit(cheat.lock(null, provider.id, HOURS_72, club.now));
+        assertEquals(new Service.Serve(false), provider.serve(lock, HOURS_72));
+        club.get(0).tell(cheat.id, List.of(cheat.author.payment(null, consumer.id, 1, club.now)));
+        club.run(Millis.MINUTE);
+
+        club.link(provider, consumer);
+        club.run(Millis.MINUTE);
+        assertEquals(Service.Refuse.DOES_NOT_COUNT, provider.serve(lock, HOURS_72));
+        club.get(0).dropOutsiders();
+        club.run(100 * Millis.DAY);
+
+        assertEquals(HOURS_72, provider.node.memberRiskMicros(cheat.id));
+        assertTrue(club.isAtRest());
+    }
+
+    @Test
+    void strangersWaitTwoMinutesAndShareTheAllowance() {
+        Identity one = club.funded(false);
+        Identity other = club.funded(false);
+        witnessesLeave();
+        Statement first = provider.submit(one.lock(null, provider.id, HOURS_72, club.now));
+        Statement second = provider.submit(other.lock(null, provider.id, HOURS_72, club.now));
+
+        assertEquals(new Service.Wait(club.now + 2 * Millis.MINUTE), provider.serve(first, 1));
+        provider.serve(second, 1);
+        club.run(2 * Millis.MINUTE);
+
+        assertEquals(new Service.Serve(false), provider.serve(first, Member.ALLOWANCE - 1));
+        assertInstanceOf(Service.LimitReached.class, provider.serve(second, 2));
+        assertEquals(new Service.Serve(false), provider.serve(second, 1));
+    }
+
+    @Test
+    void aLockThatCannotPayIsRefusedWithItsReason() {
+        Statement closed = lock(5);
+        close(closed, consumer.identity, 1);
+        Statement elsewhere = consumer.lock(club.get(3), 5);
+        Statement brief = consumer.submit(consumer.identity.lock(elsewhere.id(), provider.id, 5, club.now, Club.HOUR + 6 * Millis.DAY));
+        Statement old = consumer.submit(consumer.identity.lock(brief.id(), provider.id, 5, club.now - 10 * Club.HOUR));
+        Statement good = lock(5);
+        Statement unfunded = lock(Club.GRANT);
+
+        assertEquals(Service.Refuse.HAS_OUTCOME, provider.serve(closed, 1));
+        assertEquals(Service.Refuse.UNKNOWN_LOCK, provider.serve(elsewhere, 1));
+        assertEquals(Service.Refuse.SHORT_GRACE, provider.serve(brief, 1));
+        assertEquals(Service.Refuse.ENDED, provider.serve(old, 1));
+        assertEquals(Service.Refuse.DOES_NOT_COUNT, provider.serve(unfunded, 1));
+        provider.belief.exclude(consumer.id);
+        assertEquals(Service.Refuse.EXCLUDED, provider.serve(good, 1));
+    }
+}

@@ -1,0 +1,40 @@
+package io.omerta.protocol.v3.store;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.TreeMap;
+import org.junit.jupiter.api.Test;
+
+class HeapStoreTest {
+    @Test
+    void siblingsAndCopiesBehaveLikeSeparateMaps() {
+        Random random = new Random(1);
+        List<HeapStore> stores = new ArrayList<>(List.of(new HeapStore()));
+        List<Map<Integer, Integer>> expected = new ArrayList<>(List.of(new TreeMap<>()));
+        for (int step = 0; step < 5_000; step++) {
+            int index = random.nextInt(stores.size());
+            Table<Integer, Integer> table = stores.get(index).history("rows");
+            int key = random.nextInt(100);
+            assertEquals(expected.get(index).get(key), table.get(key));
+            if (step % 500 == 0) {
+                boolean copies = step % 1_000 == 0;
+                stores.add(copies ? stores.get(index).copy() : stores.get(index).sibling());
+                expected.add(copies ? new TreeMap<>(expected.get(index)) : new TreeMap<>());
+            } else if (random.nextInt(4) == 0) {
+                table.remove(key);
+                expected.get(index).remove(key);
+            } else {
+                int value = 10 * key + random.nextInt(8);
+                table.put(key, value);
+                expected.get(index).put(key, value);
+            }
+        }
+        List<Integer> values = new ArrayList<>();
+        stores.get(3).<Integer, Integer>history("rows").forEach(values::add);
+        assertEquals(List.copyOf(expected.get(3).values()), values.stream().sorted().toList());
+    }
+}
