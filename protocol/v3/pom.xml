@@ -20,6 +20,5 @@
 
   <dependencies>
     <dependency><groupId>io.omerta</groupId><artifactId>protocol-ledger</artifactId></dependency>
-    <dependency><groupId>io.omerta</groupId><artifactId>protocol-core</artifactId><version>${project.version}</version><type>test-jar</type><scope>test</scope></dependency>
   </dependencies>
 </project>

@@ -9,11 +9,11 @@ import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -107,11 +107,16 @@ final class Index {
     private long change(Range range, List<Key> changed) {
         Node node = Objects.requireNonNullElse(nodes.get(range), Node.leaf(List.of()));
         if (node.keys() != null) {
-            List<Key> keys = Stream.concat(
-                            node.keys().stream().filter(key -> !pending.containsKey(key)),
-                            changed.stream().filter(key -> pending.getOrDefault(key, false)))
-                    .sorted()
-                    .toList();
+            List<Key> keys = new ArrayList<>(node.keys());
+            for (Key key : changed) {
+                int place = Collections.binarySearch(keys, key);
+                boolean isIncluded = pending.getOrDefault(key, false);
+                if (isIncluded && place < 0) {
+                    keys.add(~place, key);
+                } else if (!isIncluded && place >= 0) {
+                    keys.remove(place);
+                }
+            }
             build(range, keys);
             return keys.size() - node.size();
         }

@@ -12,6 +12,7 @@ import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.TypedCodec;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -110,7 +111,7 @@ public final class Reader {
 
     /** What is signed: the kind, and all fields before the signature. */
     Hash signedHash(Kind kind, List<Value> fields) {
-        return hasher.hash(SIGNED, ValueList.of(new io.omerta.protocol.wire.Text(kind.form().shape().name()), ValueList.of(fields)));
+        return hasher.hash(SIGNED, ValueList.of(new Text(kind.form().shape().name()), ValueList.of(fields)));
     }
 
     /** A closing and a release that agree have one id, so they are no rivals. */

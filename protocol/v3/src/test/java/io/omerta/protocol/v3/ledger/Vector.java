@@ -2,6 +2,8 @@ package io.omerta.protocol.v3.ledger;
 
 import static java.util.Objects.requireNonNull;
 
+import com.fasterxml.jackson.core.JsonFactory;
+import com.fasterxml.jackson.core.JsonParser;
 import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
@@ -45,7 +47,7 @@ record Vector(long seed, LedgerTerms terms, Members members, List<Fact> facts, E
     }
 
     static Vector parse(String line) throws IOException {
-        try (var parser = new com.fasterxml.jackson.core.JsonFactory().createParser(line)) {
+        try (var parser = new JsonFactory().createParser(line)) {
             parser.nextToken();
             Json json = Json.read(parser);
             Json list = json.get("members");
@@ -101,7 +103,7 @@ record Vector(long seed, LedgerTerms terms, Members members, List<Fact> facts, E
 
     /** A value of JSON. The elements of an array are fields that are named by their index. */
     private record Json(String text, Map<String, Json> fields) {
-        static Json read(com.fasterxml.jackson.core.JsonParser parser) throws IOException {
+        static Json read(JsonParser parser) throws IOException {
             Json json = new Json(parser.getText(), new LinkedHashMap<>());
             boolean isObject = parser.isExpectedStartObjectToken();
             if (parser.currentToken().isStructStart()) {

@@ -34,6 +34,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -273,7 +274,7 @@ final class CheatingWorld extends World {
     }
 
     /** An attacker can search for an id that wins ties. */
-    private Statement lowest(java.util.function.LongFunction<Statement> atTime) {
+    private Statement lowest(LongFunction<Statement> atTime) {
         return LongStream.range(club.now, club.now + 8).mapToObj(atTime).min(Comparator.comparing(Statement::id)).orElseThrow();
     }
 

@@ -21,6 +21,7 @@ import java.util.Map;
 import java.util.PriorityQueue;
 import java.util.Random;
 import java.util.Set;
+import java.util.SplittableRandom;
 import java.util.stream.Stream;
 
 /** Real nodes on a simulated network, with a clock, links that delay and lose messages, and the gossip of member lists. */
@@ -56,7 +57,7 @@ final class Club {
     private int identitiesMade;
 
     Club(long seed, LedgerTerms terms) {
-        this.random = new Random(new java.util.SplittableRandom(seed).nextLong());
+        this.random = new Random(new SplittableRandom(seed).nextLong());
         this.identities = new SimulatedIdentities(seed);
         this.reader = new Reader(network(1, terms), hasher, identities.verifier());
     }

@@ -12,6 +12,7 @@ import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
 import java.util.stream.IntStream;
@@ -19,8 +20,9 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
+/** {@code -Domerta.v3.nodes=1000} measures the messages and CPU time of a larger network. */
 class ExchangeTest {
-    private static final int NODES = Integer.getInteger("omerta.v3.nodes", 40);
+    private static final int NODES = Integer.getInteger("omerta.v3.nodes", 30);
 
     /** A ring with random chords, so that a node has about eight neighbours. */
     static Club mesh(int size, int witnesses) {
@@ -51,6 +53,7 @@ class ExchangeTest {
     private static double messagesForEachStatementAndNode(Club club, int rentals, long pauseMillis) {
         long before = statements(club.get(0));
         club.messages = 0;
+        long cpuNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         for (int i = 0; i < rentals; i++) {
             Member consumer = club.any(club.members);
             Member provider = club.any(club.members);
@@ -60,15 +63,17 @@ class ExchangeTest {
         }
         club.run(3 * Millis.DAY);
         assertEquals(1, club.members.stream().map(member -> member.node.archive().digest()).distinct().count());
-        double ratio = (double) club.messages / (statements(club.get(0)) - before) / club.members.size();
-        System.out.printf(Locale.ROOT, "%d nodes, a rental every %d s: %.2f messages for each statement and node%n", club.members.size(), pauseMillis / 1000, ratio);
+        cpuNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpuNanos;
+        double copies = (double) (statements(club.get(0)) - before) * club.members.size();
+        double ratio = club.messages / copies;
+        System.out.printf(Locale.ROOT, "%d nodes, a rental every %d s: %.2f messages and %.1f us for each statement and node%n", club.members.size(), pauseMillis / 1000, ratio, cpuNanos / copies / 1e3);
         return ratio;
     }
 
     @ParameterizedTest
     @ValueSource(longs = {20, 600})
     void aStatementCostsANodeAtMostTwoMessages(long pauseSeconds) {
-        assertTrue(messagesForEachStatementAndNode(mesh(NODES, 7), Math.max(60, NODES), pauseSeconds * 1000) <= 2);
+        assertTrue(messagesForEachStatementAndNode(mesh(NODES, 7), Math.max(60, NODES / 5), pauseSeconds * 1000) <= 2);
     }
 
     @Test

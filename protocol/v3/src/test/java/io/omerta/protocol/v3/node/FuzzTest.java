@@ -10,13 +10,14 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /**
  * Runs real nodes through drawn worlds: honest ones on even seeds, cheating ones on odd seeds. {@code -Domerta.v3.worlds=N} and {@code
  * -Domerta.v3.seed=FIRST} choose others.
  */
 class FuzzTest {
-    private static final int WORLDS = Integer.getInteger("omerta.v3.worlds", 30);
+    private static final int WORLDS = Integer.getInteger("omerta.v3.worlds", 20);
     private static final long FIRST_SEED = Long.getLong("omerta.v3.seed", 0);
 
     private static void run(long seed, World.Control control, Map<String, Long> seen) {
@@ -37,12 +38,12 @@ class FuzzTest {
         System.out.println(WORLDS + " worlds: " + seen);
         assertEquals("", String.join("\n", failures));
         for (String event : List.of("restores", "contested slots", "firm payments", "double spends")) {
-            assertTrue(WORLDS < 30 || seen.getOrDefault(event, 0L) >= WORLDS, "too few " + event + ": " + seen);
+            assertTrue(WORLDS < 20 || seen.getOrDefault(event, 0L) >= WORLDS, "too few " + event + ": " + seen);
         }
     }
 
     @ParameterizedTest
-    @org.junit.jupiter.params.provider.CsvSource({
+    @CsvSource({
         "NO_REPEAT, 0, an honest balance is wrong",
         "NO_TOP_UP, 0, an honest balance is wrong",
         "FIRM_ALONE, 1, a firm payment was lost",

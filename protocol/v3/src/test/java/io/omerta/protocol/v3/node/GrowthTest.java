@@ -15,6 +15,7 @@ import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.lang.management.ManagementFactory;
+import java.lang.management.ThreadMXBean;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -44,7 +45,7 @@ class GrowthTest {
     private final Identity own = club.identity();
     private final CountingStore store = new CountingStore();
     private final Map<PeerId, Hash> heads = new LinkedHashMap<>();
-    private final java.lang.management.ThreadMXBean threads = ManagementFactory.getThreadMXBean();
+    private final ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     private @Nullable Hash stewardHead;
     private long cpuNanos;
     private final List<Statement> signed = new ArrayList<>();
