@@ -199,7 +199,9 @@ public final class Exchange {
     private void announceToOne(long nowMillis) {
         long end = recent.endAt(nowMillis - IN_FLIGHT_MILLIS);
         announceMillis = end < recent.end() ? nowMillis + ANNOUNCE_MILLIS : NEVER;
-        for (Link link : links.values().stream().sorted(Comparator.comparingLong(each -> each.announced)).toList()) {
+        for (Link link : links.values().stream()
+                .sorted(Comparator.comparingLong(each -> each.announced))
+                .toList()) {
             List<Hash> ids = announcement(link, end, nowMillis);
             if (!ids.isEmpty()) {
                 send(link, new Message.News(List.of(), ids));
@@ -219,7 +221,8 @@ public final class Exchange {
 
     private void sendWanted(Link link) {
         if (!link.wanted.isEmpty()) {
-            List<Hash> ids = link.wanted.stream().filter(id -> !archive.holds(id)).toList();
+            List<Hash> ids =
+                    link.wanted.stream().filter(id -> !archive.holds(id)).toList();
             link.wanted.clear();
             if (!ids.isEmpty()) {
                 send(link, new Message.Want(ids));
@@ -279,7 +282,13 @@ public final class Exchange {
     private void answer(Link link, Message.Ask ask, long nowMillis) {
         List<Statement> statements = new ArrayList<>();
         int served = lookUp(ask.wanted(), statements);
-        send(link, new Message.Answer(ask.number(), served, statements, ask.ranges().stream().map(archive.index()::describe).toList()));
+        send(
+                link,
+                new Message.Answer(
+                        ask.number(),
+                        served,
+                        statements,
+                        ask.ranges().stream().map(archive.index()::describe).toList()));
         if (ask.digest() != null && link.reconciliation == null && !ask.digest().equals(archive.digest())) {
             ask(link, new Reconciliation(archive), null, nowMillis);
         }

@@ -67,7 +67,9 @@ final class Index {
             return node.digest();
         }
         Message.Description description = describe(range, node);
-        Hash digest = node.size() == 0 ? EMPTY : hasher.hash(description.isLeaf() ? LEAF : BRANCH, ValueList.of(description.hashes()));
+        Hash digest = node.size() == 0
+                ? EMPTY
+                : hasher.hash(description.isLeaf() ? LEAF : BRANCH, ValueList.of(description.hashes()));
         if (stored != null) {
             nodes.put(range, new Node(node.size(), node.keys(), digest));
         }
@@ -82,8 +84,14 @@ final class Index {
     private Message.Description describe(Range range, Node node) {
         List<Key> keys = node.keys();
         return keys == null
-                ? new Message.Description(false, IntStream.range(0, Range.PARTS).mapToObj(digit -> digest(range.part(digit))).toList())
-                : new Message.Description(true, keys.stream().limit(Message.LEAF_IDS_MAX).map(Key::id).toList());
+                ? new Message.Description(
+                        false,
+                        IntStream.range(0, Range.PARTS)
+                                .mapToObj(digit -> digest(range.part(digit)))
+                                .toList())
+                : new Message.Description(
+                        true,
+                        keys.stream().limit(Message.LEAF_IDS_MAX).map(Key::id).toList());
     }
 
     /** The node of a range. One that is not stored is empty, or lies within a leaf. */
@@ -93,7 +101,10 @@ final class Index {
             return node;
         }
         List<Key> around = range.equals(Range.ALL) ? null : find(range.whole()).keys();
-        return Node.leaf(around == null ? List.of() : around.stream().filter(range::contains).toList());
+        return Node.leaf(
+                around == null
+                        ? List.of()
+                        : around.stream().filter(range::contains).toList());
     }
 
     private void flush() {

@@ -57,7 +57,8 @@ public record Message(Place place, boolean isToParent, Body body) {
      * @param served how many of the wanted ids were looked up before the message was full
      * @param descriptions one for each range that was asked for
      */
-    public record Answer(long number, long served, List<Statement> statements, List<Description> descriptions) implements Body {
+    public record Answer(long number, long served, List<Statement> statements, List<Description> descriptions)
+            implements Body {
         public Answer {
             statements = List.copyOf(statements);
             descriptions = atMost(RANGES_MAX, descriptions);
@@ -76,7 +77,8 @@ public record Message(Place place, boolean isToParent, Body body) {
 
     private static <T> List<T> atMost(int sizeMax, List<T> list) {
         if (list.size() > sizeMax) {
-            throw new IllegalArgumentException("a list in a message has " + list.size() + " elements, at most " + sizeMax + " allowed");
+            throw new IllegalArgumentException(
+                    "a list in a message has " + list.size() + " elements, at most " + sizeMax + " allowed");
         }
         return List.copyOf(list);
     }

@@ -37,11 +37,21 @@ public final class MessageCodec {
     private static final StructOf NEWS = form("News", List.of("statements", "announced"), STATEMENTS, HASHES);
     private static final StructOf WANT = form("Want", List.of("ids"), HASHES);
     private static final StructOf RANGE = form("Range", List.of("prefix", "digits"), UINT, UINT);
-    private static final StructOf ASK =
-            form("Ask", List.of("number", "digest", "wanted", "ranges"), UINT, new OptionalOf(HASH), HASHES, new ListOf(RANGE));
+    private static final StructOf ASK = form(
+            "Ask",
+            List.of("number", "digest", "wanted", "ranges"),
+            UINT,
+            new OptionalOf(HASH),
+            HASHES,
+            new ListOf(RANGE));
     private static final StructOf DESCRIPTION = form("Description", List.of("leaf", "hashes"), BOOL, HASHES);
-    private static final StructOf ANSWER =
-            form("Answer", List.of("number", "served", "statements", "descriptions"), UINT, UINT, STATEMENTS, new ListOf(DESCRIPTION));
+    private static final StructOf ANSWER = form(
+            "Answer",
+            List.of("number", "served", "statements", "descriptions"),
+            UINT,
+            UINT,
+            STATEMENTS,
+            new ListOf(DESCRIPTION));
     private static final List<StructOf> BODIES = List.of(NEWS, WANT, ASK, ANSWER);
 
     /** One form for each kind of body. */
@@ -49,12 +59,17 @@ public final class MessageCodec {
             .map(body -> form(
                     body.shape().name() + "Message",
                     List.of("generation", "root", "depth", "to_parent", "body"),
-                    UINT, PEER_ID, UINT, BOOL, body))
+                    UINT,
+                    PEER_ID,
+                    UINT,
+                    BOOL,
+                    body))
             .toList();
 
     private final Reader reader;
     private final CanonicalDecoder decoder = TypedCodec.decoderOf(MESSAGES);
-    private final List<TypedCodec> codecs = MESSAGES.stream().map(form -> new TypedCodec("message", form)).toList();
+    private final List<TypedCodec> codecs =
+            MESSAGES.stream().map(form -> new TypedCodec("message", form)).toList();
 
     public MessageCodec(Reader reader) {
         this.reader = reader;
@@ -108,7 +123,9 @@ public final class MessageCodec {
                     ask.digest() == null ? Value.Absent.INSTANCE : ask.digest(),
                     ValueList.of(ask.wanted()),
                     ValueList.of(
-                            ask.ranges(), range -> Struct.of(RANGE.shape(), new Value.Int(range.prefix()), new Value.Int(range.digits()))));
+                            ask.ranges(),
+                            range -> Struct.of(
+                                    RANGE.shape(), new Value.Int(range.prefix()), new Value.Int(range.digits()))));
         }
         Message.Answer answer = (Message.Answer) body;
         return Struct.of(
@@ -118,7 +135,8 @@ public final class MessageCodec {
                 statements,
                 ValueList.of(
                         answer.descriptions(),
-                        part -> Struct.of(DESCRIPTION.shape(), new Value.Bool(part.isLeaf()), ValueList.of(part.hashes()))));
+                        part -> Struct.of(
+                                DESCRIPTION.shape(), new Value.Bool(part.isLeaf()), ValueList.of(part.hashes()))));
     }
 
     private Message.Body read(Struct body, Consumer<Refusal> refused) {
@@ -147,7 +165,9 @@ public final class MessageCodec {
     }
 
     private List<Statement> statements(Struct body, int field, Consumer<Refusal> refused) {
-        return list(body, field, ByteString.class).stream().flatMap(bytes -> reader.read(bytes, refused).stream()).toList();
+        return list(body, field, ByteString.class).stream()
+                .flatMap(bytes -> reader.read(bytes, refused).stream())
+                .toList();
     }
 
     private static <T extends Value> List<T> list(Struct struct, int field, Class<T> type) {

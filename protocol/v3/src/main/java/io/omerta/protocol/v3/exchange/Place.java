@@ -9,7 +9,8 @@ import java.util.Comparator;
  * @param depth greater than or equal to the parent's
  */
 public record Place(long generation, PeerId root, long depth) {
-    static final Comparator<Place> BY_TREE = Comparator.comparingLong(Place::generation).thenComparing(Place::root);
+    static final Comparator<Place> BY_TREE =
+            Comparator.comparingLong(Place::generation).thenComparing(Place::root);
 
     boolean isInTreeOf(Place other) {
         return generation == other.generation && root.equals(other.root);

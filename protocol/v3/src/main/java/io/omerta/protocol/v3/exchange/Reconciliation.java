@@ -38,7 +38,11 @@ final class Reconciliation {
                 number,
                 digest,
                 next.stream().takeWhile(step -> step.id() != null).map(Step::id).toList(),
-                next.stream().map(Step::range).filter(Objects::nonNull).limit(Message.RANGES_MAX).toList());
+                next.stream()
+                        .map(Step::range)
+                        .filter(Objects::nonNull)
+                        .limit(Message.RANGES_MAX)
+                        .toList());
     }
 
     /**
@@ -47,7 +51,8 @@ final class Reconciliation {
      * @return false if it does not fit the question, or no honest neighbour would give it
      */
     boolean advance(Message.Ask ask, Message.Answer answer) {
-        if (answer.descriptions().size() != ask.ranges().size() || answer.served() > ask.wanted().size()) {
+        if (answer.descriptions().size() != ask.ranges().size()
+                || answer.served() > ask.wanted().size()) {
             return false;
         }
         for (Hash id : ask.wanted().subList(0, (int) answer.served())) {

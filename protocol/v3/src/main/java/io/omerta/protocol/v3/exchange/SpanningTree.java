@@ -45,7 +45,10 @@ final class SpanningTree {
     /** Whether statements are pushed to a neighbour. One in another tree may have no other way to get them. */
     boolean includes(PeerId peer) {
         Neighbour neighbour = neighbours.get(peer);
-        return neighbour == null || neighbour.isChild() || isParent(peer) || !neighbour.place().isInTreeOf(place);
+        return neighbour == null
+                || neighbour.isChild()
+                || isParent(peer)
+                || !neighbour.place().isInTreeOf(place);
     }
 
     /** Returns whether this is news. */
@@ -62,7 +65,8 @@ final class SpanningTree {
     void review() {
         List<PeerId> candidates = neighbours.keySet().stream()
                 .filter(isListed)
-                .sorted(Comparator.comparing(this::placeOf, Place.BY_TREE.reversed().thenComparingLong(Place::depth)))
+                .sorted(Comparator.comparing(
+                        this::placeOf, Place.BY_TREE.reversed().thenComparingLong(Place::depth)))
                 .toList();
         if (candidates.isEmpty()) {
             // A node that comes back must not make everybody join its tree.
@@ -85,7 +89,8 @@ final class SpanningTree {
 
     private boolean isAbove(PeerId peer) {
         Place other = placeOf(peer);
-        return other.isInTreeOf(place) && (other.depth() == place.depth() ? peer.compareTo(self) < 0 : other.depth() < place.depth());
+        return other.isInTreeOf(place)
+                && (other.depth() == place.depth() ? peer.compareTo(self) < 0 : other.depth() < place.depth());
     }
 
     private Place placeOf(PeerId peer) {

@@ -32,7 +32,8 @@ public record Audit(BigInteger grantsMicros, BigInteger withheldMicros) {
                     add(sums, id, -item.costMicros());
                     add(sums, id, -terms.feeMicros());
                     add(sums, item.payee(), item.paysMicros());
-                    withheld = withheld.plus(item.costMicros() - item.paysMicros()).plus(terms.feeMicros());
+                    withheld =
+                            withheld.plus(item.costMicros() - item.paysMicros()).plus(terms.feeMicros());
                 }
             }
         }
@@ -40,7 +41,9 @@ public record Audit(BigInteger grantsMicros, BigInteger withheldMicros) {
         for (Map.Entry<PeerId, Sum> sum : sums.entrySet()) {
             Sum balance = ledger.account(sum.getKey()).balance();
             require(!balance.isNegative(), "the balance of " + sum.getKey() + " is negative");
-            require(balance.equals(sum.getValue()), "the balance of " + sum.getKey() + " is not the sum of its entries");
+            require(
+                    balance.equals(sum.getValue()),
+                    "the balance of " + sum.getKey() + " is not the sum of its entries");
             total = total.add(balance.exact());
         }
         require(total.equals(grants.exact()), "money was created or destroyed");
@@ -61,9 +64,14 @@ public record Audit(BigInteger grantsMicros, BigInteger withheldMicros) {
     }
 
     private static void compare(Ledger stored, Ledger fresh, LedgerTerms terms) {
-        require(of(stored, terms).equals(of(fresh, terms)), "the stored grants, locks or fees differ from the statements'");
-        for (PeerId id : Stream.concat(stored.accounts().keySet().stream(), fresh.accounts().keySet().stream()).toList()) {
-            require(stored.account(id).equals(fresh.account(id)), "the stored account " + id + " differs from the statements'");
+        require(
+                of(stored, terms).equals(of(fresh, terms)),
+                "the stored grants, locks or fees differ from the statements'");
+        for (PeerId id : Stream.concat(stored.accounts().keySet().stream(), fresh.accounts().keySet().stream())
+                .toList()) {
+            require(
+                    stored.account(id).equals(fresh.account(id)),
+                    "the stored account " + id + " differs from the statements'");
         }
     }
 

@@ -49,7 +49,9 @@ final class Clearing {
     void grant(PeerId member, long micros) {
         Account account = uncleared(member);
         if (micros != account.grantMicros()) {
-            update(member, account.withGrant(micros).withBalance(account.balance().plus(micros - account.grantMicros())));
+            update(
+                    member,
+                    account.withGrant(micros).withBalance(account.balance().plus(micros - account.grantMicros())));
         }
     }
 
@@ -70,10 +72,12 @@ final class Clearing {
 
     private void clear() {
         Set<PeerId> touched = new LinkedHashSet<>();
-        drain(id -> {
-            countAll(id);
-            touched.add(id);
-        }, touched);
+        drain(
+                id -> {
+                    countAll(id);
+                    touched.add(id);
+                },
+                touched);
         touched.forEach(id -> unsettled.put(id, true));
         drain(this::takeBackUntilCovered, Collections.emptySet());
     }

@@ -123,7 +123,11 @@ public final class Ledger {
             return 0;
         }
         return item.paysMicros()
-                + item.topUps().stream().map(this::item).filter(included).mapToLong(Item::paysMicros).sum();
+                + item.topUps().stream()
+                        .map(this::item)
+                        .filter(included)
+                        .mapToLong(Item::paysMicros)
+                        .sum();
     }
 
     // ---- Following the winners
@@ -156,12 +160,17 @@ public final class Ledger {
             return true;
         }
         Item item = items.get(id);
-        return item != null && item.entry().id().equals(id) && item.entry().account().equals(account);
+        return item != null
+                && item.entry().id().equals(id)
+                && item.entry().account().equals(account);
     }
 
     private @Nullable Item lockOnChain(PeerId account, Hash id) {
         Item item = items.get(id);
-        return item != null && item.entry().origin() instanceof Lock lock && lock.id().equals(id) && lock.account().equals(account)
+        return item != null
+                        && item.entry().origin() instanceof Lock lock
+                        && lock.id().equals(id)
+                        && lock.account().equals(account)
                 ? item
                 : null;
     }
@@ -176,7 +185,8 @@ public final class Ledger {
         clearing.append(item);
         Item lock = toppedUpBy(entry);
         if (lock != null) {
-            put(lock.withTopUps(Stream.concat(lock.topUps().stream(), Stream.of(entry.id())).toList()));
+            put(lock.withTopUps(
+                    Stream.concat(lock.topUps().stream(), Stream.of(entry.id())).toList()));
         }
     }
 
@@ -217,7 +227,8 @@ public final class Ledger {
         Entry origin = entry.origin();
         boolean isNew = !(entry instanceof Repeat && isOnChain(origin.id()));
         if (isNew && origin instanceof Payment payment) {
-            return new Item(entry, position, payment.payee(), payment.amountMicros(), payment.amountMicros(), List.of());
+            return new Item(
+                    entry, position, payment.payee(), payment.amountMicros(), payment.amountMicros(), List.of());
         }
         if (isNew && origin instanceof Lock lock) {
             return pricedLock(new Item(entry, position, lock.payee(), 0, 0, List.of()));

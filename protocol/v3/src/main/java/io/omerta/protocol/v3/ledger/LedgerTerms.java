@@ -21,7 +21,8 @@ public record LedgerTerms(long feeMicros, List<Rule> disabled) {
     }
 
     public LedgerTerms without(Rule rule) {
-        return new LedgerTerms(feeMicros, Stream.concat(disabled.stream(), Stream.of(rule)).toList());
+        return new LedgerTerms(
+                feeMicros, Stream.concat(disabled.stream(), Stream.of(rule)).toList());
     }
 
     public boolean has(Rule rule) {

@@ -154,7 +154,8 @@ public final class Slots {
                 Said said = first.putIfAbsent(vote.witness(), new Said(vote.testimony(), rival.id()));
                 if (said != null && !said.candidate().equals(rival.id())) {
                     doubleTestimonies.putIfAbsent(
-                            vote.witness(), new DoubleTestimony(said.testimony(), said.candidate(), vote.testimony(), rival.id()));
+                            vote.witness(),
+                            new DoubleTestimony(said.testimony(), said.candidate(), vote.testimony(), rival.id()));
                 }
             }
         }

@@ -87,7 +87,9 @@ final class Stewards {
             countChain(list.pinned().get(seniority), seniority);
         }
         acts.values().forEach(this::countIfPresent);
-        return acts.keySet().stream().filter(id -> !Objects.equals(before.get(id), seniority(id))).toList();
+        return acts.keySet().stream()
+                .filter(id -> !Objects.equals(before.get(id), seniority(id)))
+                .toList();
     }
 
     private void moveHead(StewardAct act) {

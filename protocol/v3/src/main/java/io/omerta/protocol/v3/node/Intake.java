@@ -63,7 +63,14 @@ final class Intake {
     /** By the number of the day; only the present one is kept. */
     private final Map<Long, Integer> takenFromUnlisted;
 
-    Intake(PeerId self, Network network, Store store, History history, Archive archive, Predicate<PeerId> isListed, Listener listener) {
+    Intake(
+            PeerId self,
+            Network network,
+            Store store,
+            History history,
+            Archive archive,
+            Predicate<PeerId> isListed,
+            Listener listener) {
         this.self = self;
         this.network = network;
         this.history = history;
@@ -214,7 +221,8 @@ final class Intake {
 
     /** What this node has signed and forgotten, and the closings of its sessions. Nobody else can make many of these. */
     private boolean isOwn(Statement statement, Fact fact) {
-        return statement.signer(fact).equals(self) || (fact instanceof Outcome outcome && outcome.lock().account().equals(self));
+        return statement.signer(fact).equals(self)
+                || (fact instanceof Outcome outcome && outcome.lock().account().equals(self));
     }
 
     /** Whether a statement counts and displaces nothing. Such statements cost fees or come from an office, so they make no flood. */
@@ -223,7 +231,8 @@ final class Intake {
             return history.ledger().wouldCount(entry);
         }
         if (fact instanceof Outcome outcome) {
-            return history.slots().candidates(outcome.slot()).isEmpty() && history.ledger().counts(outcome.lock().id());
+            return history.slots().candidates(outcome.slot()).isEmpty()
+                    && history.ledger().counts(outcome.lock().id());
         }
         if (fact instanceof Testimony testimony) {
             return history.members().witnesses().contains(testimony.witness());

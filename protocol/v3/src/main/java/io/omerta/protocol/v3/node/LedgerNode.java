@@ -37,7 +37,8 @@ public final class LedgerNode {
      * @param store empty, or that of an earlier run of this node
      * @param founder whom an empty store takes for the steward until a member list reaches the ledger
      */
-    public record Setup(Reader reader, Signer signer, Store store, PeerId founder, TrustLimits limits, Transport transport) {}
+    public record Setup(
+            Reader reader, Signer signer, Store store, PeerId founder, TrustLimits limits, Transport transport) {}
 
     private final PeerId self;
     private final Reader reader;
@@ -75,7 +76,8 @@ public final class LedgerNode {
         this.reader = setup.reader();
         this.author = new Author(reader, setup.signer());
         this.archive = new Archive(store, reader.hasher());
-        this.history = new History(store, network.ledger(), LedgerList.founding(setup.founder()).members(), wiring);
+        this.history = new History(
+                store, network.ledger(), LedgerList.founding(setup.founder()).members(), wiring);
         this.exchange = new Exchange(self, archive, this::isListed, wiring);
         this.intake = new Intake(self, network, store, history, archive, this::isListed, wiring);
         this.payer = new Payer(author, store, history);
@@ -182,8 +184,8 @@ public final class LedgerNode {
      */
     public Hash pay(PeerId payee, long amountMicros, long nowMillis) {
         if (amountMicros < 1 || amountMicros > spendableMicros()) {
-            throw new IllegalArgumentException(
-                    "cannot pay " + amountMicros + " micro-credits: a payment is at least 1, and the account can spend " + spendableMicros());
+            throw new IllegalArgumentException("cannot pay " + amountMicros
+                    + " micro-credits: a payment is at least 1, and the account can spend " + spendableMicros());
         }
         return publishNow(author.payment(payer.head(), payee, amountMicros, nowMillis), nowMillis);
     }
@@ -238,7 +240,10 @@ public final class LedgerNode {
      * @throws IllegalStateException if this node is not the steward
      */
     public Hash admit(PeerId member, long grantMicros, long nowMillis) {
-        require(steward.isInOffice(), "only the steward admits members, and that is " + history.members().steward());
+        require(
+                steward.isInOffice(),
+                "only the steward admits members, and that is "
+                        + history.members().steward());
         return publishNow(steward.admission(member, grantMicros), nowMillis);
     }
 
@@ -255,10 +260,16 @@ public final class LedgerNode {
             throw new IllegalArgumentException("a member list needs at least one witness: its steward");
         }
         PeerId present = list.members().steward();
-        require(self.equals(present) || self.equals(witnesses.get(0)), "only the steward signs member lists, and that is " + present);
-        require(!waitsForPeers(), "this node was restored, and " + unheard.size() + " peers have not answered yet; wait for them, or confirm the restore");
+        require(
+                self.equals(present) || self.equals(witnesses.get(0)),
+                "only the steward signs member lists, and that is " + present);
+        require(
+                !waitsForPeers(),
+                "this node was restored, and " + unheard.size()
+                        + " peers have not answered yet; wait for them, or confirm the restore");
         wake(nowMillis);
-        LedgerList next = steward.nextList(list, witnesses.get(0), witnesses, grantMicros, seal -> publish(seal, nowMillis), nowMillis);
+        LedgerList next = steward.nextList(
+                list, witnesses.get(0), witnesses, grantMicros, seal -> publish(seal, nowMillis), nowMillis);
         wake(nowMillis);
         return next;
     }
@@ -311,7 +322,8 @@ public final class LedgerNode {
     }
 
     private boolean maySign() {
-        return !(waitsForPeers() && (steward.isInOffice() || list.members().steward().equals(self)));
+        return !(waitsForPeers()
+                && (steward.isInOffice() || list.members().steward().equals(self)));
     }
 
     private void followPendingList() {
@@ -333,7 +345,8 @@ public final class LedgerNode {
     private void publish(Statement statement, long nowMillis) {
         intake.offer(statement, self, nowMillis);
         if (!archive.holds(statement.id())) {
-            throw new IllegalStateException("the node has refused its own " + statement + "; its key may not match its id");
+            throw new IllegalStateException(
+                    "the node has refused its own " + statement + "; its key may not match its id");
         }
         hasSigned = true;
     }

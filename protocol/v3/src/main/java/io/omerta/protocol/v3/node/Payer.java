@@ -58,7 +58,12 @@ final class Payer implements Duty {
     /** The most that one more payment or lock may take. */
     long spendableMicros() {
         Account account = history.ledger().account(author.id());
-        return account.waits() ? 0 : Math.max(0, account.balanceMicros() - (1 + FEES_KEPT) * history.terms().feeMicros());
+        return account.waits()
+                ? 0
+                : Math.max(
+                        0,
+                        account.balanceMicros()
+                                - (1 + FEES_KEPT) * history.terms().feeMicros());
     }
 
     @Nullable
@@ -67,7 +72,9 @@ final class Payer implements Duty {
     }
 
     void receiptSigned(Hash lock, long totalMicros) {
-        if (history.fact(lock) instanceof Lock own && own.account().equals(author.id()) && history.slots().winner(Slot.outcomeOf(own)) == null) {
+        if (history.fact(lock) instanceof Lock own
+                && own.account().equals(author.id())
+                && history.slots().winner(Slot.outcomeOf(own)) == null) {
             receipts.merge(lock, Math.max(0, Math.min(totalMicros, own.amountMicros())), Math::max);
         }
     }
@@ -103,7 +110,9 @@ final class Payer implements Duty {
         if (candidate instanceof Outcome outcome) {
             return outcome.lock().id();
         }
-        return candidate instanceof TopUp topUp ? topUp.lock() : ((Entry) candidate).origin().id();
+        return candidate instanceof TopUp topUp
+                ? topUp.lock()
+                : ((Entry) candidate).origin().id();
     }
 
     private long review(Entry origin, Consumer<Statement> publish, long nowMillis) {
@@ -129,7 +138,9 @@ final class Payer implements Duty {
                 .max()
                 .orElse(0);
         Ledger ledger = history.ledger();
-        if (!ledger.isOnChain(lock.id()) || ledger.promisedMicros(lock.id()) >= owed || !history.terms().has(Rule.TOP_UP)) {
+        if (!ledger.isOnChain(lock.id())
+                || ledger.promisedMicros(lock.id()) >= owed
+                || !history.terms().has(Rule.TOP_UP)) {
             return Millis.NEVER;
         }
         // Without the pause, a provider could burn the consumer's money in fees by showing its receipts one by one.

@@ -54,7 +54,14 @@ final class Provider {
     /** Charges to a member's trust for locks that had ceased to count when their sale was forgotten. */
     private final Map<PeerId, Long> lostMicros;
 
-    Provider(PeerId self, Network network, Store store, History history, Archive archive, TrustLimits limits, Predicate<PeerId> isListed) {
+    Provider(
+            PeerId self,
+            Network network,
+            Store store,
+            History history,
+            Archive archive,
+            TrustLimits limits,
+            Predicate<PeerId> isListed) {
         this.self = self;
         this.network = network;
         this.history = history;
@@ -105,7 +112,10 @@ final class Provider {
     /** What is at risk with a consumer or lost to it, of the trust that admission grants. */
     long memberRiskMicros(PeerId consumer) {
         return lostMicros.getOrDefault(consumer, 0L)
-                + sales.values().stream().filter(sale -> sale.consumer().equals(consumer)).mapToLong(Sale::memberMicros).sum();
+                + sales.values().stream()
+                        .filter(sale -> sale.consumer().equals(consumer))
+                        .mapToLong(Sale::memberMicros)
+                        .sum();
     }
 
     /** Follows the ledgers, and returns when the next sale ends if they do not change. */
@@ -158,17 +168,21 @@ final class Provider {
 
     private long review(Hash id, Sale before, long nowMillis) {
         long since = history.ledger().counts(id) ? Math.min(before.countsSinceMillis(), nowMillis) : Millis.NEVER;
-        Sale sale = new Sale(before.consumer(), before.askedMillis(), since, before.memberMicros(), before.otherMicros());
+        Sale sale =
+                new Sale(before.consumer(), before.askedMillis(), since, before.memberMicros(), before.otherMicros());
         if (!sale.equals(before)) {
             sales.put(id, sale);
         }
         boolean isFirm = history.firm().counts(id);
-        long endMillis = since == Millis.NEVER ? sale.askedMillis() + Belief.RISK_SECONDS * Millis.SECOND : since + RELEASE_MILLIS;
+        long endMillis = since == Millis.NEVER
+                ? sale.askedMillis() + Belief.RISK_SECONDS * Millis.SECOND
+                : since + RELEASE_MILLIS;
         if (isFirm && history.slots().decided(Slot.outcomeOf(lockOf(id))) != null) {
             earn(id, nowMillis);
             endMillis = nowMillis;
         }
-        if (sale.memberMicros() + sale.otherMicros() > 0 && (isFirm || (since != Millis.NEVER && nowMillis >= endMillis))) {
+        if (sale.memberMicros() + sale.otherMicros() > 0
+                && (isFirm || (since != Millis.NEVER && nowMillis >= endMillis))) {
             sale = charge(id, sale, 0, nowMillis);
         }
         if (nowMillis < endMillis) {
@@ -192,7 +206,9 @@ final class Provider {
         Slots slots = history.slots();
         Candidate link = history.ledger().link(id);
         return slots.unsealed().contains(link.slot())
-                ? history.members().witnesses().stream().filter(witness -> !slots.hasTestified(witness, link)).toList()
+                ? history.members().witnesses().stream()
+                        .filter(witness -> !slots.hasTestified(witness, link))
+                        .toList()
                 : List.of();
     }
 

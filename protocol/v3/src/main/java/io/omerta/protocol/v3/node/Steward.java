@@ -66,11 +66,16 @@ final class Steward implements Duty {
      * change of steward pins the heads of the former one.
      */
     LedgerList nextList(
-            LedgerList last, PeerId steward, List<PeerId> witnesses, long grantMicros, Consumer<Statement> publish, long nowMillis) {
+            LedgerList last,
+            PeerId steward,
+            List<PeerId> witnesses,
+            long grantMicros,
+            Consumer<Statement> publish,
+            long nowMillis) {
         Members before = last.members();
         if (grantMicros < before.grantMicros()) {
-            throw new IllegalArgumentException(
-                    "the grant can only rise: it is " + before.grantMicros() + " micro-credits, and " + grantMicros + " were given");
+            throw new IllegalArgumentException("the grant can only rise: it is " + before.grantMicros()
+                    + " micro-credits, and " + grantMicros + " were given");
         }
         if (isInOffice() && !witnesses.equals(before.witnesses())) {
             review(nowMillis);
@@ -80,7 +85,8 @@ final class Steward implements Duty {
         if (!steward.equals(before.steward())) {
             pinned.addAll(history.heads(before.steward()));
         }
-        return new LedgerList(new Members(steward, witnesses, grantMicros, List.copyOf(pinned)), history.heads(steward));
+        return new LedgerList(
+                new Members(steward, witnesses, grantMicros, List.copyOf(pinned)), history.heads(steward));
     }
 
     @Override
@@ -103,7 +109,9 @@ final class Steward implements Duty {
         for (Split split : splits.values()) {
             dueMillis = Math.min(dueMillis, split.sinceMillis() + SPLIT_MILLIS);
         }
-        if (dueMillis == Millis.NEVER || !maySign.getAsBoolean() || !history.terms().has(Rule.SEAL)) {
+        if (dueMillis == Millis.NEVER
+                || !maySign.getAsBoolean()
+                || !history.terms().has(Rule.SEAL)) {
             return Millis.NEVER;
         }
         dueMillis = Math.max(dueMillis, Millis.pauseEnd(times.get(LAST), SEAL_PAUSE_MILLIS, nowMillis));
@@ -125,8 +133,14 @@ final class Steward implements Duty {
             if (slots.decided(slot) != null) {
                 decided.add(slot);
             } else if (history.members().witnesses().stream().allMatch(witness -> slots.hasTestified(witness, slot))) {
-                int testimonies = slots.candidates(slot).stream().mapToInt(slots::testimonies).sum();
-                splits.put(slot, before != null && before.testimonies() == testimonies ? before : new Split(testimonies, nowMillis));
+                int testimonies = slots.candidates(slot).stream()
+                        .mapToInt(slots::testimonies)
+                        .sum();
+                splits.put(
+                        slot,
+                        before != null && before.testimonies() == testimonies
+                                ? before
+                                : new Split(testimonies, nowMillis));
             }
         }
         changed.clear();

@@ -60,7 +60,9 @@ final class WaitingRoom {
 
     /** Takes out the releases that are due. */
     List<Guest> due(long nowMillis) {
-        return takeOut(byTime.headMap(nowMillis, true).values().stream().flatMap(Set::stream).toList());
+        return takeOut(byTime.headMap(nowMillis, true).values().stream()
+                .flatMap(Set::stream)
+                .toList());
     }
 
     /** Drops a sender's oldest statements until the rest fit, and returns how many it has dropped. */

@@ -34,8 +34,12 @@ public final class WitnessChoice {
      * @param candidates the members that have a grant, those seen most first
      */
     public static List<PeerId> fill(List<PeerId> present, List<PeerId> candidates) {
-        List<PeerId> all = Stream.concat(present.stream(), candidates.stream()).distinct().toList();
-        int size = SIZES.stream().filter(places -> places <= all.size()).findFirst().orElse(0);
+        List<PeerId> all =
+                Stream.concat(present.stream(), candidates.stream()).distinct().toList();
+        int size = SIZES.stream()
+                .filter(places -> places <= all.size())
+                .findFirst()
+                .orElse(0);
         return List.copyOf(all.subList(0, Math.max(size, present.size())));
     }
 
@@ -51,7 +55,8 @@ public final class WitnessChoice {
             owingSinceMillis.remove(testimony.witness());
         } else if (fact instanceof Candidate candidate) {
             for (PeerId witness : history.members().witnesses()) {
-                if (!owingSinceMillis.containsKey(witness) && !history.slots().hasTestified(witness, candidate.slot())) {
+                if (!owingSinceMillis.containsKey(witness)
+                        && !history.slots().hasTestified(witness, candidate.slot())) {
                     owingSinceMillis.put(witness, nowMillis);
                 }
             }

@@ -62,7 +62,7 @@ public final class Author {
         fields.addAll(List.of(content));
         fields.add(signer.sign(reader.signedHash(kind, fields)));
         return reader.read(Struct.of(kind.form().shape(), fields), refusal -> {})
-                .orElseThrow(() -> new IllegalArgumentException(
-                        "cannot sign this " + kind + ": amounts must be at least 0, and ids at most " + Reader.IDS_MAX));
+                .orElseThrow(() -> new IllegalArgumentException("cannot sign this " + kind
+                        + ": amounts must be at least 0, and ids at most " + Reader.IDS_MAX));
     }
 }

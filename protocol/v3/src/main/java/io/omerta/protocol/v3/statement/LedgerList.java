@@ -40,7 +40,8 @@ public record LedgerList(Members members, List<Hash> heads) {
             throw new IllegalArgumentException("the first witness must be the steward, " + members.steward());
         }
         if (Math.max(heads.size(), members.pinned().size()) > HEADS_MAX) {
-            throw new IllegalArgumentException("a member list names at most " + HEADS_MAX + " heads of stewards' chains");
+            throw new IllegalArgumentException(
+                    "a member list names at most " + HEADS_MAX + " heads of stewards' chains");
         }
     }
 
@@ -55,9 +56,14 @@ public record LedgerList(Members members, List<Hash> heads) {
         if (parsed instanceof Parsed.Unreadable<List<Value>> unreadable) {
             return new Parsed.Unreadable<>(unreadable.message());
         }
-        List<ValueList> lists = ((Parsed.Read<List<Value>>) parsed).record().stream().map(ValueList.class::cast).toList();
+        List<ValueList> lists = ((Parsed.Read<List<Value>>) parsed)
+                .record().stream().map(ValueList.class::cast).toList();
         try {
-            Members members = new Members(steward, lists.get(0).elements(PeerId.class), grantMicros, lists.get(1).elements(Hash.class));
+            Members members = new Members(
+                    steward,
+                    lists.get(0).elements(PeerId.class),
+                    grantMicros,
+                    lists.get(1).elements(Hash.class));
             return new Parsed.Read<>(new LedgerList(members, lists.get(2).elements(Hash.class)));
         } catch (IllegalArgumentException broken) {
             return new Parsed.Unreadable<>(String.valueOf(broken.getMessage()));
@@ -65,8 +71,8 @@ public record LedgerList(Members members, List<Hash> heads) {
     }
 
     public ByteString extension() {
-        return ByteString.ofOwned(
-                CODEC.encode(List.of(ValueList.of(members.witnesses()), ValueList.of(members.pinned()), ValueList.of(heads))));
+        return ByteString.ofOwned(CODEC.encode(
+                List.of(ValueList.of(members.witnesses()), ValueList.of(members.pinned()), ValueList.of(heads))));
     }
 
     /** What a node must hold before its ledger follows this list. */

@@ -39,7 +39,8 @@ public final class Reader {
     private final Hasher hasher;
     private final Verifier verifier;
     private final StatementReader sessions;
-    private final CanonicalDecoder decoder = TypedCodec.decoderOf(Stream.of(Kind.values()).map(Kind::form).toList());
+    private final CanonicalDecoder decoder =
+            TypedCodec.decoderOf(Stream.of(Kind.values()).map(Kind::form).toList());
     private final Map<Kind, TypedCodec> codecs = new EnumMap<>(Kind.class);
 
     public Reader(Network network, Hasher hasher, Verifier verifier) {
@@ -73,7 +74,8 @@ public final class Reader {
     /** The same for a lock or closing as a session has it. */
     public Optional<Statement> read(Struct struct, Consumer<Refusal> refused) {
         for (Kind kind : Kind.values()) {
-            if (kind.form().shape().equals(struct.shape()) && requireNonNull(codecs.get(kind)).check(struct) == null) {
+            if (kind.form().shape().equals(struct.shape())
+                    && requireNonNull(codecs.get(kind)).check(struct) == null) {
                 if (isOversized(struct)) {
                     return refuse(Refusal.OVERSIZED, refused);
                 }

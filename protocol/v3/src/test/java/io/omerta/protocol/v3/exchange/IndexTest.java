@@ -67,6 +67,9 @@ class IndexTest {
         Message.Description description = index.describe(range);
         return description.isLeaf()
                 ? description.hashes()
-                : IntStream.range(0, Range.PARTS).boxed().flatMap(digit -> ids(index, range.part(digit)).stream()).toList();
+                : IntStream.range(0, Range.PARTS)
+                        .boxed()
+                        .flatMap(digit -> ids(index, range.part(digit)).stream())
+                        .toList();
     }
 }

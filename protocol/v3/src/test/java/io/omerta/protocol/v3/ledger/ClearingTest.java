@@ -21,8 +21,11 @@ class ClearingTest {
     private static final PeerId B = Vector.peer("b");
 
     private final HeapStore store = new HeapStore();
-    private final History history =
-            new History(store, new LedgerTerms(1, List.of()), new Members(STEWARD, List.of(), 100, List.of()), History.Observer.NONE);
+    private final History history = new History(
+            store,
+            new LedgerTerms(1, List.of()),
+            new Members(STEWARD, List.of(), 100, List.of()),
+            History.Observer.NONE);
     private int ids;
 
     private Hash id() {
@@ -49,7 +52,9 @@ class ClearingTest {
         pay(B, A, 45);
 
         assertTrue(history.ledger().counts(there));
-        assertEquals(List.of(4L, 14L), List.of(history.ledger().balanceMicros(A), history.ledger().balanceMicros(B)));
+        assertEquals(
+                List.of(4L, 14L),
+                List.of(history.ledger().balanceMicros(A), history.ledger().balanceMicros(B)));
     }
 
     @Test
@@ -64,8 +69,11 @@ class ClearingTest {
         }
 
         assertEquals(4, history.ledger().account(A).counted());
-        assertEquals(List.of(6L, 6L), List.of(history.ledger().balanceMicros(A), history.ledger().balanceMicros(B)));
-        assertEquals(new Audit(BigInteger.valueOf(20), BigInteger.valueOf(8)), Audit.of(history.ledger(), history.terms()));
+        assertEquals(
+                List.of(6L, 6L),
+                List.of(history.ledger().balanceMicros(A), history.ledger().balanceMicros(B)));
+        assertEquals(
+                new Audit(BigInteger.valueOf(20), BigInteger.valueOf(8)), Audit.of(history.ledger(), history.terms()));
     }
 
     @Test

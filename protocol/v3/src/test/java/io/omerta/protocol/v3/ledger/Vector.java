@@ -80,11 +80,21 @@ record Vector(long seed, LedgerTerms terms, Members members, List<Fact> facts, E
     private static Fact fact(Json json) {
         Hash id = json.get("id").id();
         return switch (json.get("type").text) {
-            case "admission" ->
-                new Admission(id, json.get("steward").peer(), json.previous(), json.get("member").peer(), json.get("grant").number());
-            case "seal" -> new Seal(id, json.get("steward").peer(), json.previous(), json.get("ids").list(Json::id));
-            case "testimony" -> new Testimony(id, json.get("witness").peer(), json.get("ids").list(Json::id));
-            case "outcome" -> new Outcome(id, (Lock) entry(json.get("lock")), json.get("total").number());
+            case "admission" -> new Admission(
+                    id,
+                    json.get("steward").peer(),
+                    json.previous(),
+                    json.get("member").peer(),
+                    json.get("grant").number());
+            case "seal" -> new Seal(
+                    id,
+                    json.get("steward").peer(),
+                    json.previous(),
+                    json.get("ids").list(Json::id));
+            case "testimony" -> new Testimony(
+                    id, json.get("witness").peer(), json.get("ids").list(Json::id));
+            case "outcome" -> new Outcome(
+                    id, (Lock) entry(json.get("lock")), json.get("total").number());
             default -> entry(json);
         };
     }
@@ -94,8 +104,10 @@ record Vector(long seed, LedgerTerms terms, Members members, List<Fact> facts, E
         PeerId account = json.get("account").peer();
         long amount = json.get("amount").number();
         return switch (json.get("kind").text) {
-            case "pay" -> new Payment(id, account, json.previous(), json.get("payee").peer(), amount);
-            case "lock" -> new Lock(id, account, json.previous(), json.get("payee").peer(), amount, 0);
+            case "pay" -> new Payment(
+                    id, account, json.previous(), json.get("payee").peer(), amount);
+            case "lock" -> new Lock(
+                    id, account, json.previous(), json.get("payee").peer(), amount, 0);
             case "repeat" -> new Repeat(id, account, json.previous(), entry(json.get("repeats")));
             default -> new TopUp(id, account, json.previous(), json.get("lock").id(), amount);
         };

@@ -30,8 +30,11 @@ class VectorsTest {
     private static List<Vector> read() {
         String file = System.getProperty("omerta.v3.vectors");
         List<Vector> vectors = new ArrayList<>();
-        try (InputStream in = file == null ? VectorsTest.class.getResourceAsStream("vectors.jsonl.gz") : Files.newInputStream(Path.of(file));
-                var lines = new BufferedReader(new InputStreamReader(new GZIPInputStream(in), StandardCharsets.UTF_8))) {
+        try (InputStream in = file == null
+                        ? VectorsTest.class.getResourceAsStream("vectors.jsonl.gz")
+                        : Files.newInputStream(Path.of(file));
+                var lines =
+                        new BufferedReader(new InputStreamReader(new GZIPInputStream(in), StandardCharsets.UTF_8))) {
             for (String line = lines.readLine(); line != null; line = lines.readLine()) {
                 vectors.add(Vector.parse(line));
             }
@@ -100,7 +103,10 @@ class VectorsTest {
         Collections.shuffle(pinned, random);
         return new Members(
                 Vector.peer(List.of("s", "t", "u").get(random.nextInt(3))),
-                Stream.of("a", "b", "c", "d", "e").filter(name -> random.nextBoolean()).map(Vector::peer).toList(),
+                Stream.of("a", "b", "c", "d", "e")
+                        .filter(name -> random.nextBoolean())
+                        .map(Vector::peer)
+                        .toList(),
                 random.nextInt(600),
                 pinned);
     }
@@ -110,7 +116,11 @@ class VectorsTest {
     }
 
     private static void assertLedgers(Vector vector, History history) {
-        assertEquals(vector.ledger(), Vector.Expected.of(history.ledger(), vector.terms()), "ledger, seed " + vector.seed());
-        assertEquals(vector.firm(), Vector.Expected.of(history.firm(), vector.terms()), "firm ledger, seed " + vector.seed());
+        assertEquals(
+                vector.ledger(), Vector.Expected.of(history.ledger(), vector.terms()), "ledger, seed " + vector.seed());
+        assertEquals(
+                vector.firm(),
+                Vector.Expected.of(history.firm(), vector.terms()),
+                "firm ledger, seed " + vector.seed());
     }
 }

@@ -83,11 +83,16 @@ final class CheatingWorld extends World {
         steward = present.get(0);
         accounts.addAll(liars);
         accounts.add(cheat);
-        List<PeerId> listed = Stream.concat(Club.ids(present).stream(), accounts.stream().map(account -> account.id)).toList();
+        List<PeerId> listed = Stream.concat(
+                        Club.ids(present).stream(), accounts.stream().map(account -> account.id))
+                .toList();
         accounts.addAll(List.of(club.identity(), club.identity()));
         List<Statement> admissions = listed.stream().map(this::admission).toList();
         grants = Club.GRANT * listed.size();
-        List<PeerId> witnesses = Stream.concat(Club.ids(present.subList(0, size - lying)).stream(), liars.stream().map(liar -> liar.id)).toList();
+        List<PeerId> witnesses = Stream.concat(
+                        Club.ids(present.subList(0, size - lying)).stream(),
+                        liars.stream().map(liar -> liar.id))
+                .toList();
         Members members = new Members(steward.id, witnesses, Club.GRANT, List.of(requireNonNull(founderHead)));
         view = new History(club.stores.sibling(), control.terms(), members, History.Observer.NONE);
         admissions.forEach(this::learn);
@@ -119,11 +124,21 @@ final class CheatingWorld extends World {
     }
 
     private Statement find(Hash id) {
-        return club.members.stream().filter(member -> member.holds(id)).findFirst().orElseThrow().node.archive().statement(id);
+        return club.members.stream()
+                .filter(member -> member.holds(id))
+                .findFirst()
+                .orElseThrow()
+                .node
+                .archive()
+                .statement(id);
     }
 
     private void show(Member member, Collection<Statement> statements) {
-        member.tell(cheat.id, statements.stream().filter(statement -> !member.holds(statement.id())).toList());
+        member.tell(
+                cheat.id,
+                statements.stream()
+                        .filter(statement -> !member.holds(statement.id()))
+                        .toList());
     }
 
     /** These statements, after all that they name and with the testimony of every liar. */
@@ -190,14 +205,18 @@ final class CheatingWorld extends World {
 
     /** A firm lock pays a closing that all honest witnesses get well before it is due, unless its provider has closed it twice. */
     private void relyOnClosings() {
-        List<Member> witnesses = club.members.stream().filter(member -> view.members().witnesses().contains(member.id)).toList();
+        List<Member> witnesses = club.members.stream()
+                .filter(member -> view.members().witnesses().contains(member.id))
+                .toList();
         for (Outcome closing : closings) {
             if (firmAtProvider.contains(closing.lock().id())
                     && club.now + Club.HOUR < closing.lock().dueSeconds() * 1000
                     && !isWitnessRestored
                     && steward.node.unheardPeers().isEmpty()
                     && witnesses.stream().allMatch(witness -> witness.holds(closing.id()))
-                    && closings.stream().noneMatch(other -> other.slot().equals(closing.slot()) && other.totalMicros() < closing.totalMicros())) {
+                    && closings.stream()
+                            .noneMatch(other -> other.slot().equals(closing.slot())
+                                    && other.totalMicros() < closing.totalMicros())) {
                 closedInTime.merge(closing.lock().id(), closing.totalMicros(), Math::max);
             }
         }
@@ -205,8 +224,12 @@ final class CheatingWorld extends World {
 
     /** Shows one history to a victim and to as few others as make it firm there, and its rival to the rest. */
     private void doubleSpend() {
-        Identity payer = Collections.max(accounts, Comparator.comparingLong(account ->
-                view.ledger().account(account.id).waits() ? 0 : view.ledger().balanceMicros(account.id)));
+        Identity payer = Collections.max(
+                accounts,
+                Comparator.comparingLong(
+                        account -> view.ledger().account(account.id).waits()
+                                ? 0
+                                : view.ledger().balanceMicros(account.id)));
         Identity helper = club.identity();
         accounts.add(helper);
         List<Member> rest = new ArrayList<>(present);
@@ -238,13 +261,18 @@ final class CheatingWorld extends World {
                 long total = earns ? amount : 0;
                 Identity spender = earns ? helper : payer;
                 long spent = Math.max(1, view.ledger().balanceMicros(spender.id) + total - 2 * Club.FEE);
-                shown.addAll(List.of(lock, helper.closing(lock.id(), payer, total), spender.author.payment(earns ? null : lock.id(), victim.id, spent, club.now)));
+                shown.addAll(List.of(
+                        lock,
+                        helper.closing(lock.id(), payer, total),
+                        spender.author.payment(earns ? null : lock.id(), victim.id, spent, club.now)));
                 rival = helper.closing(lock.id(), payer, amount - total);
             }
         }
         List<Statement> first = backed(shown);
         List<Statement> second = backed(List.of(rival));
-        first.stream().filter(statement -> statement.kind() == Kind.TESTIMONY).forEach(statement -> assurances.add(statement.id()));
+        first.stream()
+                .filter(statement -> statement.kind() == Kind.TESTIMONY)
+                .forEach(statement -> assurances.add(statement.id()));
         Slot slot = ((Candidate) requireNonNull(view.fact(shown.get(0).id()))).slot();
 
         present.forEach(club::isolate);
@@ -275,21 +303,33 @@ final class CheatingWorld extends World {
 
     /** An attacker can search for an id that wins ties. */
     private Statement lowest(LongFunction<Statement> atTime) {
-        return LongStream.range(club.now, club.now + 8).mapToObj(atTime).min(Comparator.comparing(Statement::id)).orElseThrow();
+        return LongStream.range(club.now, club.now + 8)
+                .mapToObj(atTime)
+                .min(Comparator.comparing(Statement::id))
+                .orElseThrow();
     }
 
     /** Signs anything: forks of old slots, unfunded payments, cycles, repeats, top-ups, releases, and the founder's statements. */
     private void scribble() {
         Identity account = club.any(accounts);
-        List<Entry> entries = facts(view).stream().flatMap(fact -> fact instanceof Entry entry ? Stream.of(entry) : Stream.empty()).toList();
-        List<Entry> own = entries.stream().filter(entry -> entry.account().equals(account.id)).toList();
+        List<Entry> entries = facts(view).stream()
+                .flatMap(fact -> fact instanceof Entry entry ? Stream.of(entry) : Stream.empty())
+                .toList();
+        List<Entry> own = entries.stream()
+                .filter(entry -> entry.account().equals(account.id))
+                .toList();
         List<Entry> locks = own.stream().filter(Lock.class::isInstance).toList();
-        Hash previous = own.isEmpty() || random.nextBoolean() ? view.ledger().head(account.id) : club.any(own).previous();
+        Hash previous = own.isEmpty() || random.nextBoolean()
+                ? view.ledger().head(account.id)
+                : club.any(own).previous();
         PeerId payee = random.nextBoolean() ? steward.id : club.any(accounts).id;
         List<Statement> made = List.of(lowest(time -> account.author.payment(previous, payee, Club.GRANT / 5, time)));
         int move = random.nextInt(6);
         if (move == 0 && !entries.isEmpty()) {
-            made = List.of(account.author.repeat(previous, club.any(own.isEmpty() || random.nextBoolean() ? entries : own).id()));
+            made = List.of(account.author.repeat(
+                    previous,
+                    club.any(own.isEmpty() || random.nextBoolean() ? entries : own)
+                            .id()));
         } else if (move == 1 && !locks.isEmpty()) {
             made = List.of(account.author.topUp(previous, club.any(locks).id(), Club.GRANT));
         } else if (move == 2 && !locks.isEmpty()) {
@@ -303,7 +343,8 @@ final class CheatingWorld extends World {
         }
         List<Statement> batch = new ArrayList<>(backed(made));
         if (random.nextInt(3) == 0 && pool.containsKey(made.get(0).id())) {
-            Statement seal = founder.author.seal(founderHead, List.of(made.get(0).id()));
+            Statement seal =
+                    founder.author.seal(founderHead, List.of(made.get(0).id()));
             founderHead = seal.id();
             for (Statement statement : List.of(seal, admission(accounts.get(accounts.size() - 1).id))) {
                 learn(statement);
@@ -320,14 +361,20 @@ final class CheatingWorld extends World {
         club.run(Club.GRACE + Millis.DAY);
         show(steward, pool.values());
         if (control == Control.NO_PIN) {
-            Members members = new Members(steward.id, view.members().witnesses(), Club.GRANT, List.of(requireNonNull(founderHead)));
+            Members members = new Members(
+                    steward.id, view.members().witnesses(), Club.GRANT, List.of(requireNonNull(founderHead)));
             steward.hear(new Club.Roll(2, new LedgerList(members, List.of()), steward.roll.listed()));
         }
         heal();
         History end = control == Control.UNSIGNED ? withoutUnsignedWords() : steward.node.history();
         countContests(end);
-        count("firm payments", relied.values().stream().filter(micros -> micros > 0).count());
-        assertEquals(BigInteger.valueOf(grants), Audit.of(end.ledger(), control.terms()).grantsMicros(), "a former steward created money");
+        count(
+                "firm payments",
+                relied.values().stream().filter(micros -> micros > 0).count());
+        assertEquals(
+                BigInteger.valueOf(grants),
+                Audit.of(end.ledger(), control.terms()).grantsMicros(),
+                "a former steward created money");
         assertPays(end.ledger(), relied, "a firm payment was lost");
         assertPays(end.ledger(), closedInTime, "a firm payment was lost, although its lock was closed in time");
         takeOver();
@@ -335,7 +382,9 @@ final class CheatingWorld extends World {
 
     private History withoutUnsignedWords() {
         History history = new History(new HeapStore(), control.terms(), view.members(), History.Observer.NONE);
-        List<PeerId> stayed = Stream.concat(Club.ids(present).stream(), liars.stream().map(liar -> liar.id)).toList();
+        List<PeerId> stayed = Stream.concat(
+                        Club.ids(present).stream(), liars.stream().map(liar -> liar.id))
+                .toList();
         facts(steward.node.history()).stream()
                 .filter(fact -> !(fact instanceof Seal) && !assurances.contains(fact.id()))
                 .filter(fact -> !(fact instanceof Testimony testimony) || stayed.contains(testimony.witness()))

@@ -63,7 +63,8 @@ final class Club {
     }
 
     static Network network(int number, LedgerTerms terms) {
-        return new Network(Hash.ofWords(number, 0, 0, 0), MoneyTerms.of(Map.of()).withGrace(GRACE / 1000, 0), terms);
+        return new Network(
+                Hash.ofWords(number, 0, 0, 0), MoneyTerms.of(Map.of()).withGrace(GRACE / 1000, 0), terms);
     }
 
     /** Fully linked members with a grant each. The first ones are the witnesses. */
@@ -109,7 +110,10 @@ final class Club {
         Member steward = get(0);
         steward.call(node -> node.admit(identity.id, GRANT, steward.now()));
         if (isListed) {
-            steward.signList(steward.roll.list().members().witnesses(), Stream.concat(steward.roll.listed().stream(), Stream.of(identity.id)).toList());
+            steward.signList(
+                    steward.roll.list().members().witnesses(),
+                    Stream.concat(steward.roll.listed().stream(), Stream.of(identity.id))
+                            .toList());
         }
         run(Millis.MINUTE);
         return identity;

@@ -173,7 +173,9 @@ class DutiesTest {
         club.run(Millis.MINUTE);
 
         for (Member member : club.members) {
-            assertEquals(BigInteger.valueOf(6 * Club.GRANT), Audit.of(member.ledger(), LedgerTerms.STANDARD).grantsMicros());
+            assertEquals(
+                    BigInteger.valueOf(6 * Club.GRANT),
+                    Audit.of(member.ledger(), LedgerTerms.STANDARD).grantsMicros());
         }
     }
 
@@ -181,7 +183,9 @@ class DutiesTest {
     void onlyTheStewardAdmitsAndTheGrantNeverFalls() {
         assertThrows(IllegalStateException.class, () -> payer.node.admit(payee.id, 1, club.now));
         assertThrows(IllegalStateException.class, () -> payer.node.nextList(List.of(payee.id), Club.GRANT, club.now));
-        assertThrows(IllegalArgumentException.class, () -> steward.node.nextList(List.of(steward.id), Club.GRANT - 1, club.now));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> steward.node.nextList(List.of(steward.id), Club.GRANT - 1, club.now));
     }
 
     @Test
@@ -221,7 +225,10 @@ class DutiesTest {
 
         assertEquals(
                 List.of(1, 1, 1, 4, 4, 4, 7, 7, 7),
-                IntStream.rangeClosed(1, 9).mapToObj(count -> WitnessChoice.fill(peers.subList(0, 1), peers.subList(0, count)).size()).toList());
+                IntStream.rangeClosed(1, 9)
+                        .mapToObj(count -> WitnessChoice.fill(peers.subList(0, 1), peers.subList(0, count))
+                                .size())
+                        .toList());
         assertEquals(peers.subList(0, 5), WitnessChoice.fill(peers.subList(0, 5), peers.subList(0, 6)));
     }
 }

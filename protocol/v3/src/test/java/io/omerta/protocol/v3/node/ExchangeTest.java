@@ -42,11 +42,15 @@ class ExchangeTest {
     }
 
     private static long duplicates(Club club) {
-        return club.members.stream().mapToLong(member -> member.refused(Refusal.REPLAYED)).sum();
+        return club.members.stream()
+                .mapToLong(member -> member.refused(Refusal.REPLAYED))
+                .sum();
     }
 
     private static void assertAllHold(List<Member> members, Hash id) {
-        assertEquals(members.size(), members.stream().filter(member -> member.holds(id)).count());
+        assertEquals(
+                members.size(),
+                members.stream().filter(member -> member.holds(id)).count());
     }
 
     /** Rentals of an hour between random members, followed by silence. */
@@ -58,15 +62,28 @@ class ExchangeTest {
             Member consumer = club.any(club.members);
             Member provider = club.any(club.members);
             Statement lock = consumer.lock(provider, 1_000);
-            club.at(club.now + Club.HOUR, () -> provider.submit(provider.identity.closing(lock.id(), consumer.identity, 500)));
+            club.at(
+                    club.now + Club.HOUR,
+                    () -> provider.submit(provider.identity.closing(lock.id(), consumer.identity, 500)));
             club.run(1 + club.random.nextLong(2 * pauseMillis));
         }
         club.run(3 * Millis.DAY);
-        assertEquals(1, club.members.stream().map(member -> member.node.archive().digest()).distinct().count());
+        assertEquals(
+                1,
+                club.members.stream()
+                        .map(member -> member.node.archive().digest())
+                        .distinct()
+                        .count());
         cpuNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpuNanos;
         double copies = (double) (statements(club.get(0)) - before) * club.members.size();
         double ratio = club.messages / copies;
-        System.out.printf(Locale.ROOT, "%d nodes, a rental every %d s: %.2f messages and %.1f us for each statement and node%n", club.members.size(), pauseMillis / 1000, ratio, cpuNanos / copies / 1e3);
+        System.out.printf(
+                Locale.ROOT,
+                "%d nodes, a rental every %d s: %.2f messages and %.1f us for each statement and node%n",
+                club.members.size(),
+                pauseMillis / 1000,
+                ratio,
+                cpuNanos / copies / 1e3);
         return ratio;
     }
 
@@ -106,7 +123,11 @@ class ExchangeTest {
             Hash payment = club.get(0).pay(leaving, 1);
             club.run(3 * Millis.SECOND);
 
-            assertAllHold(club.members.stream().filter(member -> !member.equals(leaving)).toList(), payment);
+            assertAllHold(
+                    club.members.stream()
+                            .filter(member -> !member.equals(leaving))
+                            .toList(),
+                    payment);
             assertEquals(duplicates, duplicates(club));
             neighbours.forEach(neighbour -> club.link(leaving, neighbour));
             club.run(Millis.MINUTE);
@@ -117,7 +138,8 @@ class ExchangeTest {
     void aMemberThatDrawsTheTreeToItselfAndPassesNothingOnIsBypassed() {
         Club club = Club.of(6, 1);
         Identity sink = club.funded(true);
-        club.members.forEach(member -> member.tell(sink.id, new Message(new Place(99, sink.id, 0), false, new Message.Want(List.of()))));
+        club.members.forEach(member ->
+                member.tell(sink.id, new Message(new Place(99, sink.id, 0), false, new Message.Want(List.of()))));
         club.run(Club.HOUR);
 
         Hash payment = club.get(1).pay(club.get(2), 1);
@@ -132,7 +154,8 @@ class ExchangeTest {
     void anUnlistedNeighbourCannotDrawTheTreeToItself() {
         Club club = Club.of(6, 1);
         PeerId sink = club.identity().id;
-        club.members.forEach(member -> member.tell(sink, new Message(new Place(99, sink, 0), false, new Message.Want(List.of()))));
+        club.members.forEach(
+                member -> member.tell(sink, new Message(new Place(99, sink, 0), false, new Message.Want(List.of()))));
 
         Hash payment = club.get(1).pay(club.get(2), 1);
         club.run(Millis.SECOND);
@@ -187,7 +210,11 @@ class ExchangeTest {
         Member stranger = club.join(club.identity(), club.get(0).id);
         club.meet(stranger, node);
         Identity free = club.identity();
-        node.tell(free.id, IntStream.range(0, 64).mapToObj(i -> free.author.payment(null, node.id, i, 0)).toList());
+        node.tell(
+                free.id,
+                IntStream.range(0, 64)
+                        .mapToObj(i -> free.author.payment(null, node.id, i, 0))
+                        .toList());
         Statement first = stranger.submit(rich.author.payment(null, node.id, 1, club.now));
         stranger.submit(rich.author.payment(first.id(), stranger.id, 50 * Club.FEE, club.now));
         Hash payment = stranger.pay(node, 9);

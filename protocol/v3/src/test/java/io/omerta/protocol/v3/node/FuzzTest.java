@@ -32,7 +32,11 @@ class FuzzTest {
             try {
                 run(seed, World.Control.NONE, seen);
             } catch (AssertionError | RuntimeException failure) {
-                failures.add("seed " + seed + ": " + failure + " at " + Stream.of(failure.getStackTrace()).filter(frame -> frame.getClassName().contains("omerta")).limit(3).toList());
+                failures.add("seed " + seed + ": " + failure + " at "
+                        + Stream.of(failure.getStackTrace())
+                                .filter(frame -> frame.getClassName().contains("omerta"))
+                                .limit(3)
+                                .toList());
             }
         }
         System.out.println(WORLDS + " worlds: " + seen);

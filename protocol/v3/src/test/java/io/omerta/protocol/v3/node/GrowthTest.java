@@ -40,7 +40,8 @@ class GrowthTest {
     private static final int ROUNDS = 10;
 
     private final Club club = new Club(1, LedgerTerms.STANDARD);
-    private final List<Identity> accounts = Stream.generate(club::identity).limit(100).toList();
+    private final List<Identity> accounts =
+            Stream.generate(club::identity).limit(100).toList();
     private final Identity steward = accounts.get(0);
     private final Identity own = club.identity();
     private final CountingStore store = new CountingStore();
@@ -58,9 +59,18 @@ class GrowthTest {
     /** Its only neighbour is called the steward. */
     private LedgerNode start(Identity identity, Store its, Transport transport) {
         LedgerNode node = new LedgerNode(new LedgerNode.Setup(
-                club.reader, identity.signer, its, steward.id, Member.limits(new Belief(club.reader.network().locks(), 0)), transport));
-        List<PeerId> witnesses = accounts.stream().limit(4).map(witness -> witness.id).toList();
-        node.follow(new LedgerList(new Members(steward.id, witnesses, Club.GRANT, List.of()), List.of()), peer -> true, club.now);
+                club.reader,
+                identity.signer,
+                its,
+                steward.id,
+                Member.limits(new Belief(club.reader.network().locks(), 0)),
+                transport));
+        List<PeerId> witnesses =
+                accounts.stream().limit(4).map(witness -> witness.id).toList();
+        node.follow(
+                new LedgerList(new Members(steward.id, witnesses, Club.GRANT, List.of()), List.of()),
+                peer -> true,
+                club.now);
         node.linkUp(steward.id, club.now);
         return node;
     }
@@ -121,17 +131,26 @@ class GrowthTest {
             System.out.printf(
                     Locale.ROOT,
                     "%,d statements: %.1f us and %.1f table accesses each, %d rows in the heap%n",
-                    tenth * taken, cpuNanos / 1e3 / taken, (double) store.accesses / taken, store.heap.summaryRows());
+                    tenth * taken,
+                    cpuNanos / 1e3 / taken,
+                    (double) store.accesses / taken,
+                    store.heap.summaryRows());
         }
 
         assertEquals(Map.of(), node.refusals());
-        assertEquals(World.balances(node.history().ledger()), World.balances(node.history().firm()));
+        assertEquals(
+                World.balances(node.history().ledger()),
+                World.balances(node.history().firm()));
         assertTrue(accesses.get(9) < 1.1 * accesses.get(0), accesses.toString());
         // Two rows and an admission for each account, a batch of the index, and one row for each seal.
-        assertTrue(store.heap.summaryRows() < 3 * accounts.size() + 256 + 10 * days + 10, store.heap.summaryRows() + " rows");
+        assertTrue(
+                store.heap.summaryRows() < 3 * accounts.size() + 256 + 10 * days + 10,
+                store.heap.summaryRows() + " rows");
         assertANewcomerCatchesUp(node);
         store.accesses = 0;
-        assertEquals(World.balances(node.history().firm()), World.balances(start().history().firm()));
+        assertEquals(
+                World.balances(node.history().firm()),
+                World.balances(start().history().firm()));
         assertTrue(store.accesses < 10, store.accesses + " accesses at a start");
     }
 
@@ -144,11 +163,19 @@ class GrowthTest {
         for (; !toOld.isEmpty(); steps++) {
             sent.clear();
             old.receive(steward.id, toOld.remove(), club.now);
-            sent.stream().filter(message -> message.body() instanceof Message.Answer).forEach(message -> newcomer.receive(steward.id, message, club.now));
+            sent.stream()
+                    .filter(message -> message.body() instanceof Message.Answer)
+                    .forEach(message -> newcomer.receive(steward.id, message, club.now));
             assertEquals(0, newcomer.waitingStatements());
         }
-        System.out.printf(Locale.ROOT, "a newcomer: %d round trips, %.1f CPU s%n", steps, (threads.getCurrentThreadCpuTime() - before) / 1e9);
+        System.out.printf(
+                Locale.ROOT,
+                "a newcomer: %d round trips, %.1f CPU s%n",
+                steps,
+                (threads.getCurrentThreadCpuTime() - before) / 1e9);
         assertEquals(old.archive().digest(), newcomer.archive().digest());
-        assertEquals(World.balances(old.history().firm()), World.balances(newcomer.history().firm()));
+        assertEquals(
+                World.balances(old.history().firm()),
+                World.balances(newcomer.history().firm()));
     }
 }

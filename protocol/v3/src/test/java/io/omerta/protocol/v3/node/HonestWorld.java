@@ -41,12 +41,21 @@ final class HonestWorld extends World {
     }
 
     private List<PeerId> drawWitnesses(Member first) {
-        return Stream.concat(Stream.of(first), present.stream().filter(member -> random.nextBoolean())).distinct().map(member -> member.id).toList();
+        return Stream.concat(Stream.of(first), present.stream().filter(member -> random.nextBoolean()))
+                .distinct()
+                .map(member -> member.id)
+                .toList();
     }
 
     @Override
     void closed(Rental rental, Statement closing) {
-        hasForgotten |= rental.provider().slots().candidates(((Outcome) requireNonNull(rental.provider().node.history().fact(closing.id()))).slot()).size() > 1;
+        hasForgotten |= rental.provider()
+                        .slots()
+                        .candidates(((Outcome) requireNonNull(
+                                        rental.provider().node.history().fact(closing.id())))
+                                .slot())
+                        .size()
+                > 1;
     }
 
     @Override
@@ -58,7 +67,8 @@ final class HonestWorld extends World {
             member.restore(club.any(own));
             hasForgotten = true;
             count("restores", 1);
-            Member payee = club.any(present.stream().filter(other -> !other.equals(member)).toList());
+            Member payee = club.any(
+                    present.stream().filter(other -> !other.equals(member)).toList());
             // Meeting first only makes forks rare; no claim depends on it.
             if (random.nextBoolean()) {
                 club.meet(member, payee);
@@ -67,8 +77,11 @@ final class HonestWorld extends World {
         }
         int newest = present.stream().mapToInt(each -> each.roll.number()).max().orElseThrow();
         Members members = steward.node.history().members();
-        if (random.nextInt(12) == 0 && steward.roll.number() == newest && members.equals(steward.roll.list().members())
-                && members.steward().equals(steward.id) && steward.node.unheardPeers().isEmpty()) {
+        if (random.nextInt(12) == 0
+                && steward.roll.number() == newest
+                && members.equals(steward.roll.list().members())
+                && members.steward().equals(steward.id)
+                && steward.node.unheardPeers().isEmpty()) {
             Member next = random.nextBoolean() ? steward : club.any(present);
             steward.signList(drawWitnesses(next), Club.ids(present));
             // A copy of the list and of what it names must survive.
@@ -85,7 +98,9 @@ final class HonestWorld extends World {
         Member end = heal();
         countContests(end.node.history());
         Map<PeerId, Long> sums = new TreeMap<>();
-        present.forEach(member -> sums.put(member.id, Club.GRANT - Club.FEE * end.ledger().account(member.id).length()));
+        present.forEach(member -> sums.put(
+                member.id,
+                Club.GRANT - Club.FEE * end.ledger().account(member.id).length()));
         Map<Lock, Long> owed = new LinkedHashMap<>();
         for (Fact fact : facts(end.node.history())) {
             if (fact instanceof Payment payment) {
@@ -104,7 +119,9 @@ final class HonestWorld extends World {
         assertEquals(sums, balances(end.ledger()), "an honest balance is wrong");
         assertEquals(sums, balances(end.firm()), "not everything has become firm");
         for (Member member : present) {
-            assertTrue(member.node.spendableMicros() >= sums.getOrDefault(member.id, 0L) - 11 * Club.FEE, "a member cannot spend its money");
+            assertTrue(
+                    member.node.spendableMicros() >= sums.getOrDefault(member.id, 0L) - 11 * Club.FEE,
+                    "a member cannot spend its money");
         }
     }
 

@@ -35,8 +35,16 @@ final class Identity {
     Statement lock(@Nullable Hash previous, PeerId provider, long amountMicros, long startMillis, long lengthMillis) {
         long start = startMillis / 1000;
         Struct lock = sessions.lock(
-                author.before(previous), provider, amountMicros, Member.RATE, start, start + lengthMillis / 1000,
-                List.of(), start, List.of(), Hash.ofWords(startMillis, 0, 0, 0));
+                author.before(previous),
+                provider,
+                amountMicros,
+                Member.RATE,
+                start,
+                start + lengthMillis / 1000,
+                List.of(),
+                start,
+                List.of(),
+                Hash.ofWords(startMillis, 0, 0, 0));
         return read(sessions.signed(lock, List.of()));
     }
 

@@ -85,7 +85,9 @@ class IntakeTest {
         assertRefused(Refusal.INVALID, member.closing(lock.id(), member, 5));
         assertRefused(Refusal.INVALID, node.identity.closing(lock.id(), node.identity, 5));
         Struct next = member.lock(lock.id(), node.id, 5, club.now).struct();
-        assertRefused(Refusal.INVALID, member.read(with(next, "signature", lock.struct().get(1))));
+        assertRefused(
+                Refusal.INVALID,
+                member.read(with(next, "signature", lock.struct().get(1))));
     }
 
     @Test
@@ -110,12 +112,17 @@ class IntakeTest {
 
     @Test
     void anOversizedStatementOrMessageIsRefused() {
-        List<Hash> ids = IntStream.rangeClosed(0, Reader.IDS_MAX).mapToObj(i -> Hash.ofWords(i, 1, 1, 1)).toList();
+        List<Hash> ids = IntStream.rangeClosed(0, Reader.IDS_MAX)
+                .mapToObj(i -> Hash.ofWords(i, 1, 1, 1))
+                .toList();
         Statement longest = member.author.seal(null, ids.subList(0, Reader.IDS_MAX));
         assertEquals(Optional.of(longest), club.reader.read(longest.bytes(), refusal -> {}));
 
-        assertRefused(Refusal.OVERSIZED, () -> node.node.submit(with(longest.struct(), "ids", ValueList.of(ids)), club.now));
-        assertRefused(Refusal.OVERSIZED, () -> node.node.receive(member.id, new byte[MessageCodec.MESSAGE_BYTES_MAX + 1], club.now));
+        assertRefused(
+                Refusal.OVERSIZED, () -> node.node.submit(with(longest.struct(), "ids", ValueList.of(ids)), club.now));
+        assertRefused(
+                Refusal.OVERSIZED,
+                () -> node.node.receive(member.id, new byte[MessageCodec.MESSAGE_BYTES_MAX + 1], club.now));
     }
 
     @Test
@@ -127,7 +134,12 @@ class IntakeTest {
 
         assertRefused(Refusal.FOREIGN, payment);
         assertRefused(Refusal.FOREIGN, () -> node.node.submit(payment.struct(), club.now));
-        assertRefused(Refusal.INVALID, member.read(with(with(payment.struct(), "network", club.reader.network().id()), "before", member.author.before(null))));
+        assertRefused(
+                Refusal.INVALID,
+                member.read(with(
+                        with(payment.struct(), "network", club.reader.network().id()),
+                        "before",
+                        member.author.before(null))));
         node.tell(member.id, List.of(lock, member.author.repeat(null, lock.id())));
         node.node.linkDown(member.id, club.now);
 
@@ -138,7 +150,8 @@ class IntakeTest {
     @Test
     void damagedMessagesAreCountedAndMoveNoMoney() {
         Statement lock = taken(member.lock(null, node.id, 50, club.now));
-        List<Statement> statements = List.of(lock, member.author.release(lock.id(), 3), member.author.testimony(List.of(lock.id())));
+        List<Statement> statements =
+                List.of(lock, member.author.release(lock.id(), 3), member.author.testimony(List.of(lock.id())));
         Message.Description leaf = new Message.Description(true, List.of(lock.id()));
         List<Message.Body> bodies = List.of(
                 new Message.News(statements, List.of(lock.id())),
@@ -159,7 +172,9 @@ class IntakeTest {
         }
 
         assertEquals(balances, World.balances(node.ledger()));
-        assertTrue(node.refused(Refusal.MALFORMED) > 2_000 && node.refused(Refusal.INVALID) > 50, node.node.refusals().toString());
+        assertTrue(
+                node.refused(Refusal.MALFORMED) > 2_000 && node.refused(Refusal.INVALID) > 50,
+                node.node.refusals().toString());
     }
 
     @Test
@@ -170,7 +185,8 @@ class IntakeTest {
         node.tell(club.identity().id, List.of(forged));
         node.tell(member.id, List.of(closing));
         assertFalse(node.holds(closing.id()));
-        assertTrue(node.toOutsiders.stream().anyMatch(message -> message.body().equals(new Message.Want(List.of(lock.id())))));
+        assertTrue(node.toOutsiders.stream()
+                .anyMatch(message -> message.body().equals(new Message.Want(List.of(lock.id())))));
 
         node.tell(member.id, List.of(lock));
 
@@ -223,12 +239,16 @@ class IntakeTest {
         for (int i = 0; i < 10; i++) {
             Identity free = club.identity();
             for (int j = 0; j < 300; j++) {
-                node.tell(free.id, List.of(
-                        free.author.payment(null, node.id, j, club.now), free.author.payment(Hash.ofWords(j, 0, 0, 0), node.id, 1, club.now)));
+                node.tell(
+                        free.id,
+                        List.of(
+                                free.author.payment(null, node.id, j, club.now),
+                                free.author.payment(Hash.ofWords(j, 0, 0, 0), node.id, 1, club.now)));
             }
         }
         assertEquals(Intake.UNLISTED_DAILY_MAX, node.count(Kind.PAYMENT));
-        assertEquals(Intake.UNLISTED_DAILY_MAX, Collections.max(node.node.signers().values()));
+        assertEquals(
+                Intake.UNLISTED_DAILY_MAX, Collections.max(node.node.signers().values()));
         assertEquals(3_000 - Intake.UNLISTED_DAILY_MAX, node.refused(Refusal.UNLISTED));
         assertTrue(node.refused(Refusal.INCOMPLETE) > 0);
 
@@ -243,7 +263,9 @@ class IntakeTest {
     @Test
     void theShareOfUnlistedNeighboursSurvivesARestartAndReturnsTheNextDay() {
         Identity free = club.identity();
-        List<Statement> flood = IntStream.range(0, 200).mapToObj(i -> free.author.payment(null, node.id, i, 0)).toList();
+        List<Statement> flood = IntStream.range(0, 200)
+                .mapToObj(i -> free.author.payment(null, node.id, i, 0))
+                .toList();
         node.tell(free.id, flood);
         node.restart();
         node.tell(free.id, flood);
@@ -264,7 +286,10 @@ class IntakeTest {
 
         assertTrue(received.isGenuine(id -> payment));
         assertFalse(payer.read(with(payment.struct(), "payee", member.id)).isGenuine(id -> payment));
-        assertEquals("1fa0c7121ba3b24602d81b9b058886e5754d17ea97084b9313c72bc2bb4c8e3c", received.id().toHex(), "the encoding or the id has changed, which splits a network");
+        assertEquals(
+                "1fa0c7121ba3b24602d81b9b058886e5754d17ea97084b9313c72bc2bb4c8e3c",
+                received.id().toHex(),
+                "the encoding or the id has changed, which splits a network");
     }
 
     @Test

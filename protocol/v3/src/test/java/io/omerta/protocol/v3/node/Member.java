@@ -75,7 +75,8 @@ final class Member implements Transport {
     }
 
     static TrustLimits limits(Belief belief) {
-        return new TrustLimits(belief, new RiskAccount(belief, new Unjournalled()), peer -> TrustLimits.ofAdmission(RATE));
+        return new TrustLimits(
+                belief, new RiskAccount(belief, new Unjournalled()), peer -> TrustLimits.ofAdmission(RATE));
     }
 
     /** The belief outlives a restart here, so its changes need no journal. */

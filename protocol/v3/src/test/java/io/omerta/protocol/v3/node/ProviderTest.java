@@ -52,7 +52,9 @@ class ProviderTest {
 
         assertEquals(new Service.Serve(false), provider.serve(first, HOURS_72 - 5));
         assertEquals(new Service.Serve(false), provider.serve(second, 5 + Member.ALLOWANCE));
-        assertEquals(new Service.LimitReached(List.of(club.get(1).id, club.get(2).id)), provider.serve(second, 6 + Member.ALLOWANCE));
+        assertEquals(
+                new Service.LimitReached(List.of(club.get(1).id, club.get(2).id)),
+                provider.serve(second, 6 + Member.ALLOWANCE));
 
         club.link(provider, club.get(1));
         club.run(Millis.MINUTE);
@@ -118,7 +120,8 @@ class ProviderTest {
         Statement closed = lock(5);
         close(closed, consumer.identity, 1);
         Statement elsewhere = consumer.lock(club.get(3), 5);
-        Statement brief = consumer.submit(consumer.identity.lock(elsewhere.id(), provider.id, 5, club.now, Club.HOUR + 6 * Millis.DAY));
+        Statement brief = consumer.submit(
+                consumer.identity.lock(elsewhere.id(), provider.id, 5, club.now, Club.HOUR + 6 * Millis.DAY));
         Statement old = consumer.submit(consumer.identity.lock(brief.id(), provider.id, 5, club.now - 10 * Club.HOUR));
         Statement good = lock(5);
         Statement unfunded = lock(Club.GRANT);

@@ -86,7 +86,8 @@ abstract class World {
 
     final void run() {
         double lossRate = club.any(List.of(0.0, 0.0, 0.05));
-        present.forEach(member -> member.clockErrorMillis = random.nextInt(3) == 0 ? random.nextInt(600_000) - 300_000 : 0);
+        present.forEach(
+                member -> member.clockErrorMillis = random.nextInt(3) == 0 ? random.nextInt(600_000) - 300_000 : 0);
         for (int day = 0; day < DAYS; day++) {
             long end = club.now + Millis.DAY;
             club.lossRate = lossRate;
@@ -150,9 +151,14 @@ abstract class World {
     private void closeSome() {
         for (Rental rental : List.copyOf(open)) {
             Member provider = rental.provider();
-            if (random.nextInt(10) < 3 && present.contains(provider) && provider.holds(rental.lock().id())) {
+            if (random.nextInt(10) < 3
+                    && present.contains(provider)
+                    && provider.holds(rental.lock().id())) {
                 open.remove(rental);
-                closed(rental, provider.submit(provider.identity.closing(rental.lock().id(), rental.consumer(), rental.totalMicros())));
+                closed(
+                        rental,
+                        provider.submit(provider.identity.closing(
+                                rental.lock().id(), rental.consumer(), rental.totalMicros())));
                 if (random.nextInt(10) == 0) {
                     // It will close again, as after a restore.
                     open.add(new Rental(rental.consumer(), provider, rental.lock(), rental.totalMicros() / 2));
@@ -204,11 +210,14 @@ abstract class World {
     }
 
     final void countContests(History history) {
-        count("contested slots", facts(history).stream()
-                .flatMap(fact -> fact instanceof Candidate candidate ? Stream.of(candidate.slot()) : Stream.empty())
-                .distinct()
-                .filter(slot -> history.slots().candidates(slot).size() > 1)
-                .count());
+        count(
+                "contested slots",
+                facts(history).stream()
+                        .flatMap(fact ->
+                                fact instanceof Candidate candidate ? Stream.of(candidate.slot()) : Stream.empty())
+                        .distinct()
+                        .filter(slot -> history.slots().candidates(slot).size() > 1)
+                        .count());
     }
 
     final void count(String what, long number) {

@@ -35,6 +35,7 @@ class HeapStoreTest {
         }
         List<Integer> values = new ArrayList<>();
         stores.get(3).<Integer, Integer>history("rows").forEach(values::add);
-        assertEquals(List.copyOf(expected.get(3).values()), values.stream().sorted().toList());
+        assertEquals(
+                List.copyOf(expected.get(3).values()), values.stream().sorted().toList());
     }
 }
