@@ -41,14 +41,12 @@ public final class Archive {
 
     /** Testimony is reconciled only once {@link #setReconciled} says so. */
     public void add(Statement statement) {
-        boolean isTestimony = statement.kind() == Kind.TESTIMONY;
-        int deepest = 0;
+        int highest = 0;
         for (Hash name : statement.names()) {
-            deepest = Math.max(deepest, held(name).key().depth());
+            highest = Math.max(highest, held(name).key().rank());
         }
-        int depth = isTestimony ? 0 : Math.min(deepest + 1, Key.DEPTH_MAX);
-        held.put(statement.id(), new Held(statement, new Key(depth, statement.id())));
-        if (!isTestimony) {
+        held.put(statement.id(), new Held(statement, Key.of(statement, highest)));
+        if (statement.kind() != Kind.TESTIMONY) {
             setReconciled(statement.id(), true);
         }
     }

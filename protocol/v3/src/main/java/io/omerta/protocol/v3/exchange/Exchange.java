@@ -303,7 +303,7 @@ public final class Exchange {
             endReconciliation(link);
         } else if (reconciliation.isDone()) {
             endReconciliation(link);
-            transport.reconciled(link.peer);
+            transport.reconciled(link.peer, reconciliation.isComplete());
         } else {
             ask(link, reconciliation, null, nowMillis);
         }

@@ -23,7 +23,9 @@ import org.jspecify.annotations.Nullable;
 final class Index {
     static final Hash EMPTY = Hash.ofWords(0, 0, 0, 0);
 
-    private static final int LEAF_KEYS_MAX = 16;
+    /** More keys than this that agree in all digits of a range would take a break of the hash function. */
+    static final int LEAF_KEYS_MAX = 16;
+
     private static final int BATCH = 256;
     private static final HashDomain LEAF = HashDomain.of("omerta.v3.index.leaf");
     private static final HashDomain BRANCH = HashDomain.of("omerta.v3.index.branch");
@@ -66,32 +68,32 @@ final class Index {
         if (node.digest() != null) {
             return node.digest();
         }
-        Message.Description description = describe(range, node);
-        Hash digest = node.size() == 0
-                ? EMPTY
-                : hasher.hash(description.isLeaf() ? LEAF : BRANCH, ValueList.of(description.hashes()));
+        Hash digest = node.size() == 0 ? EMPTY : hasher.hash(node.keys() == null ? BRANCH : LEAF, ValueList.of(hashes(range, node)));
         if (stored != null) {
             nodes.put(range, new Node(node.size(), node.keys(), digest));
         }
         return digest;
     }
 
+    /** Skips branches with a single part, each of which would cost a round trip. */
     Message.Description describe(Range range) {
         flush();
-        return describe(range, find(range));
+        Node node = find(range);
+        List<Hash> hashes = hashes(range, node);
+        if (node.keys() == null) {
+            int[] used = IntStream.range(0, Range.PARTS).filter(digit -> !hashes.get(digit).equals(EMPTY)).toArray();
+            if (used.length == 1) {
+                return describe(range.part(used[0]));
+            }
+        }
+        return new Message.Description(range, node.keys() != null, hashes);
     }
 
-    private Message.Description describe(Range range, Node node) {
+    private List<Hash> hashes(Range range, Node node) {
         List<Key> keys = node.keys();
         return keys == null
-                ? new Message.Description(
-                        false,
-                        IntStream.range(0, Range.PARTS)
-                                .mapToObj(digit -> digest(range.part(digit)))
-                                .toList())
-                : new Message.Description(
-                        true,
-                        keys.stream().limit(Message.LEAF_IDS_MAX).map(Key::id).toList());
+                ? IntStream.range(0, Range.PARTS).mapToObj(digit -> digest(range.part(digit))).toList()
+                : keys.stream().map(Key::id).toList();
     }
 
     /** The node of a range. One that is not stored is empty, or lies within a leaf. */

@@ -17,9 +17,6 @@ public record Message(Place place, boolean isToParent, Body body) {
     static final int IDS_MAX = 1_024;
     static final int RANGES_MAX = 64;
 
-    /** A leaf has more than 16 keys only if somebody has searched for ids with equal beginnings. */
-    static final int LEAF_IDS_MAX = 128;
-
     public sealed interface Body {
         default List<Statement> statements() {
             return List.of();
@@ -65,10 +62,13 @@ public record Message(Place place, boolean isToParent, Body body) {
         }
     }
 
-    /** @param hashes the ids of a leaf in the order of their keys, or the digests of a branch's parts */
-    public record Description(boolean isLeaf, List<Hash> hashes) {
+    /**
+     * @param range the smallest that has all the sender's keys of the one that was asked for
+     * @param hashes the ids of a leaf in the order of their keys, or the digests of a branch's parts
+     */
+    public record Description(Range range, boolean isLeaf, List<Hash> hashes) {
         public Description {
-            hashes = atMost(LEAF_IDS_MAX, hashes);
+            hashes = atMost(Index.LEAF_KEYS_MAX, hashes);
             if (!isLeaf && hashes.size() != Range.PARTS) {
                 throw new IllegalArgumentException("a branch has " + Range.PARTS + " parts, not " + hashes.size());
             }

@@ -3,6 +3,7 @@ package io.omerta.protocol.v3.exchange;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.BOOL;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.BYTES;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.HASH;
+import static io.omerta.protocol.wire.TypeDescriptor.Primitive.INT;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.PEER_ID;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.UINT;
 
@@ -36,7 +37,7 @@ public final class MessageCodec {
     private static final ListOf STATEMENTS = new ListOf(BYTES);
     private static final StructOf NEWS = form("News", List.of("statements", "announced"), STATEMENTS, HASHES);
     private static final StructOf WANT = form("Want", List.of("ids"), HASHES);
-    private static final StructOf RANGE = form("Range", List.of("prefix", "digits"), UINT, UINT);
+    private static final StructOf RANGE = form("Range", List.of("high", "low", "digits"), INT, INT, UINT);
     private static final StructOf ASK = form(
             "Ask",
             List.of("number", "digest", "wanted", "ranges"),
@@ -44,7 +45,7 @@ public final class MessageCodec {
             new OptionalOf(HASH),
             HASHES,
             new ListOf(RANGE));
-    private static final StructOf DESCRIPTION = form("Description", List.of("leaf", "hashes"), BOOL, HASHES);
+    private static final StructOf DESCRIPTION = form("Description", List.of("range", "leaf", "hashes"), RANGE, BOOL, HASHES);
     private static final StructOf ANSWER = form(
             "Answer",
             List.of("number", "served", "statements", "descriptions"),
@@ -124,8 +125,7 @@ public final class MessageCodec {
                     ValueList.of(ask.wanted()),
                     ValueList.of(
                             ask.ranges(),
-                            range -> Struct.of(
-                                    RANGE.shape(), new Value.Int(range.prefix()), new Value.Int(range.digits()))));
+                            MessageCodec::writeRange));
         }
         Message.Answer answer = (Message.Answer) body;
         return Struct.of(
@@ -136,7 +136,7 @@ public final class MessageCodec {
                 ValueList.of(
                         answer.descriptions(),
                         part -> Struct.of(
-                                DESCRIPTION.shape(), new Value.Bool(part.isLeaf()), ValueList.of(part.hashes()))));
+                                DESCRIPTION.shape(), writeRange(part.range()), new Value.Bool(part.isLeaf()), ValueList.of(part.hashes()))));
     }
 
     private Message.Body read(Struct body, Consumer<Refusal> refused) {
@@ -152,7 +152,7 @@ public final class MessageCodec {
                     body.get(1) instanceof Hash digest ? digest : null,
                     list(body, 2, Hash.class),
                     list(body, 3, Struct.class).stream()
-                            .map(range -> new Range(number(range, 0), Math.toIntExact(number(range, 1))))
+                            .map(MessageCodec::readRange)
                             .toList());
         }
         return new Message.Answer(
@@ -160,8 +160,16 @@ public final class MessageCodec {
                 number(body, 1),
                 statements(body, 2, refused),
                 list(body, 3, Struct.class).stream()
-                        .map(part -> new Message.Description(flag(part, 0), list(part, 1, Hash.class)))
+                        .map(part -> new Message.Description(readRange((Struct) part.get(0)), flag(part, 1), list(part, 2, Hash.class)))
                         .toList());
+    }
+
+    private static Struct writeRange(Range range) {
+        return Struct.of(RANGE.shape(), new Value.Int(range.high()), new Value.Int(range.low()), new Value.Int(range.digits()));
+    }
+
+    private static Range readRange(Struct range) {
+        return new Range(number(range, 0), number(range, 1), Math.toIntExact(number(range, 2)));
     }
 
     private List<Statement> statements(Struct body, int field, Consumer<Refusal> refused) {

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Objects;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -16,7 +17,7 @@ final class Reconciliation {
     private record Step(@Nullable Range range, @Nullable Hash id) {}
 
     /** An honest neighbour leaves about a full answer's worth for each digit. */
-    private static final int STEPS_MAX = 4 * (Range.DIGITS_MAX + 1) * Message.RANGES_MAX * Range.PARTS;
+    private static final int STEPS_MAX = 2 * (Range.DIGITS_MAX + 1) * Message.RANGES_MAX * Range.PARTS;
 
     private final Archive archive;
     private List<Step> steps = List.of(new Step(Range.ALL, null));
@@ -29,6 +30,11 @@ final class Reconciliation {
 
     boolean isDone() {
         return steps.isEmpty();
+    }
+
+    /** Whether the node has taken all that the last pass has found. */
+    boolean isComplete() {
+        return !hasMissed;
     }
 
     /** Asks for the ids before the first open range, and for the first ranges. It looks only so far ahead, which bounds the steps. */
@@ -51,8 +57,7 @@ final class Reconciliation {
      * @return false if it does not fit the question, or no honest neighbour would give it
      */
     boolean advance(Message.Ask ask, Message.Answer answer) {
-        if (answer.descriptions().size() != ask.ranges().size()
-                || answer.served() > ask.wanted().size()) {
+        if (!fits(ask, answer)) {
             return false;
         }
         for (Hash id : ask.wanted().subList(0, (int) answer.served())) {
@@ -63,7 +68,7 @@ final class Reconciliation {
         List<Step> next = new ArrayList<>();
         for (Step step : steps.subList((int) answer.served(), steps.size())) {
             if (step.range() != null && descriptions.hasNext()) {
-                compare(step.range(), descriptions.next(), next);
+                compare(descriptions.next(), next);
             } else if (step.id() == null || !archive.holds(step.id())) {
                 next.add(step);
             }
@@ -78,7 +83,15 @@ final class Reconciliation {
         return steps.size() <= STEPS_MAX;
     }
 
-    private void compare(Range range, Message.Description theirs, List<Step> next) {
+    private static boolean fits(Message.Ask ask, Message.Answer answer) {
+        List<Range> ranges = ask.ranges();
+        return answer.served() <= ask.wanted().size()
+                && answer.descriptions().size() == ranges.size()
+                && IntStream.range(0, ranges.size()).allMatch(i -> ranges.get(i).contains(answer.descriptions().get(i).range()));
+    }
+
+    private void compare(Message.Description theirs, List<Step> next) {
+        Range range = theirs.range();
         if (theirs.isLeaf()) {
             theirs.hashes().stream().filter(id -> !archive.holds(id)).forEach(id -> next.add(new Step(null, id)));
             return;

@@ -7,6 +7,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -39,7 +40,7 @@ final class SpanningTree {
     }
 
     boolean isParent(PeerId peer) {
-        return peer.equals(parent);
+        return Objects.equals(peer, parent);
     }
 
     /** Whether statements are pushed to a neighbour. One in another tree may have no other way to get them. */

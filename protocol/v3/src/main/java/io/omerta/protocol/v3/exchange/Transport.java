@@ -6,6 +6,10 @@ import io.omerta.protocol.wire.PeerId;
 public interface Transport {
     void send(PeerId neighbour, Message message);
 
-    /** The node has been offered all that this neighbour held when their reconciliation began. */
-    default void reconciled(PeerId neighbour) {}
+    /**
+     * The node has been offered all that this neighbour held when their reconciliation began.
+     *
+     * @param isComplete whether it has also taken it all
+     */
+    default void reconciled(PeerId neighbour, boolean isComplete) {}
 }

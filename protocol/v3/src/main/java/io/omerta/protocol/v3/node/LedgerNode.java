@@ -404,9 +404,11 @@ public final class LedgerNode {
         }
 
         @Override
-        public void reconciled(PeerId neighbour) {
-            unheard.remove(neighbour);
-            transport.reconciled(neighbour);
+        public void reconciled(PeerId neighbour, boolean isComplete) {
+            if (isComplete) {
+                unheard.remove(neighbour);
+            }
+            transport.reconciled(neighbour, isComplete);
         }
     }
 }

@@ -85,14 +85,13 @@ final class Provider {
         }
         long total = Math.min(totalMicros, lock.amountMicros());
         if (total > sale.memberMicros() + sale.otherMicros()) {
-            long other = total - memberShare(sale, total);
             long nowSeconds = nowMillis / Millis.SECOND;
-            if (other > 0 && !limits.belief().canRisk(id, other, lock.account(), List.of(), nowSeconds)) {
+            long moreMicros = total - memberShare(sale, total) - sale.otherMicros();
+            long ofAllowance = limits.belief().needMicros(moreMicros, lock.account(), List.of(), nowSeconds);
+            if (ofAllowance > limits.belief().leftMicros(nowSeconds)) {
                 return new Service.LimitReached(missingWitnesses(id));
             }
-            boolean isStranger = !isListed.test(lock.account())
-                    && sale.otherMicros() == 0
-                    && limits.belief().needMicros(other, lock.account(), List.of(), nowSeconds) > 0;
+            boolean isStranger = ofAllowance > 0 && sale.otherMicros() == 0 && !isListed.test(lock.account());
             if (isStranger && nowMillis < sale.askedMillis() + STRANGER_WAIT_MILLIS) {
                 return new Service.Wait(sale.askedMillis() + STRANGER_WAIT_MILLIS);
             }

@@ -86,6 +86,12 @@ public final class Statement {
         return names;
     }
 
+    /** When a payment or lock says that it was made; 0 for other kinds. No balance depends on it. */
+    public long claimedMillis() {
+        Value time = kind == Kind.LOCK ? ((Struct) struct.get(0)).get("start") : struct.get("time");
+        return time instanceof Value.Timestamp timestamp ? timestamp.millis() : 0;
+    }
+
     public Struct struct() {
         return struct;
     }
@@ -156,7 +162,7 @@ public final class Statement {
             case TESTIMONY -> hasDistinctIds() ? new Testimony(id, signer(), ids()) : null;
             case ADMISSION -> new Admission(id, signer(), previous, peer("member"), number("grant"));
             case SEAL ->
-                hasDistinctIds() && ids().stream().allMatch(sealed -> held.apply(sealed) instanceof Candidate)
+                hasDistinctIds() && ids().stream().allMatch(named -> held.apply(named) instanceof Candidate)
                         ? new Seal(id, signer(), previous, ids())
                         : null;
         };

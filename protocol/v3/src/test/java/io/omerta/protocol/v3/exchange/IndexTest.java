@@ -51,7 +51,7 @@ class IndexTest {
 
     @Test
     void aRangeHasOneDigestWhetherItIsStoredOrLiesWithinALeaf() {
-        Key lone = new Key(1 << 20, Hash.ofWords(1, 2, 3, 4));
+        Key lone = new Key(1 << 28, Hash.ofWords(1, 2, 3, 4));
         Index small = index();
         Index large = index();
         small.set(lone, true);
@@ -69,7 +69,7 @@ class IndexTest {
                 ? description.hashes()
                 : IntStream.range(0, Range.PARTS)
                         .boxed()
-                        .flatMap(digit -> ids(index, range.part(digit)).stream())
+                        .flatMap(digit -> ids(index, description.range().part(digit)).stream())
                         .toList();
     }
 }

@@ -129,7 +129,7 @@ final class Club {
 
     void link(Member one, Member other) {
         if (!one.equals(other) && !one.links.containsKey(other)) {
-            long delayMillis = 5 + random.nextInt(100);
+            long delayMillis = 5L + random.nextInt(100);
             one.links.put(other, new Member.Wire(delayMillis));
             other.links.put(one, new Member.Wire(delayMillis));
             one.linkUp(other);

@@ -11,6 +11,7 @@ import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -98,7 +99,8 @@ class GrowthTest {
         for (int round = 0; round < ROUNDS; round++) {
             List<Hash> fresh = new ArrayList<>();
             for (int rental = 0; rental < RENTALS; rental++) {
-                Identity consumer = club.any(accounts);
+                // One chain is far longer than the others.
+                Identity consumer = rental % 3 == 0 ? accounts.get(9) : club.any(accounts);
                 Identity provider = club.any(accounts);
                 Hash lock = give(consumer.lock(heads.get(consumer.id), provider.id, 1_000, club.now));
                 heads.put(consumer.id, lock);
@@ -157,7 +159,9 @@ class GrowthTest {
     /** Drives the newcomer's reconciliation by hand, so that every step is seen. */
     private void assertANewcomerCatchesUp(LedgerNode old) {
         Deque<Message> toOld = new ArrayDeque<>();
-        LedgerNode newcomer = start(club.identity(), store.heap.sibling(), (to, message) -> toOld.add(message));
+        HeapStore its = store.heap.sibling();
+        int rowsMax = 0;
+        LedgerNode newcomer = start(club.identity(), its, (to, message) -> toOld.add(message));
         int steps = 0;
         long before = threads.getCurrentThreadCpuTime();
         for (; !toOld.isEmpty(); steps++) {
@@ -167,12 +171,13 @@ class GrowthTest {
                     .filter(message -> message.body() instanceof Message.Answer)
                     .forEach(message -> newcomer.receive(steward.id, message, club.now));
             assertEquals(0, newcomer.waitingStatements());
+            rowsMax = Math.max(rowsMax, its.summaryRows());
         }
         System.out.printf(
                 Locale.ROOT,
-                "a newcomer: %d round trips, %.1f CPU s%n",
-                steps,
+                "a newcomer: %d round trips, at most %d rows in the heap, %.1f CPU s%n", steps, rowsMax,
                 (threads.getCurrentThreadCpuTime() - before) / 1e9);
+        assertTrue(rowsMax < store.heap.summaryRows() + 2 * ROUNDS * RENTALS + 256, rowsMax + " rows");
         assertEquals(old.archive().digest(), newcomer.archive().digest());
         assertEquals(
                 World.balances(old.history().firm()),

@@ -152,11 +152,11 @@ class IntakeTest {
         Statement lock = taken(member.lock(null, node.id, 50, club.now));
         List<Statement> statements =
                 List.of(lock, member.author.release(lock.id(), 3), member.author.testimony(List.of(lock.id())));
-        Message.Description leaf = new Message.Description(true, List.of(lock.id()));
+        Message.Description leaf = new Message.Description(new Range(0, 0, 0), true, List.of(lock.id()));
         List<Message.Body> bodies = List.of(
                 new Message.News(statements, List.of(lock.id())),
                 new Message.Want(List.of(lock.id())),
-                new Message.Ask(1, lock.id(), List.of(lock.id()), List.of(new Range(0, 0), new Range(77, 15))),
+                new Message.Ask(1, lock.id(), List.of(lock.id()), List.of(new Range(0, 0, 0), new Range(-1, 16, 31))),
                 new Message.Answer(1, 0, statements, List.of(leaf)));
         Map<PeerId, Long> balances = World.balances(node.ledger());
         for (Message.Body body : bodies) {

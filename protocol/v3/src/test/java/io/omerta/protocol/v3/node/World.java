@@ -132,7 +132,7 @@ abstract class World {
     }
 
     final void trade(Member payer, Member payee) {
-        long amount = 1 + random.nextInt((int) (Club.GRANT * 2 / 5));
+        long amount = 1L + random.nextInt((int) (Club.GRANT * 2 / 5));
         if (payer.node.spendableMicros() < amount) {
             return;
         }
