@@ -45,6 +45,7 @@ public final class LedgerNode {
     private final Author author;
     private final Archive archive;
     private final History history;
+    private final NewestList newest;
     private final Exchange exchange;
     private final Intake intake;
     private final Payer payer;
@@ -57,12 +58,6 @@ public final class LedgerNode {
     private final Map<PeerId, Boolean> unheard;
 
     private @Nullable MessageCodec codec;
-
-    /** The newest member list. It says at once who is listed, and reaches the ledger when the node holds all that it names. */
-    private LedgerList list;
-
-    private Predicate<PeerId> listed = peer -> false;
-    private boolean isListPending;
 
     private boolean isReconciling;
     private boolean hasSigned;
@@ -78,15 +73,16 @@ public final class LedgerNode {
         this.archive = new Archive(store, reader.hasher());
         this.history = new History(
                 store, network.ledger(), LedgerList.founding(setup.founder()).members(), wiring);
-        this.exchange = new Exchange(self, archive, this::isListed, wiring);
-        this.intake = new Intake(self, network, store, history, archive, this::isListed, wiring);
+        this.newest = new NewestList(history.members());
+        this.exchange = new Exchange(self, archive, newest::isListed, wiring);
+        this.intake = new Intake(self, network, store, history, archive, newest::isListed, wiring);
         this.payer = new Payer(author, store, history);
         this.steward = new Steward(author, store, history, this::maySign);
         this.duties = List.of(payer, new Witness(author, store, history, this::maySign), steward);
-        this.provider = new Provider(self, network, store, history, archive, setup.limits(), this::isListed);
+        this.provider = new Provider(self, network, store, history, archive, setup.limits(), newest::isListed);
         this.witnessChoice = new WitnessChoice(store, history);
         this.unheard = store.summary("restore.unheard");
-        this.list = new LedgerList(history.members(), List.of());
+        
     }
 
     // ---- Inputs from the host
@@ -101,7 +97,9 @@ public final class LedgerNode {
         long next;
         do {
             hasSigned = false;
-            followPendingList();
+            if (newest.handTo(history, archive)) {
+                witnessChoice.listChanged();
+            }
             next = Millis.NEVER;
             for (Duty duty : duties) {
                 next = Math.min(next, duty.act(statement -> publish(statement, nowMillis), nowMillis));
@@ -142,10 +140,8 @@ public final class LedgerNode {
     }
 
     /** Gives the node the newest member list that the host has verified: at each start, and whenever there is a new one. */
-    public void follow(LedgerList newest, Predicate<PeerId> isListed, long nowMillis) {
-        list = newest;
-        listed = isListed;
-        isListPending = true;
+    public void follow(LedgerList list, Predicate<PeerId> isListed, long nowMillis) {
+        newest.set(list, isListed);
         exchange.listChanged(nowMillis);
         wake(nowMillis);
     }
@@ -259,7 +255,7 @@ public final class LedgerNode {
         if (witnesses.isEmpty()) {
             throw new IllegalArgumentException("a member list needs at least one witness: its steward");
         }
-        PeerId present = list.members().steward();
+        PeerId present = newest.steward();
         require(
                 self.equals(present) || self.equals(witnesses.get(0)),
                 "only the steward signs member lists, and that is " + present);
@@ -268,8 +264,7 @@ public final class LedgerNode {
                 "this node was restored, and " + unheard.size()
                         + " peers have not answered yet; wait for them, or confirm the restore");
         wake(nowMillis);
-        LedgerList next = steward.nextList(
-                list, witnesses.get(0), witnesses, grantMicros, seal -> publish(seal, nowMillis), nowMillis);
+        LedgerList next = steward.nextList(newest.list(), witnesses.get(0), witnesses, grantMicros, seal -> publish(seal, nowMillis), nowMillis);
         wake(nowMillis);
         return next;
     }
@@ -313,27 +308,13 @@ public final class LedgerNode {
 
     // ---- Between the parts
 
-    private boolean isListed(PeerId peer) {
-        return listed.test(peer);
-    }
-
     private boolean waitsForPeers() {
         return !unheard.isEmpty() && history.terms().has(Rule.RESTORED_STEWARD_WAITS);
     }
 
     private boolean maySign() {
         return !(waitsForPeers()
-                && (steward.isInOffice() || list.members().steward().equals(self)));
-    }
-
-    private void followPendingList() {
-        if (isListPending && list.names().stream().allMatch(archive::holds)) {
-            isListPending = false;
-            if (!list.members().equals(history.members())) {
-                history.follow(list.members());
-                witnessChoice.listChanged();
-            }
-        }
+                && (steward.isInOffice() || newest.steward().equals(self)));
     }
 
     private Hash publishNow(Statement statement, long nowMillis) {

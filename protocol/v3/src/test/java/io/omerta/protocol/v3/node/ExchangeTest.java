@@ -15,6 +15,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.lang.management.ManagementFactory;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -200,6 +201,25 @@ class ExchangeTest {
         assertEquals(World.balances(club.get(1).firm()), World.balances(newcomer.firm()));
         assertEquals(0, newcomer.count(Kind.TESTIMONY));
         assertTrue(club.messages < 100, club.messages + " messages");
+    }
+
+    @Test
+    void aNodeThatLearnsLateWhoIsListedFetchesWhatItHasRefused() {
+        Club club = Club.of(2, 1);
+        Identity free = club.identity();
+        List<Statement> unfunded = IntStream.range(0, 200).mapToObj(i -> free.author.payment(null, free.id, i, 0)).toList();
+        club.get(0).tell(club.funded(true).id, unfunded);
+        Member newcomer = club.join(club.identity(), club.get(0).id);
+        Club.Roll roll = club.get(1).roll;
+        newcomer.hear(new Club.Roll(roll.number(), roll.list(), Set.of()));
+        club.link(newcomer, club.get(1));
+        club.run(Millis.MINUTE);
+        assertEquals(Intake.UNLISTED_DAILY_MAX, newcomer.count(Kind.PAYMENT));
+
+        newcomer.hear(new Club.Roll(roll.number() + 1, roll.list(), roll.listed()));
+        club.run(5 * Millis.SECOND);
+
+        assertEquals(200, newcomer.count(Kind.PAYMENT));
     }
 
     @Test

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.v3.statement.Statement;
+import java.util.Comparator;
 import java.util.List;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class ProviderTest {
@@ -96,6 +98,26 @@ class ProviderTest {
 
         assertEquals(HOURS_72, provider.node.memberRiskMicros(cheat.id));
         assertTrue(club.isAtRest());
+    }
+
+    @Test
+    void aCheatThatSpendsOneSlotAgainAndAgainGetsNoMoreThanItsLimit() {
+        Identity cheat = club.funded(true);
+        club.isolate(provider);
+        // Each wins the slot from the one before, by its lower id.
+        List<Statement> locks = LongStream.range(0, 20)
+                .mapToObj(i -> cheat.lock(null, provider.id, HOURS_72 + i, club.now))
+                .sorted(Comparator.comparing(Statement::id).reversed())
+                .toList();
+        int hours = 0;
+        for (Statement lock : locks) {
+            provider.submit(lock);
+            for (int hour = 1; hour <= 10 && provider.serve(lock, hour * Member.RATE) instanceof Service.Serve; hour++) {
+                hours++;
+            }
+        }
+
+        assertEquals(72 + Member.ALLOWANCE / Member.RATE, hours);
     }
 
     @Test
