@@ -68,7 +68,9 @@ final class Index {
         if (node.digest() != null) {
             return node.digest();
         }
-        Hash digest = node.size() == 0 ? EMPTY : hasher.hash(node.keys() == null ? BRANCH : LEAF, ValueList.of(hashes(range, node)));
+        Hash digest = node.size() == 0
+                ? EMPTY
+                : hasher.hash(node.keys() == null ? BRANCH : LEAF, ValueList.of(hashes(range, node)));
         if (stored != null) {
             nodes.put(range, new Node(node.size(), node.keys(), digest));
         }
@@ -81,7 +83,9 @@ final class Index {
         Node node = find(range);
         List<Hash> hashes = hashes(range, node);
         if (node.keys() == null) {
-            int[] used = IntStream.range(0, Range.PARTS).filter(digit -> !hashes.get(digit).equals(EMPTY)).toArray();
+            int[] used = IntStream.range(0, Range.PARTS)
+                    .filter(digit -> !hashes.get(digit).equals(EMPTY))
+                    .toArray();
             if (used.length == 1) {
                 return describe(range.part(used[0]));
             }
@@ -92,7 +96,9 @@ final class Index {
     private List<Hash> hashes(Range range, Node node) {
         List<Key> keys = node.keys();
         return keys == null
-                ? IntStream.range(0, Range.PARTS).mapToObj(digit -> digest(range.part(digit))).toList()
+                ? IntStream.range(0, Range.PARTS)
+                        .mapToObj(digit -> digest(range.part(digit)))
+                        .toList()
                 : keys.stream().map(Key::id).toList();
     }
 

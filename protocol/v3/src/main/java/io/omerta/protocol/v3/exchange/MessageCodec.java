@@ -45,7 +45,8 @@ public final class MessageCodec {
             new OptionalOf(HASH),
             HASHES,
             new ListOf(RANGE));
-    private static final StructOf DESCRIPTION = form("Description", List.of("range", "leaf", "hashes"), RANGE, BOOL, HASHES);
+    private static final StructOf DESCRIPTION =
+            form("Description", List.of("range", "leaf", "hashes"), RANGE, BOOL, HASHES);
     private static final StructOf ANSWER = form(
             "Answer",
             List.of("number", "served", "statements", "descriptions"),
@@ -123,9 +124,7 @@ public final class MessageCodec {
                     new Value.Int(ask.number()),
                     ask.digest() == null ? Value.Absent.INSTANCE : ask.digest(),
                     ValueList.of(ask.wanted()),
-                    ValueList.of(
-                            ask.ranges(),
-                            MessageCodec::writeRange));
+                    ValueList.of(ask.ranges(), MessageCodec::writeRange));
         }
         Message.Answer answer = (Message.Answer) body;
         return Struct.of(
@@ -136,7 +135,10 @@ public final class MessageCodec {
                 ValueList.of(
                         answer.descriptions(),
                         part -> Struct.of(
-                                DESCRIPTION.shape(), writeRange(part.range()), new Value.Bool(part.isLeaf()), ValueList.of(part.hashes()))));
+                                DESCRIPTION.shape(),
+                                writeRange(part.range()),
+                                new Value.Bool(part.isLeaf()),
+                                ValueList.of(part.hashes()))));
     }
 
     private Message.Body read(Struct body, Consumer<Refusal> refused) {
@@ -160,12 +162,14 @@ public final class MessageCodec {
                 number(body, 1),
                 statements(body, 2, refused),
                 list(body, 3, Struct.class).stream()
-                        .map(part -> new Message.Description(readRange((Struct) part.get(0)), flag(part, 1), list(part, 2, Hash.class)))
+                        .map(part -> new Message.Description(
+                                readRange((Struct) part.get(0)), flag(part, 1), list(part, 2, Hash.class)))
                         .toList());
     }
 
     private static Struct writeRange(Range range) {
-        return Struct.of(RANGE.shape(), new Value.Int(range.high()), new Value.Int(range.low()), new Value.Int(range.digits()));
+        return Struct.of(
+                RANGE.shape(), new Value.Int(range.high()), new Value.Int(range.low()), new Value.Int(range.digits()));
     }
 
     private static Range readRange(Struct range) {

@@ -14,7 +14,10 @@ public record Range(long high, long low, int digits) {
     private static final int WORD_DIGITS = 16;
 
     public Range {
-        if (digits < 0 || digits > DIGITS_MAX || high != first(digits, high) || low != first(digits - WORD_DIGITS, low)) {
+        if (digits < 0
+                || digits > DIGITS_MAX
+                || high != first(digits, high)
+                || low != first(digits - WORD_DIGITS, low)) {
             throw new IllegalArgumentException("a range has 0 to " + DIGITS_MAX + " digits, followed by zeros");
         }
     }
@@ -25,7 +28,9 @@ public record Range(long high, long low, int digits) {
 
     Range part(int digit) {
         long placed = (long) digit << shift();
-        return digits < WORD_DIGITS ? new Range(high | placed, low, digits + 1) : new Range(high, low | placed, digits + 1);
+        return digits < WORD_DIGITS
+                ? new Range(high | placed, low, digits + 1)
+                : new Range(high, low | placed, digits + 1);
     }
 
     Range whole() {

@@ -87,7 +87,8 @@ final class Reconciliation {
         List<Range> ranges = ask.ranges();
         return answer.served() <= ask.wanted().size()
                 && answer.descriptions().size() == ranges.size()
-                && IntStream.range(0, ranges.size()).allMatch(i -> ranges.get(i).contains(answer.descriptions().get(i).range()));
+                && IntStream.range(0, ranges.size()).allMatch(i -> ranges.get(i)
+                        .contains(answer.descriptions().get(i).range()));
     }
 
     private void compare(Message.Description theirs, List<Step> next) {

@@ -82,7 +82,6 @@ public final class LedgerNode {
         this.provider = new Provider(self, network, store, history, archive, setup.limits(), newest::isListed);
         this.witnessChoice = new WitnessChoice(store, history);
         this.unheard = store.summary("restore.unheard");
-        
     }
 
     // ---- Inputs from the host
@@ -264,7 +263,8 @@ public final class LedgerNode {
                 "this node was restored, and " + unheard.size()
                         + " peers have not answered yet; wait for them, or confirm the restore");
         wake(nowMillis);
-        LedgerList next = steward.nextList(newest.list(), witnesses.get(0), witnesses, grantMicros, seal -> publish(seal, nowMillis), nowMillis);
+        LedgerList next = steward.nextList(
+                newest.list(), witnesses.get(0), witnesses, grantMicros, seal -> publish(seal, nowMillis), nowMillis);
         wake(nowMillis);
         return next;
     }
@@ -313,8 +313,7 @@ public final class LedgerNode {
     }
 
     private boolean maySign() {
-        return !(waitsForPeers()
-                && (steward.isInOffice() || newest.steward().equals(self)));
+        return !(waitsForPeers() && (steward.isInOffice() || newest.steward().equals(self)));
     }
 
     private Hash publishNow(Statement statement, long nowMillis) {

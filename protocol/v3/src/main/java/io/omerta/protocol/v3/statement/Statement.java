@@ -59,12 +59,13 @@ public final class Statement {
         };
         Value before = (kind == Kind.LOCK ? (Struct) struct.get(0) : struct).get("before");
         this.previous = before instanceof Hash hash && !hash.equals(reader.beginning(signer())) ? hash : null;
-        List<Hash> others = switch (kind) {
-            case REPEAT -> List.of(hash("entry"));
-            case TOP_UP, CLOSING, RELEASE -> List.of(hash("lock"));
-            case SEAL -> ids();
-            case PAYMENT, LOCK, ADMISSION, TESTIMONY -> List.of();
-        };
+        List<Hash> others =
+                switch (kind) {
+                    case REPEAT -> List.of(hash("entry"));
+                    case TOP_UP, CLOSING, RELEASE -> List.of(hash("lock"));
+                    case SEAL -> ids();
+                    case PAYMENT, LOCK, ADMISSION, TESTIMONY -> List.of();
+                };
         this.names = Stream.concat(Stream.ofNullable(previous), others.stream()).toList();
     }
 
@@ -133,7 +134,9 @@ public final class Statement {
         if (isGenuine == null) {
             isGenuine = switch (kind) {
                 case LOCK -> reader.sessions().signedLock(struct).isPresent();
-                case CLOSING -> reader.sessions().signedClaim(struct, held.apply(hash("lock")).lock()).isPresent();
+                case CLOSING -> reader.sessions()
+                        .signedClaim(struct, held.apply(hash("lock")).lock())
+                        .isPresent();
                 default -> reader.verifier().verify(signer(), signedHash(), (Signature) field("signature"));
             };
         }
@@ -148,12 +151,21 @@ public final class Statement {
     private @Nullable Fact said(Function<Hash, @Nullable Fact> held) {
         return switch (kind) {
             case PAYMENT -> new Payment(id, signer(), previous, peer("payee"), number("amount"));
-            case LOCK ->
-                isWellFormedLock()
-                        ? new Lock(id, signer(), previous, lock().provider(), lock().amountMicros(), lock().serveUntilSeconds())
-                        : null;
-            case REPEAT -> held.apply(hash("entry")) instanceof Entry entry ? new Repeat(id, signer(), previous, entry) : null;
-            case TOP_UP -> ownLock(held) == null ? null : new TopUp(id, signer(), previous, hash("lock"), number("total"));
+            case LOCK -> isWellFormedLock()
+                    ? new Lock(
+                            id,
+                            signer(),
+                            previous,
+                            lock().provider(),
+                            lock().amountMicros(),
+                            lock().serveUntilSeconds())
+                    : null;
+            case REPEAT -> held.apply(hash("entry")) instanceof Entry entry
+                    ? new Repeat(id, signer(), previous, entry)
+                    : null;
+            case TOP_UP -> ownLock(held) == null
+                    ? null
+                    : new TopUp(id, signer(), previous, hash("lock"), number("total"));
             case CLOSING -> held.apply(hash("lock")) instanceof Lock of ? new Outcome(id, of, number("total")) : null;
             case RELEASE -> {
                 Lock own = ownLock(held);
@@ -161,10 +173,9 @@ public final class Statement {
             }
             case TESTIMONY -> hasDistinctIds() ? new Testimony(id, signer(), ids()) : null;
             case ADMISSION -> new Admission(id, signer(), previous, peer("member"), number("grant"));
-            case SEAL ->
-                hasDistinctIds() && ids().stream().allMatch(named -> held.apply(named) instanceof Candidate)
-                        ? new Seal(id, signer(), previous, ids())
-                        : null;
+            case SEAL -> hasDistinctIds() && ids().stream().allMatch(named -> held.apply(named) instanceof Candidate)
+                    ? new Seal(id, signer(), previous, ids())
+                    : null;
         };
     }
 

@@ -207,7 +207,9 @@ class ExchangeTest {
     void aNodeThatLearnsLateWhoIsListedFetchesWhatItHasRefused() {
         Club club = Club.of(2, 1);
         Identity free = club.identity();
-        List<Statement> unfunded = IntStream.range(0, 200).mapToObj(i -> free.author.payment(null, free.id, i, 0)).toList();
+        List<Statement> unfunded = IntStream.range(0, 200)
+                .mapToObj(i -> free.author.payment(null, free.id, i, 0))
+                .toList();
         club.get(0).tell(club.funded(true).id, unfunded);
         Member newcomer = club.join(club.identity(), club.get(0).id);
         Club.Roll roll = club.get(1).roll;

@@ -175,7 +175,9 @@ class GrowthTest {
         }
         System.out.printf(
                 Locale.ROOT,
-                "a newcomer: %d round trips, at most %d rows in the heap, %.1f CPU s%n", steps, rowsMax,
+                "a newcomer: %d round trips, at most %d rows in the heap, %.1f CPU s%n",
+                steps,
+                rowsMax,
                 (threads.getCurrentThreadCpuTime() - before) / 1e9);
         assertTrue(rowsMax < store.heap.summaryRows() + 2 * ROUNDS * RENTALS + 256, rowsMax + " rows");
         assertEquals(old.archive().digest(), newcomer.archive().digest());

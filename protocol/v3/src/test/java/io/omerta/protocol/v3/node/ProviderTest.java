@@ -112,7 +112,9 @@ class ProviderTest {
         int hours = 0;
         for (Statement lock : locks) {
             provider.submit(lock);
-            for (int hour = 1; hour <= 10 && provider.serve(lock, hour * Member.RATE) instanceof Service.Serve; hour++) {
+            for (int hour = 1;
+                    hour <= 10 && provider.serve(lock, hour * Member.RATE) instanceof Service.Serve;
+                    hour++) {
                 hours++;
             }
         }
