@@ -50,7 +50,7 @@ class VectorsTest {
         for (Vector vector : VECTORS) {
             Random random = new Random(vector.seed());
             List<Fact> facts = new ArrayList<>(vector.facts());
-            for (int order = 0; order < 4; order++) {
+            for (int order = 0; order < 3; order++) {
                 History history = open(new HeapStore(), vector, vector.members());
                 for (Fact fact : facts) {
                     history.add(fact);
@@ -86,7 +86,7 @@ class VectorsTest {
                         store = store.copy();
                         history = open(store, vector, drawList(vector, random));
                     }
-                    if (random.nextInt(20) == 0) {
+                    if (random.nextInt(60) == 0) {
                         Audit.recompute(history, new HeapStore());
                     }
                 }

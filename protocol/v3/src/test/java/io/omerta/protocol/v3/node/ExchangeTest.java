@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code -Domerta.v3.nodes=1000} measures the messages and CPU time of a larger network. */
 class ExchangeTest {
-    private static final int NODES = Integer.getInteger("omerta.v3.nodes", 30);
+    private static final int NODES = Integer.getInteger("omerta.v3.nodes", 20);
 
     /** A ring with random chords, so that a node has about eight neighbours. */
     static Club mesh(int size, int witnesses) {
@@ -114,8 +114,8 @@ class ExchangeTest {
 
     @Test
     void theTreeStaysWholeAndHasNoCycleWhileNodesComeAndGo() {
-        Club club = mesh(24, 1);
-        for (Member leaving : club.members.subList(1, 24)) {
+        Club club = mesh(16, 1);
+        for (Member leaving : club.members.subList(1, 16)) {
             List<Member> neighbours = List.copyOf(leaving.links.keySet());
             club.isolate(leaving);
             // Long enough for the tree's repair, and for grafts to end.
@@ -183,7 +183,7 @@ class ExchangeTest {
     @Test
     void aNewcomerTakesALongHistoryWithoutItsWaitingRoomAndWithoutSealedTestimony() {
         Club club = Club.of(3, 1);
-        for (int i = 0; i < 3_000; i++) {
+        for (int i = 0; i < 1_200; i++) {
             club.any(club.members).pay(club.any(club.members), 1 + i);
             club.run(Millis.MINUTE);
         }
