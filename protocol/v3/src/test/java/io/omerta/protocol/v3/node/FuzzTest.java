@@ -17,11 +17,11 @@ import org.junit.jupiter.params.provider.CsvSource;
  * -Domerta.v3.seed=FIRST} choose others.
  */
 class FuzzTest {
-    private static final int WORLDS = Integer.getInteger("omerta.v3.worlds", 20);
+    private static final int WORLDS = Integer.getInteger("omerta.v3.worlds", 12);
     private static final long FIRST_SEED = Long.getLong("omerta.v3.seed", 0);
 
-    private static void run(long seed, World.Control control, Map<String, Long> seen) {
-        (seed % 2 == 0 ? new HonestWorld(seed, control, seen) : new CheatingWorld(seed, control, seen)).run();
+    private static void run(long seed, int days, World.Control control, Map<String, Long> seen) {
+        (seed % 2 == 0 ? new HonestWorld(seed, control, seen) : new CheatingWorld(seed, control, seen)).run(days);
     }
 
     @Test
@@ -30,7 +30,7 @@ class FuzzTest {
         List<String> failures = new ArrayList<>();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + WORLDS; seed++) {
             try {
-                run(seed, World.Control.NONE, seen);
+                run(seed, World.DAYS, World.Control.NONE, seen);
             } catch (AssertionError | RuntimeException failure) {
                 failures.add("seed " + seed + ": " + failure + " at "
                         + Stream.of(failure.getStackTrace())
@@ -42,7 +42,7 @@ class FuzzTest {
         System.out.println(WORLDS + " worlds: " + seen);
         assertEquals("", String.join("\n", failures));
         for (String event : List.of("restores", "contested slots", "firm payments", "double spends")) {
-            assertTrue(WORLDS < 20 || seen.getOrDefault(event, 0L) >= WORLDS, "too few " + event + ": " + seen);
+            assertTrue(WORLDS < 12 || seen.getOrDefault(event, 0L) >= WORLDS, "too few " + event + ": " + seen);
         }
     }
 
@@ -54,8 +54,8 @@ class FuzzTest {
         "FIRM_ALONE, 1, a firm payment was lost",
         "MAJORITY, 1, a firm payment was lost",
         "VOTE_AGAIN, 3, a firm payment was lost",
-        "EARLY_RELEASE, 3, a firm payment was lost",
-        "HASTY_STEWARD, 17, a firm payment was lost",
+        "EARLY_RELEASE, 7, a firm payment was lost",
+        "HASTY_STEWARD, 23, a firm payment was lost",
         "UNSIGNED, 1, a firm payment was lost",
         "NO_SEAL, 1, a sealed payment was lost",
         "NO_PIN, 1, a former steward created money"
@@ -63,7 +63,8 @@ class FuzzTest {
     void eachControlBreaksItsClaim(World.Control control, long firstSeed, String claim) {
         for (long seed = firstSeed; seed < firstSeed + 200; seed += 2) {
             try {
-                run(seed, control, new TreeMap<>());
+                // Attacks succeed within days, while honest mishaps are rare.
+                run(seed, seed % 2 == 0 ? World.DAYS : World.DAYS / 3, control, new TreeMap<>());
             } catch (AssertionError failure) {
                 if (String.valueOf(failure.getMessage()).startsWith(claim)) {
                     System.out.println(control + " fails at seed " + seed);

@@ -84,11 +84,11 @@ abstract class World {
 
     void closed(Rental rental, Statement closing) {}
 
-    final void run() {
+    final void run(int days) {
         double lossRate = club.any(List.of(0.0, 0.0, 0.05));
         present.forEach(
                 member -> member.clockErrorMillis = random.nextInt(3) == 0 ? random.nextInt(600_000) - 300_000 : 0);
-        for (int day = 0; day < DAYS; day++) {
+        for (int day = 0; day < days; day++) {
             long end = club.now + Millis.DAY;
             club.lossRate = lossRate;
             // Splits and absences often outlast the grace period.
