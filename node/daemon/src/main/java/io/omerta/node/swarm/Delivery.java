@@ -9,11 +9,13 @@ import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.function.UnaryOperator;
 
 /** Writes the results of a job that is over to the folder that its owner named, once for each run or retry. */
 final class Delivery {
     private final Path mark;
+    private volatile String out = "";
     private volatile boolean isPending;
 
     Delivery(Path jobFolder) {
@@ -21,11 +23,27 @@ final class Delivery {
     }
 
     void expect(JobOrder order) {
-        isPending = !order.submission().out().isEmpty() && !Files.exists(mark);
+        out = order.submission().out();
+        isPending = !out.isEmpty() && !Files.exists(mark);
     }
 
     boolean isPending() {
         return isPending;
+    }
+
+    boolean collidesWith(Delivery other) {
+        return isPending && other.isPending && Path.of(out).normalize().equals(Path.of(other.out).normalize());
+    }
+
+    /**
+     * Why the results cannot be written, if that is known beforehand. The node does not create the folder: a service with a private
+     * {@code /tmp} would create one that its owner never sees.
+     */
+    Optional<String> obstacle() {
+        Path folder = Path.of(out);
+        return !isPending || (Files.isDirectory(folder) && Files.isWritable(folder))
+                ? Optional.empty()
+                : Optional.of("the node finds no folder " + out + " that it may write to");
     }
 
     /** Returns what went wrong, or an empty text. */
@@ -34,10 +52,13 @@ final class Delivery {
             JobOrder order = job.order();
             List<TaskEnd> ends = job.view(0, Long.MAX_VALUE).ends();
             if (!ends.isEmpty() || Files.exists(new JobFolder(job.results()).logs())) {
-                Path out = Path.of(order.submission().out());
-                ResultFiles.copyAll(new JobFolder(job.results()), order.count(), out);
+                Optional<String> obstacle = obstacle();
+                if (obstacle.isPresent()) {
+                    return problem(job, obstacle.get());
+                }
+                ResultFiles.copyAll(new JobFolder(job.results()), order.count(), Path.of(out));
                 TaskTable.write(
-                        out.resolve(TaskTable.FILE),
+                        Path.of(out, TaskTable.FILE),
                         ends.stream()
                                 .sorted(Comparator.comparingInt(TaskEnd::task))
                                 .map(end -> end.toJson(order)),
@@ -45,14 +66,16 @@ final class Delivery {
             }
             return "";
         } catch (IOException e) {
-            return problem(job, e);
+            return problem(job, FileTrouble.describe(e));
         } catch (UncheckedIOException e) {
-            return problem(job, Objects.requireNonNull(e.getCause()));
+            return problem(job, FileTrouble.describe(Objects.requireNonNull(e.getCause())));
+        } catch (RuntimeException e) {
+            return problem(job, String.valueOf(e.getMessage())); // commands wait until a delivery is settled
         }
     }
 
-    private static String problem(KeptJob job, IOException e) {
-        return "the results cannot be written to the job's --out folder: " + FileTrouble.describe(e)
+    static String problem(KeptJob job, String why) {
+        return "the results cannot be written to the job's --out folder: " + why
                 + "; fetch them with: omerta swarm results " + job.id() + " --out DIR";
     }
 

@@ -187,6 +187,7 @@ public final class Jobs implements AutoCloseable {
         if (!order.plan().arguments().isEmpty() && JobOrder.mayMisplaceArgument(order.command() + order.each())) {
             job.tell(JobOrder.ARGUMENT_WARNING);
         }
+        job.warnAboutOut(all());
         jobs.add(job);
         hasNews.set(true);
         return job;
@@ -279,6 +280,7 @@ public final class Jobs implements AutoCloseable {
         synchronized (this) {
             requireRoom(0, order.bytes() - job.orderBytes());
             job.retry(order, inputs);
+            job.warnAboutOut(all());
         }
         hasNews.set(true);
         return job;

@@ -318,6 +318,17 @@ public final class KeptJob {
         return loaded == null && summary.state() != Job.State.RUNNING && lastActiveMillis < millis;
     }
 
+    /** Tells the owner now what would keep the results from {@link Submission#out}, or replace them there. */
+    void warnAboutOut(List<KeptJob> all) {
+        delivery.obstacle().ifPresent(why -> tell("warning: " + Delivery.problem(this, why)));
+        all.stream()
+                .filter(other -> !other.id.equals(id) && delivery.collidesWith(other.delivery))
+                .findFirst()
+                .ifPresent(other -> tell("warning: the job " + other.id
+                        + " has the same --out folder, and the one that ends later replaces the other's files there;"
+                        + " fetch those with: omerta swarm results ID --out DIR"));
+    }
+
     /** Writes the results to {@link Submission#out} if that is due. A failure is reported once. */
     void deliver() {
         synchronized (delivery) {
@@ -378,6 +389,8 @@ public final class KeptJob {
         synchronized (delivery) {
             delivery.cancel();
             Job unused = close();
+            // First, or a node that stops meanwhile would find a job without its end, and pay for it again.
+            Files.deleteIfExists(folder.resolve(ORDER_FILE));
             JobFolder.delete(folder);
         }
     }

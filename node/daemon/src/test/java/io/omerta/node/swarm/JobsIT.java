@@ -11,10 +11,13 @@ import com.fasterxml.jackson.databind.node.MissingNode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardWatchEventKinds;
+import java.nio.file.WatchService;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -34,6 +37,7 @@ class JobsIT {
     private Jobs jobs;
     private Jobs.Limits limits = Jobs.Limits.USUAL;
     private volatile long aheadMillis;
+    private volatile UnaryOperator<String> names = provider -> "";
 
     @BeforeEach
     void open() throws IOException {
@@ -45,9 +49,23 @@ class JobsIT {
         ProviderRecords records = new ProviderRecords(folder.resolve("providers"), logged::add);
         jobs = Jobs.open(
                 folder.resolve("jobs"),
-                new KeptJob.Shared(order -> fleet.forOneJob(order.id()), records, TICK_MILLIS, logged::add),
+                new KeptJob.Shared(fleets(), records, TICK_MILLIS, logged::add),
                 limits,
                 () -> System.currentTimeMillis() + aheadMillis);
+    }
+
+    private Fleets fleets() {
+        return new Fleets() {
+            @Override
+            public Fleet of(JobOrder order) {
+                return fleet.forOneJob(order.id());
+            }
+
+            @Override
+            public String nameOf(String provider) {
+                return names.apply(provider);
+            }
+        };
     }
 
     private void restart() throws IOException {
@@ -211,6 +229,7 @@ class JobsIT {
 
     @Test
     void theNodeWritesTheResultsToTheJobsFolderOnce() throws Exception {
+        Files.createDirectory(folder.resolve("got"));
         begin("out", "echo 1 >n; echo", ",'out':'~/got','outputs':['n'],'arguments':['=2']");
         restart();
         fleet.add(1, 1);
@@ -236,6 +255,57 @@ class JobsIT {
         assertTrue(logged.remove(0).contains("omerta swarm results lost --out DIR"));
         assertTrue(job.view(0, 0).lines().stream().anyMatch(line -> line.contains("cannot be written")));
         assertEquals("kept\n", Files.readString(job.results().resolve("0.out")));
+    }
+
+    @Test
+    void aFolderThatTheNodeDoesNotSeeIsReportedAtOnceAndNotCreated() throws Exception {
+        KeptJob job = begin("unseen", "true", ",'out':'~/private'");
+        assertTrue(job.view(0, 0).lines().get(0).contains("finds no folder " + folder.resolve("private")));
+        fleet.add(1, 1);
+
+        await(() -> job.state() == Job.State.DONE && !job.isDelivering());
+
+        assertFalse(Files.exists(folder.resolve("private")));
+        assertTrue(logged.remove(0).contains("omerta swarm results unseen --out DIR"));
+    }
+
+    @Test
+    void aDeliveryThatFailsUnexpectedlyIsReportedOnceAndKeepsNobodyWaiting() throws Exception {
+        names = provider -> {
+            throw new IllegalStateException("no names");
+        };
+        fleet.add(1, 1);
+        KeptJob job = begin("odd", "true", ",'out':'~'");
+
+        await(() -> (job.state() == Job.State.DONE && !job.isDelivering()) || logged.size() > 1);
+
+        assertFalse(job.isDelivering());
+        assertTrue(logged.remove(0).contains("no names"));
+    }
+
+    @Test
+    void aJobIsWarnedOfAnotherThatWillWriteToItsFolder() throws Exception {
+        Files.createDirectory(folder.resolve("got"));
+        KeptJob first = begin("first", "true", ",'out':'~/got'");
+        KeptJob apart = begin("apart", "true", ",'out':'~'");
+        KeptJob second = begin("second", "true", ",'out':'~/./got'");
+
+        assertEquals(List.of(), first.view(0, 0).lines());
+        assertEquals(List.of(), apart.view(0, 0).lines());
+        assertTrue(second.view(0, 0).lines().get(0).contains("the job first has the same --out"));
+    }
+
+    @Test
+    void aJobsOrderIsDeletedFirstSoThatAnInterruptedDeletionCannotRunItAgain() throws Exception {
+        KeptJob job = begin("gone", "true", "");
+        job.end();
+        try (WatchService deletions = folder.getFileSystem().newWatchService()) {
+            folder.resolve("jobs/gone").register(deletions, StandardWatchEventKinds.ENTRY_DELETE);
+
+            jobs.forget(job);
+
+            assertEquals(Path.of("job.json"), deletions.take().pollEvents().get(0).context());
+        }
     }
 
     @Test
