@@ -32,7 +32,9 @@ final class Delivery {
     }
 
     boolean collidesWith(Delivery other) {
-        return isPending && other.isPending && Path.of(out).normalize().equals(Path.of(other.out).normalize());
+        return isPending
+                && other.isPending
+                && Path.of(out).normalize().equals(Path.of(other.out).normalize());
     }
 
     /**

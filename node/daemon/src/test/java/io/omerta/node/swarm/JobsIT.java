@@ -304,7 +304,8 @@ class JobsIT {
 
             jobs.forget(job);
 
-            assertEquals(Path.of("job.json"), deletions.take().pollEvents().get(0).context());
+            assertEquals(
+                    Path.of("job.json"), deletions.take().pollEvents().get(0).context());
         }
     }
 
