@@ -105,7 +105,7 @@ class JobOnGuestsIT {
         Thread.sleep(1_000);
         try {
             return DeskClient.ask(nodes.get(0).machineSocket(), DeskClient.command(command));
-        } catch (IOException starting) {
+        } catch (IOException | RentException starting) {
             return MissingNode.getInstance();
         }
     }
