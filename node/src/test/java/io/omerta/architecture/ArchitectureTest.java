@@ -29,6 +29,7 @@ class ArchitectureTest {
             "sim.network.region.Region",
             "sim.agents.decision.DecisionModel",
             "scenarios.model.InvalidInputException",
+            "http.Http",
             "cli.Omerta"
         }) {
             assertTrue(OURS.contain("io.omerta." + name), name + " is not on the class path of this test");
@@ -53,6 +54,11 @@ class ArchitectureTest {
     @TestFactory
     Stream<DynamicTest> providersAndJurorsDecideInOnePlace() {
         return SingleDecisions.rules().stream().map(ArchitectureTest::test);
+    }
+
+    @Test
+    void onlyTheHttpModuleUsesTheJdksClients() {
+        OneHttpClient.rule().check(OURS);
     }
 
     @TestFactory

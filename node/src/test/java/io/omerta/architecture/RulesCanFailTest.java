@@ -51,7 +51,8 @@ class RulesCanFailTest {
         for (ArchRule rule : VersionSeam.rules()) {
             List<String> details = violations(rule, seam);
             assertEquals(1, details.size(), details::toString);
-            assertTrue(details.get(0).contains(".Shared."), details::toString);
+            String culprit = rule.getDescription().startsWith("where a ledger is chosen") ? ".Club." : ".Shared.";
+            assertTrue(details.get(0).contains(culprit), details::toString);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.omerta.cli.process;
 
+import io.omerta.http.Http;
 import io.omerta.node.service.RunningNode;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.host.Machine;
@@ -8,6 +9,7 @@ import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.reports.RunReport;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.agents.policy.RecordedDecision;
@@ -29,6 +31,7 @@ public final class ProgramModules {
             Ledger.class,
             PeerLedger.class,
             Books.class,
+            LedgerNode.class,
             Peer.class,
             EventKernel.class,
             Network.class,
@@ -37,6 +40,7 @@ public final class ProgramModules {
             RecordedDecision.class,
             EconomicStudy.class,
             RunReport.class,
+            Http.class,
             Scenario.class,
             UdpMesh.class,
             RunningNode.class);
