@@ -49,10 +49,9 @@ final class Provider {
     private final Archive archive;
     private final TrustLimits limits;
     private final Predicate<PeerId> isListed;
-    private final Map<Hash, Sale> sales;
 
-    /** Charges to a member's trust for locks that had ceased to count when their sale was forgotten. */
-    private final Map<PeerId, Long> lostMicros;
+    /** One whose lock does not count stays while it is charged to a member's trust, since the lock may yet be repeated or funded. */
+    private final Map<Hash, Sale> sales;
 
     Provider(
             PeerId self,
@@ -69,7 +68,6 @@ final class Provider {
         this.limits = limits;
         this.isListed = isListed;
         this.sales = store.summary("provider.sales");
-        this.lostMicros = store.summary("provider.lost");
     }
 
     /** Decides whether to serve a lock up to a total, and charges that total if so. */
@@ -110,11 +108,10 @@ final class Provider {
 
     /** What is at risk with a consumer or lost to it, of the trust that admission grants. */
     long memberRiskMicros(PeerId consumer) {
-        return lostMicros.getOrDefault(consumer, 0L)
-                + sales.values().stream()
-                        .filter(sale -> sale.consumer().equals(consumer))
-                        .mapToLong(Sale::memberMicros)
-                        .sum();
+        return sales.values().stream()
+                .filter(sale -> sale.consumer().equals(consumer))
+                .mapToLong(Sale::memberMicros)
+                .sum();
     }
 
     /** Follows the ledgers, and returns when the next sale ends if they do not change. */
@@ -187,10 +184,9 @@ final class Provider {
         if (nowMillis < endMillis) {
             return endMillis;
         }
-        if (sale.memberMicros() > 0) {
-            lostMicros.merge(sale.consumer(), sale.memberMicros(), Long::sum);
+        if (sale.memberMicros() == 0) {
+            sales.remove(id);
         }
-        sales.remove(id);
         return Millis.NEVER;
     }
 

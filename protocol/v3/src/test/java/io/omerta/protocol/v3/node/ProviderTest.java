@@ -101,6 +101,28 @@ class ProviderTest {
     }
 
     @Test
+    void aLossIsTakenBackWhenItsLockPaysAfterAllHoweverLate() {
+        Member.Backup backup = consumer.backup();
+        club.isolate(provider);
+        club.isolate(consumer);
+        Statement lock = provider.submit(consumer.lock(provider, HOURS_72));
+        provider.serve(lock, HOURS_72);
+        close(lock, consumer.identity, HOURS_72);
+        consumer.restore(backup);
+        consumer.pay(club.get(0), 1);
+        club.meet(consumer, club.get(0));
+        club.link(provider, club.get(0));
+        club.run(60 * Millis.DAY);
+        assertEquals(HOURS_72, provider.node.memberRiskMicros(consumer.id));
+
+        club.link(consumer, provider);
+        club.run(Club.HOUR);
+
+        assertEquals(HOURS_72, provider.firm().paidMicros(lock.id()));
+        assertEquals(0, provider.node.memberRiskMicros(consumer.id));
+    }
+
+    @Test
     void aCheatThatSpendsOneSlotAgainAndAgainGetsNoMoreThanItsLimit() {
         Identity cheat = club.funded(true);
         club.isolate(provider);
