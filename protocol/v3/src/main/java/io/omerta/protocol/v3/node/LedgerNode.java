@@ -148,6 +148,9 @@ public final class LedgerNode {
     /**
      * Says that the store comes from a backup; call it before any other input. A steward then signs no list, testimony or seal until it
      * has reconciled with these peers, since it could otherwise seal a rival of what it has forgotten. Payments need not wait.
+     *
+     * <p>The host must {@link #follow} a peer's newest member list before it reports their {@link #linkUp link}. By the list of the
+     * backup, the testimony of later witnesses does not count, and the steward could seal against it.
      */
     public void restored(Collection<PeerId> knownPeers) {
         knownPeers.stream().filter(peer -> !peer.equals(self)).forEach(peer -> unheard.put(peer, true));
@@ -364,7 +367,7 @@ public final class LedgerNode {
 
         @Override
         public void taken(Statement statement, Fact fact, PeerId from, long nowMillis) {
-            witnessChoice.taken(fact, nowMillis);
+            witnessChoice.taken(fact, isReconciling, nowMillis);
             exchange.spread(statement, from, isReconciling, nowMillis);
         }
 

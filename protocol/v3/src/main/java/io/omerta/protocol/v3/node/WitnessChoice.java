@@ -2,6 +2,7 @@ package io.omerta.protocol.v3.node;
 
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.Fact.Seal;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.store.Store;
@@ -50,10 +51,17 @@ public final class WitnessChoice {
                 .toList();
     }
 
-    void taken(Fact fact, long nowMillis) {
+    /** @param isOld whether it came by reconciliation */
+    void taken(Fact fact, boolean isOld, long nowMillis) {
         if (fact instanceof Testimony testimony) {
             owingSinceMillis.remove(testimony.witness());
-        } else if (fact instanceof Candidate candidate) {
+        } else if (fact instanceof Seal seal
+                && isOld
+                && seal.steward().equals(history.members().steward())) {
+            // Testimony in sealed slots is not reconciled, so a node that was away cannot tell who has given it.
+            owingSinceMillis.clear();
+        } else if (fact instanceof Candidate candidate
+                && history.slots().unsealed().contains(candidate.slot())) {
             for (PeerId witness : history.members().witnesses()) {
                 if (!owingSinceMillis.containsKey(witness)
                         && !history.slots().hasTestified(witness, candidate.slot())) {

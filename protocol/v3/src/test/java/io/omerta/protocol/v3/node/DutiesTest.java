@@ -220,6 +220,30 @@ class DutiesTest {
     }
 
     @Test
+    void noWitnessOwesTestimonyInASealedSlot() {
+        Statement lock = payer.lock(payee, 100);
+        payee.submit(payee.identity.closing(lock.id(), payer.identity, 50));
+        club.run(2 * Millis.DAY);
+
+        payee.submit(payee.identity.closing(lock.id(), payer.identity, 20));
+        club.run(15 * Millis.DAY);
+
+        assertEquals(List.of(), steward.node.silentWitnesses(club.now));
+    }
+
+    @Test
+    void aNodeThatWasAwayDoesNotCallWitnessesSilentWhoseTestimonyWasSealedMeanwhile() {
+        club.isolate(payee);
+        payer.pay(payee, 1);
+        club.run(2 * Millis.DAY);
+
+        club.link(payee, payer);
+        club.run(15 * Millis.DAY);
+
+        assertEquals(List.of(), payee.node.silentWitnesses(club.now));
+    }
+
+    @Test
     void placesAreFilledToOneFourOrSevenAndNobodyIsRemoved() {
         List<PeerId> peers = Stream.generate(() -> club.identity().id).limit(9).toList();
 
