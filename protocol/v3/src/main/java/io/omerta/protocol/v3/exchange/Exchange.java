@@ -32,6 +32,13 @@ public final class Exchange {
     /** So long after a change, a node reconciles with all neighbours, in case every other means has failed. */
     static final long SAFETY_NET_MILLIS = 24 * 3_600_000;
 
+    /** The rate at which an unlisted neighbour's requests are answered. A request of a few bytes can ask for a full message. */
+    static final int UNLISTED_BYTES_PER_MILLI = 1 << 10;
+
+    /** Of one neighbour's requests that wait for their turn. Further ones are lost, as on a link. */
+    static final int REQUESTS_MAX = 8;
+
+    private static final int ID_BYTES = 32;
     private static final long NEVER = Long.MAX_VALUE;
 
     private final Archive archive;
@@ -71,8 +78,9 @@ public final class Exchange {
         }
     }
 
-    /** A neighbour that has become listed may hold statements which the node has refused from it. */
+    /** A neighbour that has become listed may hold what the node has refused from it. Other witnesses change what is reconciled. */
     public void listChanged(long nowMillis) {
+        safetyNetMillis = Math.min(safetyNetMillis, nowMillis + SAFETY_NET_MILLIS);
         reviewTree();
         for (Link link : links.values()) {
             boolean wasListed = link.isListed;
@@ -135,18 +143,34 @@ public final class Exchange {
     /** Acts on a message whose statements have been offered to the node. */
     public void receive(PeerId peer, Message message, long nowMillis) {
         Link link = requireNonNull(links.get(peer), "a message from a peer without a link");
-        if (tree.hear(peer, message.place(), message.isToParent())) {
+        if (tree.hear(peer, message.place(), message.isToParent(), nowMillis)) {
             reviewTree();
         }
         if (message.body() instanceof Message.News news) {
             news.announced().stream().filter(id -> !archive.holds(id)).forEach(id -> want(peer, id));
-        } else if (message.body() instanceof Message.Want want) {
-            graft(link, want, nowMillis);
-        } else if (message.body() instanceof Message.Ask ask) {
-            answer(link, ask, nowMillis);
-        } else {
-            advance(link, (Message.Answer) message.body(), nowMillis);
+        } else if (message.body() instanceof Message.Answer answer) {
+            advance(link, answer, nowMillis);
+        } else if (link.requests.size() < REQUESTS_MAX) {
+            link.requests.add(message.body());
+            answerRequests(link, nowMillis);
         }
+    }
+
+    /** Answers those whose turn it is, and returns when the next one's comes. */
+    private long answerRequests(Link link, long nowMillis) {
+        while (!link.requests.isEmpty()) {
+            // The first condition fails when the clock was set back.
+            if (nowMillis >= link.answeredMillis && nowMillis < link.answeredMillis + link.pauseMillis) {
+                return link.answeredMillis + link.pauseMillis;
+            }
+            Message.Body request = link.requests.remove();
+            int bytes = request instanceof Message.Ask ask
+                    ? answer(link, ask, nowMillis)
+                    : graft(link, (Message.Want) request, nowMillis);
+            link.answeredMillis = nowMillis;
+            link.pauseMillis = link.isListed ? 0 : bytes / UNLISTED_BYTES_PER_MILLI;
+        }
+        return NEVER;
     }
 
     /** Sends what is due, and returns when it must be called again; {@link Long#MAX_VALUE} if only an input can bring work. */
@@ -165,6 +189,7 @@ public final class Exchange {
         }
         long next = Math.min(hasNews ? batchMillis : NEVER, Math.min(announceMillis, safetyNetMillis));
         for (Link link : links.values()) {
+            next = Math.min(next, answerRequests(link, nowMillis));
             sendWanted(link);
             if (nowMillis >= link.askAgainMillis) {
                 askAgain(link, nowMillis);
@@ -230,7 +255,8 @@ public final class Exchange {
         }
     }
 
-    private void graft(Link link, Message.Want want, long nowMillis) {
+    /** Returns about how many bytes it has sent. */
+    private int graft(Link link, Message.Want want, long nowMillis) {
         link.graftedUntilMillis = nowMillis + GRAFT_MILLIS;
         List<Statement> statements = new ArrayList<>();
         int served = lookUp(want.ids(), statements);
@@ -240,6 +266,7 @@ public final class Exchange {
         if (served < want.ids().size()) {
             reconcile(link.peer, nowMillis);
         }
+        return bytes(statements);
     }
 
     /** Fills one message, and returns how many of the ids that took. */
@@ -249,6 +276,12 @@ public final class Exchange {
             bytes += archive.holds(ids.get(served)) ? add(archive.statement(ids.get(served)), into) : 0;
         }
         return served;
+    }
+
+    private static int bytes(List<Statement> statements) {
+        return statements.stream()
+                .mapToInt(statement -> statement.struct().encodedBytes())
+                .sum();
     }
 
     private static int add(Statement statement, List<Statement> into) {
@@ -279,7 +312,8 @@ public final class Exchange {
         }
     }
 
-    private void answer(Link link, Message.Ask ask, long nowMillis) {
+    /** Returns about how many bytes it has sent. */
+    private int answer(Link link, Message.Ask ask, long nowMillis) {
         List<Statement> statements = new ArrayList<>();
         int served = lookUp(ask.wanted(), statements);
         send(
@@ -292,6 +326,7 @@ public final class Exchange {
         if (ask.digest() != null && link.reconciliation == null && !ask.digest().equals(archive.digest())) {
             ask(link, new Reconciliation(archive), null, nowMillis);
         }
+        return bytes(statements) + ask.ranges().size() * Range.PARTS * ID_BYTES;
     }
 
     private void advance(Link link, Message.Answer answer, long nowMillis) {

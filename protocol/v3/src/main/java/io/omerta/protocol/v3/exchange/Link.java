@@ -3,9 +3,11 @@ package io.omerta.protocol.v3.exchange;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +21,14 @@ final class Link {
 
     /** To be asked for at the end of this input. */
     final Set<Hash> wanted = new LinkedHashSet<>();
+
+    /** Its requests that have not been answered yet. */
+    final Queue<Message.Body> requests = new ArrayDeque<>();
+
+    /** When the last request was answered, and how long the next must wait after that. */
+    long answeredMillis;
+
+    long pauseMillis;
 
     /** The number in {@link Recent} up to which ids were announced. */
     long announced;

@@ -17,15 +17,11 @@ public record Place(long generation, PeerId root, long depth) {
     }
 
     Place below() {
-        return new Place(generation, root, successor(depth));
+        // A neighbour may have sent the greatest depth.
+        return new Place(generation, root, Math.max(depth, depth + 1));
     }
 
     Place nextTree(PeerId newRoot) {
-        return new Place(successor(generation), newRoot, 0);
-    }
-
-    /** A neighbour may have sent the greatest number. */
-    private static long successor(long number) {
-        return Math.max(number, number + 1);
+        return new Place(generation + 1, newRoot, 0);
     }
 }

@@ -69,7 +69,9 @@ final class Reconciliation {
         for (Step step : steps.subList((int) answer.served(), steps.size())) {
             if (step.range() != null && descriptions.hasNext()) {
                 compare(descriptions.next(), next);
-            } else if (step.id() == null || !archive.holds(step.id())) {
+            } else if (step.id() == null || next.size() >= Message.IDS_MAX || !archive.holds(step.id())) {
+                // Only what the next question can name is looked up, or each short answer would cost a read for every
+                // step.
                 next.add(step);
             }
         }

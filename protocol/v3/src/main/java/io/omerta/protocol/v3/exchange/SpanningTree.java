@@ -52,8 +52,14 @@ final class SpanningTree {
                 || !neighbour.place().isInTreeOf(place);
     }
 
-    /** Returns whether this is news. */
-    boolean hear(PeerId peer, Place itsPlace, boolean isChild) {
+    /**
+     * Returns whether this is news. A generation above the clock's milliseconds is false, and its sender is taken to have no place.
+     * Otherwise one member could name the last generation, and no later tree could replace that one when its root is gone.
+     */
+    boolean hear(PeerId peer, Place itsPlace, boolean isChild, long nowMillis) {
+        if (itsPlace.generation() > nowMillis) {
+            return neighbours.remove(peer) != null;
+        }
         Neighbour neighbour = new Neighbour(itsPlace, isChild);
         return !neighbour.equals(neighbours.put(peer, neighbour));
     }

@@ -13,10 +13,14 @@ import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.lang.management.ManagementFactory;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.function.ToLongFunction;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -149,6 +153,77 @@ class ExchangeTest {
         club.run(5 * Millis.MINUTE);
 
         assertAllHold(club.members, payment);
+    }
+
+    @Test
+    void theTreeComesToRestAfterAMemberHasNamedTheLastGenerationAndLeft() {
+        Club club = Club.of(4, 1);
+        Identity member = club.funded(true);
+        PeerId root = Stream.generate(() -> club.identity().id)
+                .limit(100)
+                .max(Comparator.naturalOrder())
+                .orElseThrow();
+        club.get(1)
+                .tell(member.id, new Message(new Place(Long.MAX_VALUE, root, 0), false, new Message.Want(List.of())));
+        club.run(Millis.MINUTE);
+
+        club.get(1).dropOutsiders();
+        club.run(Millis.MINUTE);
+        club.messages = 0;
+        club.run(Millis.MINUTE);
+
+        assertEquals(0, club.messages);
+    }
+
+    @Test
+    void testimonyThatANewListMakesCountSpreadsWithoutAnotherStatement() {
+        Club club = Club.of(2, 1);
+        Member steward = club.get(0);
+        Identity witness = club.funded(true);
+        Statement testimony = witness.author.testimony(List.of(Hash.ofWords(1, 2, 3, 4)));
+        club.isolate(steward);
+        club.get(1).tell(witness.id, List.of(testimony));
+        club.get(1).dropOutsiders();
+        club.linkAll(club.members);
+        club.run(2 * Millis.DAY);
+        assertFalse(steward.holds(testimony.id()));
+
+        steward.signList(List.of(steward.id, witness.id), steward.roll.listed());
+        club.run(2 * Millis.DAY);
+
+        assertTrue(steward.holds(testimony.id()));
+    }
+
+    @Test
+    void anUnlistedNeighboursRequestsAreAnsweredAtALimitedRateAndDelayNobodyElse() {
+        Club club = Club.of(2, 1);
+        Member node = club.get(1);
+        PeerId member = club.funded(true).id;
+        PeerId greedy = club.identity().id;
+        PeerId modest = club.identity().id;
+        List<Hash> many = Collections.nCopies(1_000, node.pay(club.get(0), 1));
+        List<Message.Body> requests = List.of(new Message.Want(many), new Message.Ask(1, null, many, List.of()));
+        club.run(Millis.MINUTE);
+        ToLongFunction<PeerId> answersAtOnce = from -> {
+            node.toOutsiders.clear();
+            for (int i = 0; i < 100; i++) {
+                node.tell(from, new Message(new Place(0, from, 0), false, requests.get(i % 2)));
+            }
+            return answers(node);
+        };
+
+        assertEquals(1, answersAtOnce.applyAsLong(greedy));
+        club.run(10 * Millis.SECOND);
+        assertEquals(1 + 8, answers(node), "those that found room are answered later");
+        assertEquals(1, answersAtOnce.applyAsLong(greedy));
+        assertEquals(1, answersAtOnce.applyAsLong(modest));
+        assertEquals(100, answersAtOnce.applyAsLong(member));
+    }
+
+    private static long answers(Member node) {
+        return node.toOutsiders.stream()
+                .filter(message -> !message.body().statements().isEmpty())
+                .count();
     }
 
     @Test

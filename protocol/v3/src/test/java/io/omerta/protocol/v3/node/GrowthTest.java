@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.exchange.Place;
+import io.omerta.protocol.v3.exchange.Range;
 import io.omerta.protocol.v3.exchange.Transport;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.ledger.Members;
@@ -24,6 +25,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -154,6 +156,52 @@ class GrowthTest {
                 World.balances(node.history().firm()),
                 World.balances(start().history().firm()));
         assertTrue(store.accesses < 10, store.accesses + " accesses at a start");
+    }
+
+    @Test
+    void aShortAnswerCostsFewReadsHoweverManyIdsItsSenderHasListedBefore() {
+        LedgerNode node = start();
+        for (int digits = 0; digits < 20; digits++) {
+            List<Range> ranges = lastAsk().ranges();
+            // The first ranges go deeper, so the ids of the others pile up behind them.
+            answer(
+                    node,
+                    0,
+                    IntStream.range(0, ranges.size())
+                            .mapToObj(i -> new Message.Description(ranges.get(i), i >= 4, unknownIds()))
+                            .toList());
+        }
+        answer(
+                node,
+                0,
+                lastAsk().ranges().stream()
+                        .map(range -> new Message.Description(range, true, unknownIds()))
+                        .toList());
+        long number = lastAsk().number();
+        store.accesses = 0;
+
+        answer(node, 1, List.of());
+
+        assertEquals(number + 1, lastAsk().number());
+        assertTrue(store.accesses < 2_000, store.accesses + " accesses");
+    }
+
+    private List<Hash> unknownIds() {
+        return Stream.generate(() -> Hash.ofWords(club.random.nextLong(), 1, 1, 1))
+                .limit(16)
+                .toList();
+    }
+
+    private Message.Ask lastAsk() {
+        return sent.stream()
+                .flatMap(message -> message.body() instanceof Message.Ask ask ? Stream.of(ask) : Stream.empty())
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+    }
+
+    private void answer(LedgerNode node, int served, List<Message.Description> descriptions) {
+        Message.Answer answer = new Message.Answer(lastAsk().number(), served, List.of(), descriptions);
+        node.receive(steward.id, new Message(new Place(0, steward.id, 0), false, answer), club.now);
     }
 
     /** Drives the newcomer's reconciliation by hand, so that every step is seen. */
