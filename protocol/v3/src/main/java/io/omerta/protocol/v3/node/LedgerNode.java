@@ -250,7 +250,8 @@ public final class LedgerNode {
      * and a node that its owner has appointed may name itself.
      *
      * @param witnesses the next steward first
-     * @throws IllegalStateException if this node is neither steward, or is {@link #unheardPeers restored}
+     * @throws IllegalStateException if this node is neither steward, or is {@link #unheardPeers restored}; or if the steward changes and
+     *     the node lacks heads that the newest list names. If those are lost for good, the host can follow the list in force again.
      * @throws IllegalArgumentException if the grant would fall, or the witnesses are not 1 to 15 different peers
      */
     public LedgerList nextList(List<PeerId> witnesses, long grantMicros, long nowMillis) {
@@ -265,6 +266,11 @@ public final class LedgerNode {
                 !waitsForPeers(),
                 "this node was restored, and " + unheard.size()
                         + " peers have not answered yet; wait for them, or confirm the restore");
+        require(
+                present.equals(witnesses.get(0))
+                        || newest.list().names().stream().allMatch(archive::holds),
+                "this node lacks admissions or seals that the member list names, and a new steward would cancel them;"
+                        + " connect to a member that has them");
         wake(nowMillis);
         LedgerList next = steward.nextList(
                 newest.list(), witnesses.get(0), witnesses, grantMicros, seal -> publish(seal, nowMillis), nowMillis);

@@ -180,6 +180,20 @@ class DutiesTest {
     }
 
     @Test
+    void aNodeIsAppointedOnlyOnceItHoldsWhatTheLastListNames() {
+        club.isolate(payer);
+        Identity late = club.funded(true);
+        payer.hear(steward.roll);
+        club.isolate(steward);
+
+        assertThrows(IllegalStateException.class, () -> payer.signList(List.of(payer.id), steward.roll.listed()));
+
+        club.meet(payer, payee);
+        payer.signList(List.of(payer.id), steward.roll.listed());
+        assertEquals(Club.GRANT, payer.ledger().balanceMicros(late.id));
+    }
+
+    @Test
     void onlyTheStewardAdmitsAndTheGrantNeverFalls() {
         assertThrows(IllegalStateException.class, () -> payer.node.admit(payee.id, 1, club.now));
         assertThrows(IllegalStateException.class, () -> payer.node.nextList(List.of(payee.id), Club.GRANT, club.now));
