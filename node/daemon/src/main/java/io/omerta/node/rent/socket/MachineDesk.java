@@ -15,10 +15,10 @@ import java.nio.ByteBuffer;
 import java.nio.channels.Channels;
 import java.nio.channels.ServerSocketChannel;
 import java.nio.channels.SocketChannel;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.ExecutorService;
@@ -54,14 +54,7 @@ public final class MachineDesk implements Closeable {
         }
 
         public void done(JsonNode answer) throws IOException {
-            // As a stream, since a list of jobs can be larger than the heap.
-            OutputStream out = new BufferedOutputStream(Channels.newOutputStream(channel), 1 << 16);
-            JSON.writer()
-                    .without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
-                    .without(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM)
-                    .writeValue(out, JSON.createObjectNode().set("done", answer));
-            out.write('\n');
-            out.flush();
+            write(JSON.createObjectNode().set("done", answer));
         }
 
         /** Runs work on this thread, and interrupts it if the client disconnects. */
@@ -89,11 +82,36 @@ public final class MachineDesk implements Closeable {
             }
         }
 
+        /** Writes a stream, since a list of jobs can be larger than the heap. */
         public void write(JsonNode message) throws IOException {
-            ByteBuffer bytes =
-                    ByteBuffer.wrap((JSON.writeValueAsString(message) + "\n").getBytes(StandardCharsets.UTF_8));
-            while (bytes.hasRemaining()) {
-                channel.write(bytes);
+            OutputStream out = new BufferedOutputStream(new ChannelOutput(channel), 1 << 16);
+            JSON.writer()
+                    .without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)
+                    .without(JsonGenerator.Feature.FLUSH_PASSED_TO_STREAM)
+                    .writeValue(out, message);
+            out.write('\n');
+            out.flush();
+        }
+    }
+
+    /** The stream of {@link Channels} refuses a channel that does not block, such as that of a borrowed VM. */
+    private static final class ChannelOutput extends OutputStream {
+        private final SocketChannel channel;
+
+        ChannelOutput(SocketChannel channel) {
+            this.channel = channel;
+        }
+
+        @Override
+        public void write(int value) throws IOException {
+            write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+            ByteBuffer rest = ByteBuffer.wrap(bytes, offset, length);
+            while (rest.hasRemaining()) {
+                channel.write(rest);
             }
         }
     }
@@ -186,7 +204,7 @@ public final class MachineDesk implements Closeable {
                             "error",
                             e instanceof FileSystemException file
                                     ? FileTrouble.describe(file)
-                                    : String.valueOf(e.getMessage())));
+                                    : Objects.requireNonNullElse(e.getMessage(), e.toString())));
             return false;
         }
         if (answer == null) {
