@@ -32,11 +32,11 @@ rm $data/filler
 await "it is back" runs
 
 say "a disk that fills while it runs"
-head -c 200M /dev/zero >$data/filler 2>/dev/null || :
 id guest >/dev/null 2>&1 || adduser --system --group --quiet --no-create-home guest
 invite=$(as omerta omerta node invite 127.0.0.1:9999 --data $data | sed -n 's/^invite: //p')
 as guest omerta node join "$invite" --data /tmp/second >/dev/null # whom it meets is written down
 printf 'listen: {address: 127.0.0.1, port: 9998}\nadmin: {http: off}\n' >/tmp/second/omerta.yaml
+head -c 200M /dev/zero >$data/filler 2>/dev/null || : # after the invite: any write now ends the node
 as guest omerta node start --data /tmp/second 2>/tmp/second.log &
 await "it has given up for now" ended_with 75
 rm $data/filler
