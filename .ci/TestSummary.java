@@ -160,11 +160,12 @@ final class TestSummary {
         return run.substring(0, run.indexOf('\t'));
     }
 
+    /** In the table's own scale: background classes in particular take longer whenever others need the cores. */
     private void writeTimes(Path file) throws IOException {
         Map<String, Double> times = new TreeMap<>(recordedSeconds);
-        times.putAll(secondsByRun);
+        secondsByRun.forEach((run, seconds) -> times.put(run, seconds / slowdown(step(run))));
         List<String> rows = new ArrayList<>(List.of(
-                "# Step, test class and seconds by the clock, which balance the shards of .ci/run. Unlisted classes count as 1 s."));
+                "# Step, test class and seconds, which balance the shards of .ci/run. Unlisted classes count as 1 s."));
         times.forEach((run, seconds) -> {
             if (seconds >= 2 * UNRECORDED_SECONDS && Files.exists(Path.of(run.substring(run.indexOf('\t') + 1)))) {
                 rows.add(run + "\t" + Math.round(seconds));

@@ -71,8 +71,9 @@ class LastReleaseIT {
                         "7")
                 .succeeded();
 
-        try (Stream<Path> files = Files.walk(results)) {
-            List<Path> outputs = files.filter(file -> file.endsWith("stdout")).toList();
+        try (Stream<Path> files = Files.list(results)) {
+            List<Path> outputs =
+                    files.filter(file -> file.toString().endsWith(".out")).toList();
             assertEquals(2, outputs.size(), outputs::toString);
             for (Path output : outputs) {
                 assertEquals("42\n", Files.readString(output));
