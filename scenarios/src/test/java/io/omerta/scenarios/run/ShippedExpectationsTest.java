@@ -8,37 +8,41 @@ import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.parallel.Execution;
 import org.junit.jupiter.api.parallel.ExecutionMode;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Scenarios that take seconds, with all their replications: what holds for the first seed may not hold as it is shipped. */
 @Execution(ExecutionMode.CONCURRENT)
 class ShippedExpectationsTest {
+    static Stream<Path> files() {
+        return Stream.of(
+                        "attacks/a17-eclipse-by-chance",
+                        "models/churn",
+                        "models/gossipsub",
+                        "models/kademlia",
+                        "models/selfish-mining",
+                        "models/swim",
+                        "protocol/balance-propagation",
+                        "protocol/double-lock",
+                        "protocol/double-lock-proved",
+                        "protocol/first-second",
+                        "protocol/happy-path",
+                        "protocol/insufficient-balance",
+                        "protocol/partition-during-consensus",
+                        "protocol/restart-from-journal",
+                        "protocol/slow-network",
+                        "protocol/witness-crash")
+                .map(name -> Path.of(name + ".yaml"))
+                .filter(FrozenScenarios::isIncluded);
+    }
+
     @ParameterizedTest
-    @ValueSource(
-            strings = {
-                "attacks/a17-eclipse-by-chance",
-                "models/churn",
-                "models/gossipsub",
-                "models/kademlia",
-                "models/selfish-mining",
-                "models/swim",
-                "protocol/balance-propagation",
-                "protocol/double-lock",
-                "protocol/double-lock-proved",
-                "protocol/first-second",
-                "protocol/happy-path",
-                "protocol/insufficient-balance",
-                "protocol/partition-during-consensus",
-                "protocol/restart-from-journal",
-                "protocol/slow-network",
-                "protocol/witness-crash"
-            })
-    void holdsWithoutAWarning(String name) {
-        RunResult result = Runs.run(ScenarioLoader.load(Path.of(name + ".yaml"), List.of()))
-                .result();
+    @MethodSource("files")
+    void holdsWithoutAWarning(Path file) {
+        RunResult result = Runs.run(ScenarioLoader.load(file, List.of())).result();
         assertFalse(result.verdicts().isEmpty());
         assertEquals(
                 List.of(),

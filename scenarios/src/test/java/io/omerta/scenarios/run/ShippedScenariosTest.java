@@ -51,6 +51,7 @@ class ShippedScenariosTest {
     @Execution(ExecutionMode.CONCURRENT)
     Stream<DynamicTest> heapWheelAndReferenceKernelGiveTheSameTraceAndObservations() throws IOException {
         return files().stream()
+                .filter(FrozenScenarios::isIncluded)
                 .map(file -> DynamicTest.dynamicTest(
                         file.getParent().getFileName() + "/" + file.getFileName(), () -> assertKernelsAgree(file)));
     }
