@@ -9,6 +9,8 @@
  *   <li>The provider starts the new session when the time paid for in the old one has run out.
  * </ol>
  *
+ * <p>{@link io.omerta.protocol.rental.Occupancy} decides when a provider ends a rental early, and who gets the place.
+ *
  * <p>Imports {@code machine}, {@code money}, {@code session}, {@code transaction} and what they rest on.
  */
 @NullMarked

@@ -13,6 +13,7 @@ import io.omerta.node.rent.consumer.JobFleets;
 import io.omerta.node.rent.consumer.Members;
 import io.omerta.node.rent.consumer.Obstacles;
 import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.offer.PartFetch;
 import io.omerta.node.rent.offer.Questions;
@@ -333,6 +334,9 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         }
         try {
             ConsumerService mine = tenant;
+            if (mine != null && question.about().equals(NoticeNotes.QUESTION)) {
+                return mine.noticed(from, question).encode();
+            }
             byte[] part = mine != null && mine.isReservingWith(from) ? PartFetch.answer(images, question) : null;
             return part != null ? part : hosting.reply(from, question);
         } catch (IOException | RuntimeException e) {

@@ -10,8 +10,10 @@ import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.offer.Asking;
 import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.offer.PartFetch;
+import io.omerta.node.rent.offer.QueuePlace;
 import io.omerta.node.rent.payment.Bills;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.payment.ProviderFaults;
@@ -21,6 +23,7 @@ import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.rental.BalancePrice;
+import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.rental.PriceLimit;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -92,6 +95,8 @@ public final class ConsumerService implements AutoCloseable {
     private final PrivateNetworks networks = new PrivateNetworks();
     private final ProviderRequests providers;
     private final ImageChoice imageChoice;
+    private final HeardNotices notices;
+    private final Queueing queueing;
     private final Map<Hash, Tenancy> tenancies = new ConcurrentHashMap<>();
     private final Map<Hash, Rental> known = new ConcurrentHashMap<>();
     private final Map<Hash, PeerId> reserving = new ConcurrentHashMap<>();
@@ -126,6 +131,8 @@ public final class ConsumerService implements AutoCloseable {
         this.imageChoice = new ImageChoice(images, providers, new PartFetch(images, ports.asking(), System::nanoTime));
         this.records = new ProviderRecords(folder.resolve("providers"), warn);
         records.trustSelf(ports.self(), ports.nowMillis());
+        this.notices = new HeardNotices(ports.nowMillis(), warn);
+        this.queueing = new Queueing(ports.asking(), ports.nowMillis());
         this.holders = new Holders(folder);
         this.key = SshKey.in(folder.resolve("ssh"));
         for (Rented rented : Rented.readAll(folder)) {
@@ -333,6 +340,7 @@ public final class ConsumerService implements AutoCloseable {
     private void delete(Rented rented) throws IOException {
         Rental rental = rental(rented);
         known.remove(rented.session());
+        notices.forget(rented);
         holders.forget(rented.session());
         rental.delete();
         Files.deleteIfExists(Rented.file(folder, rented.session()));
@@ -367,7 +375,54 @@ public final class ConsumerService implements AutoCloseable {
     }
 
     public Payment.Standing standing(Rented rented) {
-        return rental(rented).standing();
+        Payment.Standing standing = rental(rented).standing();
+        return notices.cause(rented)
+                .filter(reason -> standing.stage().compareTo(Payment.Stage.RUNNING) > 0)
+                .map(reason -> new Payment.Standing(
+                        standing.stage(),
+                        "it ended after a notice, because " + reason.meaning(),
+                        standing.paidMicros()))
+                .orElse(standing);
+    }
+
+    /** Takes a provider's notice, or its withdrawal, and answers it. */
+    public Note noticed(PeerId from, Note question) {
+        Hash machine = question.hash("machine");
+        Rental rental = machine == null ? null : known.get(machine);
+        if (rental == null || !rental.rented().provider().equals(from)) {
+            return Note.refusal("it has no such VM of yours");
+        }
+        if (tenancies.containsKey(rental.rented().session())) {
+            notices.hear(rental.rented(), NoticeNotes.read(question, nowMillis()));
+        }
+        return Note.about(NoticeNotes.HEARD);
+    }
+
+    /** The provider's notice for a VM, also after the VM has ended. Does not block. */
+    public Optional<Notice> notice(Rented rented) {
+        return notices.of(rented);
+    }
+
+    /** The same as a sentence. */
+    public Optional<String> noticeText(Rented rented) {
+        return notices.of(rented).map(notice -> notices.text(rented, notice));
+    }
+
+    HeardNotices notices() {
+        return notices;
+    }
+
+    /**
+     * Tells a provider whose VMs are taken that this node wants one; to be repeated for as long as that is so. Does not block.
+     *
+     * @return the latest answer; empty if the provider keeps no queue
+     */
+    public Optional<QueuePlace> waitAt(PeerId provider) {
+        return queueing.waitAt(provider);
+    }
+
+    Queueing queueing() {
+        return queueing;
     }
 
     /** The sessions of a VM; of one that is forgotten, only the first. */
@@ -465,7 +520,8 @@ public final class ConsumerService implements AutoCloseable {
                 continue;
             }
             Payment.Stage stage = standing(tenancy.rented).stage();
-            if (holders.hasLeft(tenancy.rented.session())) {
+            // After a notice nothing more is signed, even if the provider's last word is lost.
+            if (holders.hasLeft(tenancy.rented.session()) || notices.isDue(tenancy.rented)) {
                 tenancy.giveUp();
             }
             if (stage == Payment.Stage.RUNNING) {
@@ -474,6 +530,7 @@ public final class ConsumerService implements AutoCloseable {
                 }
             } else if (stage.compareTo(Payment.Stage.RUNNING) > 0 || isForgotten(tenancy, stage, nowMillis)) {
                 if (tenancies.remove(tenancy.rented.session()) != null) {
+                    notices.ended(tenancy.rented);
                     rate(tenancy, nowMillis);
                 }
                 holders.dismiss(tenancy.rented.session());
@@ -497,7 +554,9 @@ public final class ConsumerService implements AutoCloseable {
     /** Records how a rental has ended. A failed boot is recorded already, and a job rates its VMs itself. */
     private void rate(Tenancy tenancy, long nowMillis) {
         Rented rented = tenancy.rented;
-        if (tenancy.hasBooted && (rented.network().isEmpty() || !remembered.test(rented.network()))) {
+        if (tenancy.hasBooted
+                && notices.cause(rented).isEmpty()
+                && (rented.network().isEmpty() || !remembered.test(rented.network()))) {
             String problem = standing(rented).problem();
             boolean isDue =
                     nowMillis >= rented.sinceMillis() + rental(rented).current().seconds() * 1_000;
