@@ -29,6 +29,11 @@ public final class Archive {
         return held(id).statement();
     }
 
+    /** The {@link Key#rank} of a statement that the node holds. */
+    public int rank(Hash id) {
+        return held(id).key().rank();
+    }
+
     /** Reads the whole history. */
     public void forEach(Consumer<Statement> action) {
         held.forEach(row -> action.accept(row.statement()));

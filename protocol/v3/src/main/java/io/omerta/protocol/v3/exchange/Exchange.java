@@ -38,7 +38,9 @@ public final class Exchange {
     /** Of one neighbour's requests that wait for their turn. Further ones are lost, as on a link. */
     static final int REQUESTS_MAX = 8;
 
-    private static final int ID_BYTES = 32;
+    /** After so many answers without a new statement, the node gives up reconciling with an unlisted neighbour. */
+    static final int UNLISTED_IDLE_ROUNDS_MAX = 256;
+
     private static final long NEVER = Long.MAX_VALUE;
 
     private final Archive archive;
@@ -48,6 +50,7 @@ public final class Exchange {
     private final Recent recent = new Recent();
     private final Map<PeerId, Link> links = new LinkedHashMap<>();
 
+    private long listNumber;
     private long questions;
     private boolean hasNews;
     private long batchMillis = Long.MIN_VALUE;
@@ -65,21 +68,36 @@ public final class Exchange {
         return links.containsKey(peer);
     }
 
+    /** The number of the member list that a neighbour has last answered with. */
+    public long listNumberOf(PeerId peer) {
+        return requireNonNull(links.get(peer)).listNumber;
+    }
+
     public void linkUp(PeerId peer, long nowMillis) {
-        linkDown(peer);
+        remove(peer);
         links.put(peer, new Link(peer, isListed.test(peer), recent.end()));
         reconcile(peer, nowMillis);
     }
 
     public void linkDown(PeerId peer) {
-        if (links.remove(peer) != null) {
-            tree.forget(peer);
-            reviewTree();
+        Link link = remove(peer);
+        if (link != null && link.reconciliation != null) {
+            fail(link);
         }
     }
 
+    private @Nullable Link remove(PeerId peer) {
+        Link link = links.remove(peer);
+        if (link != null) {
+            tree.forget(peer);
+            reviewTree();
+        }
+        return link;
+    }
+
     /** A neighbour that has become listed may hold what the node has refused from it. Other witnesses change what is reconciled. */
-    public void listChanged(long nowMillis) {
+    public void listChanged(long number, long nowMillis) {
+        listNumber = number;
         safetyNetMillis = Math.min(safetyNetMillis, nowMillis + SAFETY_NET_MILLIS);
         reviewTree();
         for (Link link : links.values()) {
@@ -135,7 +153,9 @@ public final class Exchange {
     /** Reconciles with a neighbour in both directions, unless that is under way. */
     public void reconcile(PeerId peer, long nowMillis) {
         Link link = links.get(peer);
-        if (link != null && link.reconciliation == null) {
+        if (link == null) {
+            transport.reconciliationFailed(peer);
+        } else if (link.reconciliation == null) {
             ask(link, new Reconciliation(archive), archive.digest(), nowMillis);
         }
     }
@@ -148,8 +168,6 @@ public final class Exchange {
         }
         if (message.body() instanceof Message.News news) {
             news.announced().stream().filter(id -> !archive.holds(id)).forEach(id -> want(peer, id));
-        } else if (message.body() instanceof Message.Answer answer) {
-            advance(link, answer, nowMillis);
         } else if (link.requests.size() < REQUESTS_MAX) {
             link.requests.add(message.body());
             answerRequests(link, nowMillis);
@@ -164,13 +182,23 @@ public final class Exchange {
                 return link.answeredMillis + link.pauseMillis;
             }
             Message.Body request = link.requests.remove();
-            int bytes = request instanceof Message.Ask ask
-                    ? answer(link, ask, nowMillis)
-                    : graft(link, (Message.Want) request, nowMillis);
+            int bytes = reply(link, request, nowMillis);
             link.answeredMillis = nowMillis;
             link.pauseMillis = link.isListed ? 0 : bytes / UNLISTED_BYTES_PER_MILLI;
         }
         return NEVER;
+    }
+
+    /** Returns about how many bytes that has cost. */
+    private int reply(Link link, Message.Body body, long nowMillis) {
+        if (body instanceof Message.Answer answer) {
+            advance(link, answer, nowMillis);
+            // The answer's own bytes count too, so that an honest neighbour is never asked to send faster than it may.
+            return answer.bytes() + (link.ask == null ? 0 : link.ask.bytes());
+        }
+        return body instanceof Message.Ask ask
+                ? answer(link, ask, nowMillis)
+                : graft(link, (Message.Want) body, nowMillis);
     }
 
     /** Sends what is due, and returns when it must be called again; {@link Long#MAX_VALUE} if only an input can bring work. */
@@ -260,13 +288,14 @@ public final class Exchange {
         link.graftedUntilMillis = nowMillis + GRAFT_MILLIS;
         List<Statement> statements = new ArrayList<>();
         int served = lookUp(want.ids(), statements);
+        Message.News news = new Message.News(statements, List.of());
         if (!statements.isEmpty()) {
-            send(link, new Message.News(statements, List.of()));
+            send(link, news);
         }
         if (served < want.ids().size()) {
             reconcile(link.peer, nowMillis);
         }
-        return bytes(statements);
+        return news.bytes();
     }
 
     /** Fills one message, and returns how many of the ids that took. */
@@ -276,12 +305,6 @@ public final class Exchange {
             bytes += archive.holds(ids.get(served)) ? add(archive.statement(ids.get(served)), into) : 0;
         }
         return served;
-    }
-
-    private static int bytes(List<Statement> statements) {
-        return statements.stream()
-                .mapToInt(statement -> statement.struct().encodedBytes())
-                .sum();
     }
 
     private static int add(Statement statement, List<Statement> into) {
@@ -307,7 +330,7 @@ public final class Exchange {
             send(link, ask);
         } else {
             // The link is up but does not answer. The sets may differ until it does.
-            endReconciliation(link);
+            fail(link);
             link.askAgainMillis = nowMillis + SAFETY_NET_MILLIS;
         }
     }
@@ -316,17 +339,14 @@ public final class Exchange {
     private int answer(Link link, Message.Ask ask, long nowMillis) {
         List<Statement> statements = new ArrayList<>();
         int served = lookUp(ask.wanted(), statements);
-        send(
-                link,
-                new Message.Answer(
-                        ask.number(),
-                        served,
-                        statements,
-                        ask.ranges().stream().map(archive.index()::describe).toList()));
+        List<Message.Description> descriptions =
+                ask.ranges().stream().map(archive.index()::describe).toList();
+        Message.Answer answer = new Message.Answer(ask.number(), served, statements, descriptions, listNumber);
+        send(link, answer);
         if (ask.digest() != null && link.reconciliation == null && !ask.digest().equals(archive.digest())) {
             ask(link, new Reconciliation(archive), null, nowMillis);
         }
-        return bytes(statements) + ask.ranges().size() * Range.PARTS * ID_BYTES;
+        return answer.bytes();
     }
 
     private void advance(Link link, Message.Answer answer, long nowMillis) {
@@ -334,14 +354,21 @@ public final class Exchange {
         if (reconciliation == null || link.ask == null || answer.number() != link.ask.number()) {
             return;
         }
-        if (!reconciliation.advance(link.ask, answer)) {
-            endReconciliation(link);
+        link.listNumber = answer.listNumber();
+        if (!reconciliation.advance(link.ask, answer)
+                || (!link.isListed && reconciliation.idleRounds() > UNLISTED_IDLE_ROUNDS_MAX)) {
+            fail(link);
         } else if (reconciliation.isDone()) {
             endReconciliation(link);
             transport.reconciled(link.peer, reconciliation.isComplete());
         } else {
             ask(link, reconciliation, null, nowMillis);
         }
+    }
+
+    private void fail(Link link) {
+        endReconciliation(link);
+        transport.reconciliationFailed(link.peer);
     }
 
     private static void endReconciliation(Link link) {

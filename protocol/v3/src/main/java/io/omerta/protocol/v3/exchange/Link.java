@@ -22,7 +22,7 @@ final class Link {
     /** To be asked for at the end of this input. */
     final Set<Hash> wanted = new LinkedHashSet<>();
 
-    /** Its requests that have not been answered yet. */
+    /** Its messages that call for a reply, and have not had their turn. */
     final Queue<Message.Body> requests = new ArrayDeque<>();
 
     /** When the last request was answered, and how long the next must wait after that. */
@@ -52,6 +52,9 @@ final class Link {
     Reconciliation reconciliation;
 
     Message.@Nullable Ask ask;
+
+    /** Of the member list that its last answer has named. */
+    long listNumber;
 
     int attempts;
     long askAgainMillis = Long.MAX_VALUE;

@@ -17,7 +17,28 @@ public record Message(Place place, boolean isToParent, Body body) {
     static final int IDS_MAX = 1_024;
     static final int RANGES_MAX = 64;
 
+    static final int ID_BYTES = 32;
+
     public sealed interface Body {
+        /** About as many as its encoding has. */
+        default int bytes() {
+            int ids;
+            if (this instanceof News news) {
+                ids = news.announced().size();
+            } else if (this instanceof Want want) {
+                ids = want.ids().size();
+            } else if (this instanceof Ask ask) {
+                ids = ask.wanted().size() + ask.ranges().size();
+            } else {
+                ids = ((Answer) this).descriptions().size() * Range.PARTS;
+            }
+            int bytes = ids * ID_BYTES;
+            for (Statement statement : statements()) {
+                bytes += statement.struct().encodedBytes();
+            }
+            return bytes;
+        }
+
         default List<Statement> statements() {
             return List.of();
         }
@@ -53,8 +74,10 @@ public record Message(Place place, boolean isToParent, Body body) {
     /**
      * @param served how many of the wanted ids were looked up before the message was full
      * @param descriptions one for each range that was asked for
+     * @param listNumber of the sender's newest member list
      */
-    public record Answer(long number, long served, List<Statement> statements, List<Description> descriptions)
+    public record Answer(
+            long number, long served, List<Statement> statements, List<Description> descriptions, long listNumber)
             implements Body {
         public Answer {
             statements = List.copyOf(statements);

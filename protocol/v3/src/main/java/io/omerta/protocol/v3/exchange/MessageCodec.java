@@ -25,6 +25,8 @@ import io.omerta.protocol.wire.TypeDescriptor.StructOf;
 import io.omerta.protocol.wire.TypedCodec;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -32,6 +34,9 @@ import java.util.function.Consumer;
 /** The bytes of messages. A simulation can do without them, and hand a {@link Message} over as it is. */
 public final class MessageCodec {
     public static final int MESSAGE_BYTES_MAX = 640 << 10;
+
+    /** The first byte of a message, so that any release can tell it whatever follows. */
+    public static final int VERSION = 1;
 
     private static final ListOf HASHES = new ListOf(HASH);
     private static final ListOf STATEMENTS = new ListOf(BYTES);
@@ -49,11 +54,12 @@ public final class MessageCodec {
             form("Description", List.of("range", "leaf", "hashes"), RANGE, BOOL, HASHES);
     private static final StructOf ANSWER = form(
             "Answer",
-            List.of("number", "served", "statements", "descriptions"),
+            List.of("number", "served", "statements", "descriptions", "list_number"),
             UINT,
             UINT,
             STATEMENTS,
-            new ListOf(DESCRIPTION));
+            new ListOf(DESCRIPTION),
+            UINT);
     private static final List<StructOf> BODIES = List.of(NEWS, WANT, ASK, ANSWER);
 
     /** One form for each kind of body. */
@@ -81,13 +87,17 @@ public final class MessageCodec {
         Struct body = write(message.body());
         int kind = BODIES.stream().map(StructOf::shape).toList().indexOf(body.shape());
         Place place = message.place();
-        return CanonicalEncoder.encode(Struct.of(
+        byte[] fields = CanonicalEncoder.encode(Struct.of(
                 MESSAGES.get(kind).shape(),
                 new Value.Int(place.generation()),
                 place.root(),
                 new Value.Int(place.depth()),
                 new Value.Bool(message.isToParent()),
                 body));
+        return ByteBuffer.allocate(1 + fields.length)
+                .put((byte) VERSION)
+                .put(fields)
+                .array();
     }
 
     /** Never throws. It reports each statement that it leaves out, or the whole message if it returns nothing. */
@@ -96,7 +106,11 @@ public final class MessageCodec {
             refused.accept(Refusal.OVERSIZED);
             return Optional.empty();
         }
-        if (decoder.decode(bytes) instanceof Decoded.Accepted accepted
+        if (bytes.length == 0 || bytes[0] != VERSION) {
+            refused.accept(bytes.length == 0 ? Refusal.MALFORMED : Refusal.OTHER_VERSION);
+            return Optional.empty();
+        }
+        if (decoder.decode(Arrays.copyOfRange(bytes, 1, bytes.length)) instanceof Decoded.Accepted accepted
                 && accepted.value() instanceof Struct struct
                 && codecs.stream().anyMatch(codec -> codec.check(struct) == null)) {
             try {
@@ -138,7 +152,8 @@ public final class MessageCodec {
                                 DESCRIPTION.shape(),
                                 writeRange(part.range()),
                                 new Value.Bool(part.isLeaf()),
-                                ValueList.of(part.hashes()))));
+                                ValueList.of(part.hashes()))),
+                new Value.Int(answer.listNumber()));
     }
 
     private Message.Body read(Struct body, Consumer<Refusal> refused) {
@@ -164,7 +179,8 @@ public final class MessageCodec {
                 list(body, 3, Struct.class).stream()
                         .map(part -> new Message.Description(
                                 readRange((Struct) part.get(0)), flag(part, 1), list(part, 2, Hash.class)))
-                        .toList());
+                        .toList(),
+                number(body, 4));
     }
 
     private static Struct writeRange(Range range) {

@@ -23,6 +23,7 @@ final class Reconciliation {
     private List<Step> steps = List.of(new Step(Range.ALL, null));
     private boolean hasGained;
     private boolean hasMissed;
+    private int idleRounds;
 
     Reconciliation(Archive archive) {
         this.archive = archive;
@@ -35,6 +36,11 @@ final class Reconciliation {
     /** Whether the node has taken all that the last pass has found. */
     boolean isComplete() {
         return !hasMissed;
+    }
+
+    /** The answers since the last one that has brought a statement. */
+    int idleRounds() {
+        return idleRounds;
     }
 
     /** Asks for the ids before the first open range, and for the first ranges. It looks only so far ahead, which bounds the steps. */
@@ -60,9 +66,14 @@ final class Reconciliation {
         if (!fits(ask, answer)) {
             return false;
         }
+        idleRounds++;
         for (Hash id : ask.wanted().subList(0, (int) answer.served())) {
-            hasGained |= archive.holds(id);
-            hasMissed |= !archive.holds(id);
+            if (archive.holds(id)) {
+                hasGained = true;
+                idleRounds = 0;
+            } else {
+                hasMissed = true;
+            }
         }
         Iterator<Message.Description> descriptions = answer.descriptions().iterator();
         List<Step> next = new ArrayList<>();

@@ -12,4 +12,10 @@ public interface Transport {
      * @param isComplete whether it has also taken it all
      */
     default void reconciled(PeerId neighbour, boolean isComplete) {}
+
+    /**
+     * A reconciliation has ended early: the link is down, the neighbour has not answered for two and a half minutes, or its answers led
+     * nowhere. Each reconciliation ends with this call or with {@link #reconciled}.
+     */
+    default void reconciliationFailed(PeerId neighbour) {}
 }

@@ -22,12 +22,14 @@ import org.jspecify.annotations.Nullable;
 final class Clearing {
     private final long feeMicros;
     private final Table<Hash, Item> items;
+    private final Consumer<Fact.Entry> recounted;
     private final Map<PeerId, Account> accounts;
 
     /** Changed accounts that are overdrawn or have waiting entries. An ordinary statement adds none. */
     private final Map<PeerId, Boolean> unsettled;
 
-    Clearing(Store store, String name, Table<Hash, Item> items, long feeMicros) {
+    Clearing(Store store, String name, Table<Hash, Item> items, long feeMicros, Consumer<Fact.Entry> recounted) {
+        this.recounted = recounted;
         this.feeMicros = feeMicros;
         this.items = items;
         this.accounts = store.summary(name + ".accounts");
@@ -116,6 +118,7 @@ final class Clearing {
 
     /** The subtraction and the addition that an entry costs; with the sign -1, their reverse. */
     private void book(Item item, int sign, Account payer) {
+        recounted.accept(item.entry());
         Sum balance = payer.balance().plus(-sign * item.costMicros()).plus(-sign * feeMicros);
         update(item.entry().account(), payer.withBalance(balance));
         if (item.paysMicros() > 0) {

@@ -33,6 +33,9 @@ public final class History {
         /** An entry has left the ledger's winning chain. */
         default void displaced(Entry entry) {}
 
+        /** An entry may have begun or ceased to count in either ledger. Clearing is put off, so this can come while one is read. */
+        default void recounted(Entry entry) {}
+
         /** Whether a testimony is of a present witness, and names anything that is not in a sealed slot. */
         default void testimonyMatters(Hash testimony, boolean matters) {}
     }
@@ -60,8 +63,9 @@ public final class History {
         this.stewards = new Stewards(store, list.computeIfAbsent(IN_FORCE, unused -> first));
         this.votes = new Votes(store, observer);
         this.slots = new Slots(store, terms, stewards, votes);
-        this.ledger = new Ledger(store, "ledger", terms.feeMicros(), slots::winner, observer::displaced);
-        this.firm = new Ledger(store, "firm", terms.feeMicros(), slots::decided, entry -> {});
+        this.ledger =
+                new Ledger(store, "ledger", terms.feeMicros(), slots::winner, observer::displaced, observer::recounted);
+        this.firm = new Ledger(store, "firm", terms.feeMicros(), slots::decided, entry -> {}, observer::recounted);
     }
 
     /** Over all winners. A payment that counts here can be spent. */

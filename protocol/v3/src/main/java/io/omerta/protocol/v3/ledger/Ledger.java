@@ -42,12 +42,13 @@ public final class Ledger {
             String name,
             long feeMicros,
             Function<Slot, @Nullable Candidate> winners,
-            Consumer<Entry> displaced) {
+            Consumer<Entry> displaced,
+            Consumer<Entry> recounted) {
         this.feeMicros = feeMicros;
         this.winners = winners;
         this.displaced = displaced;
         this.items = store.history(name + ".items");
-        this.clearing = new Clearing(store, name, items, feeMicros);
+        this.clearing = new Clearing(store, name, items, feeMicros, recounted);
     }
 
     public Account account(PeerId id) {

@@ -4,9 +4,9 @@ import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Seal;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -14,6 +14,8 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,7 +23,15 @@ import org.jspecify.annotations.Nullable;
  * pinned head. A member gets the highest grant that was signed for it, at most the member list's.
  */
 final class Stewards {
-    /** An admission, or a seal without its ids. */
+    /** @param earlier the act of the same signer that arrived before this one */
+    record Filed(StewardAct act, @Nullable Hash earlier) {}
+
+    /** Every admission, and every seal without its ids. Anybody can sign these, so they are not in the heap. */
+    private final Table<Hash, Filed> filed;
+
+    private final Table<PeerId, Hash> lastFiled;
+
+    /** Those that count. */
     private final Map<Hash, StewardAct> acts;
 
     /** Of the acts that count. An earlier steward has a lower number. */
@@ -32,14 +42,16 @@ final class Stewards {
     /** Where a pinned chain breaks off, because the act has not arrived. */
     private final Set<Hash> awaited = new LinkedHashSet<>();
 
-    private final Map<PeerId, Set<Hash>> heads = new LinkedHashMap<>();
-    private final Set<Hash> followed = new LinkedHashSet<>();
+    /** Of the present steward. */
+    private Heads heads = new Heads();
+
     private Members members;
 
     Stewards(Store store, Members members) {
         this.acts = store.summary("steward.acts");
+        this.filed = store.history("steward.filed");
+        this.lastFiled = store.history("steward.last_filed");
         this.members = members;
-        acts.values().forEach(this::moveHead);
         follow(members);
     }
 
@@ -63,50 +75,68 @@ final class Stewards {
 
     /** The acts of a steward that none of its others follows: one, unless it was restored. */
     List<Hash> heads(PeerId steward) {
-        return List.copyOf(heads.getOrDefault(steward, Collections.emptySet()));
+        if (steward.equals(members.steward())) {
+            return List.copyOf(heads.ids);
+        }
+        Heads others = new Heads();
+        forEachOf(steward, others::add);
+        return List.copyOf(others.ids);
     }
 
     /** Returns the acts whose seniority has changed. */
-    List<Hash> add(StewardAct act) {
-        acts.put(act.id(), act instanceof Seal ? new Seal(act.id(), act.steward(), act.previous(), List.of()) : act);
-        moveHead(act);
+    List<Hash> add(StewardAct whole) {
+        StewardAct act =
+                whole instanceof Seal ? new Seal(whole.id(), whole.steward(), whole.previous(), List.of()) : whole;
+        filed.put(act.id(), new Filed(act, lastFiled.get(act.steward())));
+        lastFiled.put(act.steward(), act.id());
+        boolean isPresent = countIfPresent(act);
         if (awaited.contains(act.id())) {
-            return follow(members);
+            return Stream.concat(Stream.of(act.id()), follow(members).stream())
+                    .distinct()
+                    .toList();
         }
-        return countIfPresent(act) ? List.of(act.id()) : List.of();
+        return isPresent ? List.of(act.id()) : List.of();
     }
 
     /** Returns the acts whose seniority has changed. */
     List<Hash> follow(Members list) {
         Map<Hash, Integer> before = seniorities;
+        if (!list.steward().equals(members.steward())) {
+            forEachOf(list.steward(), act -> acts.put(act.id(), act));
+        }
         members = list;
+        heads = new Heads();
         seniorities = new LinkedHashMap<>();
         highestGrants.clear();
         awaited.clear();
         for (int seniority = 0; seniority < list.pinned().size(); seniority++) {
             countChain(list.pinned().get(seniority), seniority);
         }
-        acts.values().forEach(this::countIfPresent);
-        return acts.keySet().stream()
+        List.copyOf(acts.values()).forEach(this::countIfPresent);
+        List<Hash> changed = acts.keySet().stream()
                 .filter(id -> !Objects.equals(before.get(id), seniority(id)))
                 .toList();
+        acts.keySet().retainAll(seniorities.keySet());
+        return changed;
     }
 
-    private void moveHead(StewardAct act) {
-        Set<Hash> own = heads.computeIfAbsent(act.steward(), unused -> new TreeSet<>());
-        if (!followed.contains(act.id())) {
-            own.add(act.id());
+    private void forEachOf(PeerId signer, Consumer<StewardAct> action) {
+        for (Hash id = lastFiled.get(signer); id != null; ) {
+            Filed row = Objects.requireNonNull(filed.get(id));
+            action.accept(row.act());
+            id = row.earlier();
         }
-        if (act.previous() != null) {
-            followed.add(act.previous());
-            own.remove(act.previous());
-        }
+    }
+
+    private @Nullable StewardAct find(Hash id) {
+        Filed row = acts.containsKey(id) ? null : filed.get(id);
+        return row == null ? acts.get(id) : row.act();
     }
 
     private void countChain(Hash head, int seniority) {
-        StewardAct last = acts.get(head);
+        StewardAct last = find(head);
         for (Hash id = head; id != null; ) {
-            StewardAct act = acts.get(id);
+            StewardAct act = find(id);
             if (act == null || last == null) {
                 awaited.add(id);
                 return;
@@ -123,14 +153,32 @@ final class Stewards {
         boolean isPresent = act.steward().equals(members.steward());
         if (isPresent) {
             count(act, members.pinned().size());
+            heads.add(act);
         }
         return isPresent;
     }
 
     private void count(StewardAct act, int seniority) {
+        acts.putIfAbsent(act.id(), act);
         seniorities.putIfAbsent(act.id(), seniority);
         if (act instanceof Admission admission) {
             highestGrants.merge(admission.member(), Math.max(0, admission.grantMicros()), Math::max);
+        }
+    }
+
+    /** The ends of one signer's chain, from its acts in any order. */
+    private static final class Heads {
+        final Set<Hash> ids = new TreeSet<>();
+        private final Set<Hash> followed = new LinkedHashSet<>();
+
+        void add(StewardAct act) {
+            if (!followed.contains(act.id())) {
+                ids.add(act.id());
+            }
+            if (act.previous() != null) {
+                followed.add(act.previous());
+                ids.remove(act.previous());
+            }
         }
     }
 }

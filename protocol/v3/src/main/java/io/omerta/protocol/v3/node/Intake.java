@@ -54,6 +54,7 @@ final class Intake {
     private final Archive archive;
     private final Predicate<PeerId> isListed;
     private final Listener listener;
+    private final Pace pace = new Pace(this::isTrusted);
     private final WaitingRoom room = new WaitingRoom();
     private final Map<Refusal, Long> refusals = new EnumMap<>(Refusal.class);
 
@@ -100,6 +101,15 @@ final class Intake {
         refusals.merge(reason, 1L, Long::sum);
     }
 
+    /** Whether to read a neighbour's message now. One that is not read is lost, as on a link. */
+    boolean reads(PeerId from, long nowMillis) {
+        return pace.allows(from, nowMillis) || refused(Refusal.TOO_FAST);
+    }
+
+    void hasRead(PeerId from, int bytes, long nowMillis) {
+        pace.bookMessage(from, bytes, nowMillis);
+    }
+
     /** @param from a neighbour, or this node for its own statements and those of its sessions */
     void offer(Statement statement, PeerId from, long nowMillis) {
         consider(List.of(new WaitingRoom.Guest(statement, from)), nowMillis);
@@ -112,7 +122,8 @@ final class Intake {
         }
     }
 
-    void linkDown(PeerId peer) {
+    void linkDown(PeerId peer, long nowMillis) {
+        pace.forgetIdle(nowMillis);
         drop(peer, 0);
     }
 
@@ -149,7 +160,11 @@ final class Intake {
         if (isRationed && takenFromUnlisted.getOrDefault(today, 0) >= UNLISTED_DAILY_MAX) {
             return refused(Refusal.UNLISTED);
         }
+        if (!reads(guest.from(), nowMillis)) {
+            return false;
+        }
         if (!statement.isGenuine(archive::statement)) {
+            pace.bookForgery(guest.from(), nowMillis);
             return refused(Refusal.INVALID);
         }
         if (isRationed) {

@@ -1,5 +1,7 @@
 package io.omerta.protocol.v3.node;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.exchange.Exchange;
@@ -53,9 +55,7 @@ public final class LedgerNode {
     private final List<Duty> duties;
     private final Provider provider;
     private final WitnessChoice witnessChoice;
-
-    /** The peers that have not answered since this node was restored. */
-    private final Map<PeerId, Boolean> unheard;
+    private final Restore restore;
 
     private @Nullable MessageCodec codec;
 
@@ -77,11 +77,11 @@ public final class LedgerNode {
         this.exchange = new Exchange(self, archive, newest::isListed, wiring);
         this.intake = new Intake(self, network, store, history, archive, newest::isListed, wiring);
         this.payer = new Payer(author, store, history);
-        this.steward = new Steward(author, store, history, this::maySign);
+        this.steward = new Steward(author, store, history, archive, this::maySign);
         this.duties = List.of(payer, new Witness(author, store, history, this::maySign), steward);
         this.provider = new Provider(self, network, store, history, archive, setup.limits(), newest::isListed);
         this.witnessChoice = new WitnessChoice(store, history);
-        this.unheard = store.summary("restore.unheard");
+        this.restore = new Restore(store);
     }
 
     // ---- Inputs from the host
@@ -99,6 +99,7 @@ public final class LedgerNode {
             if (newest.handTo(history, archive)) {
                 witnessChoice.listChanged();
             }
+            restore.follows(newest.numberInForce());
             next = Millis.NEVER;
             for (Duty duty : duties) {
                 next = Math.min(next, duty.act(statement -> publish(statement, nowMillis), nowMillis));
@@ -106,6 +107,10 @@ public final class LedgerNode {
         } while (hasSigned);
         next = Math.min(next, Math.min(provider.act(nowMillis), intake.nextMillis()));
         wakeMillis = Math.min(next, exchange.act(nowMillis));
+        if (restore.follows(newest.numberInForce())) {
+            // The last answer had waited for its turn, so the duties have not seen it.
+            wakeMillis = nowMillis;
+        }
     }
 
     public void linkUp(PeerId peer, long nowMillis) {
@@ -115,7 +120,7 @@ public final class LedgerNode {
 
     public void linkDown(PeerId peer, long nowMillis) {
         exchange.linkDown(peer);
-        intake.linkDown(peer);
+        intake.linkDown(peer, nowMillis);
         wake(nowMillis);
     }
 
@@ -124,11 +129,22 @@ public final class LedgerNode {
         if (codec == null) {
             codec = new MessageCodec(reader);
         }
-        codec.decode(message, intake::refuse).ifPresent(read -> receive(from, read, nowMillis));
+        if (intake.reads(from, nowMillis)) {
+            Optional<Message> read = codec.decode(message, intake::refuse);
+            read.ifPresent(whole -> take(from, whole, nowMillis));
+            intake.hasRead(from, Math.min(message.length, MessageCodec.MESSAGE_BYTES_MAX), nowMillis);
+        }
     }
 
     /** Ignores a message whose link is down. */
     public void receive(PeerId from, Message message, long nowMillis) {
+        if (intake.reads(from, nowMillis)) {
+            take(from, message, nowMillis);
+            intake.hasRead(from, message.body().bytes(), nowMillis);
+        }
+    }
+
+    private void take(PeerId from, Message message, long nowMillis) {
         if (exchange.isLinked(from)) {
             isReconciling = message.body() instanceof Message.Answer;
             message.body().statements().forEach(statement -> intake.offer(statement, from, nowMillis));
@@ -141,30 +157,28 @@ public final class LedgerNode {
     /** Gives the node the newest member list that the host has verified: at each start, and whenever there is a new one. */
     public void follow(LedgerList list, Predicate<PeerId> isListed, long nowMillis) {
         newest.set(list, isListed);
-        exchange.listChanged(nowMillis);
+        exchange.listChanged(list.number(), nowMillis);
         wake(nowMillis);
     }
 
     /**
      * Says that the store comes from a backup; call it before any other input. A steward then signs no list, testimony or seal until it
-     * has reconciled with these peers, since it could otherwise seal a rival of what it has forgotten. Payments need not wait.
-     *
-     * <p>The host must {@link #follow} a peer's newest member list before it reports their {@link #linkUp link}. By the list of the
-     * backup, the testimony of later witnesses does not count, and the steward could seal against it.
+     * has reconciled with these peers and follows their member list, since it could otherwise seal a rival of what it has forgotten.
+     * Payments need not wait.
      */
     public void restored(Collection<PeerId> knownPeers) {
-        knownPeers.stream().filter(peer -> !peer.equals(self)).forEach(peer -> unheard.put(peer, true));
+        knownPeers.stream().filter(peer -> !peer.equals(self)).forEach(restore::waitFor);
     }
 
     /** The owner's word that a restored steward need not wait for the remaining peers. */
     public void confirmRestore(long nowMillis) {
-        unheard.clear();
+        restore.confirm();
         wake(nowMillis);
     }
 
     // ---- Paying
 
-    /** Exchanges statements with a neighbour, and then calls {@link Transport#reconciled}. With a payee, this makes forks rare. */
+    /** Exchanges statements with a neighbour, and tells the {@link Transport} how that ended. With a payee, this makes forks rare. */
     public void reconcile(PeerId peer, long nowMillis) {
         exchange.reconcile(peer, nowMillis);
         wake(nowMillis);
@@ -242,7 +256,7 @@ public final class LedgerNode {
                 steward.isInOffice(),
                 "only the steward admits members, and that is "
                         + history.members().steward());
-        return publishNow(steward.admission(member, grantMicros), nowMillis);
+        return publishNow(steward.admission(member, grantMicros, nowMillis), nowMillis);
     }
 
     /**
@@ -264,7 +278,7 @@ public final class LedgerNode {
                 "only the steward signs member lists, and that is " + present);
         require(
                 !waitsForPeers(),
-                "this node was restored, and " + unheard.size()
+                "this node was restored, and " + restore.unheard().size()
                         + " peers have not answered yet; wait for them, or confirm the restore");
         require(
                 present.equals(witnesses.get(0))
@@ -312,13 +326,13 @@ public final class LedgerNode {
 
     /** The peers that a restored steward still waits for. */
     public List<PeerId> unheardPeers() {
-        return List.copyOf(unheard.keySet());
+        return restore.unheard();
     }
 
     // ---- Between the parts
 
     private boolean waitsForPeers() {
-        return !unheard.isEmpty() && history.terms().has(Rule.RESTORED_STEWARD_WAITS);
+        return !restore.isOver() && history.terms().has(Rule.RESTORED_STEWARD_WAITS);
     }
 
     private boolean maySign() {
@@ -359,6 +373,14 @@ public final class LedgerNode {
             for (Duty duty : duties) {
                 duty.slotChanged(slot);
             }
+            if (slot.isOutcome()) {
+                provider.changed(requireNonNull(slot.entry()));
+            }
+        }
+
+        @Override
+        public void recounted(Entry entry) {
+            provider.changed(entry.origin().id());
         }
 
         @Override
@@ -384,7 +406,9 @@ public final class LedgerNode {
 
         @Override
         public void overflowed(PeerId from, long nowMillis) {
-            exchange.reconcile(from, nowMillis);
+            if (exchange.isLinked(from)) {
+                exchange.reconcile(from, nowMillis);
+            }
         }
 
         @Override
@@ -395,9 +419,14 @@ public final class LedgerNode {
         @Override
         public void reconciled(PeerId neighbour, boolean isComplete) {
             if (isComplete) {
-                unheard.remove(neighbour);
+                restore.answered(neighbour, exchange.listNumberOf(neighbour));
             }
             transport.reconciled(neighbour, isComplete);
+        }
+
+        @Override
+        public void reconciliationFailed(PeerId neighbour) {
+            transport.reconciliationFailed(neighbour);
         }
     }
 }

@@ -16,6 +16,7 @@ final class NewestList {
     private LedgerList list;
     private Predicate<PeerId> listed = peer -> false;
     private boolean isPending;
+    private long numberInForce;
 
     NewestList(Members inForce) {
         this.list = new LedgerList(inForce, List.of());
@@ -27,6 +28,10 @@ final class NewestList {
 
     PeerId steward() {
         return list.members().steward();
+    }
+
+    long numberInForce() {
+        return numberInForce;
     }
 
     boolean isListed(PeerId peer) {
@@ -45,6 +50,7 @@ final class NewestList {
             return false;
         }
         isPending = false;
+        numberInForce = list.number();
         if (list.members().equals(history.members())) {
             return false;
         }

@@ -15,8 +15,13 @@ import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +48,8 @@ final class Provider {
         }
     }
 
+    private record End(long millis, Hash lock) {}
+
     private final PeerId self;
     private final Network network;
     private final History history;
@@ -52,6 +59,16 @@ final class Provider {
 
     /** One whose lock does not count stays while it is charged to a member's trust, since the lock may yet be repeated or funded. */
     private final Map<Hash, Sale> sales;
+
+    private final Map<PeerId, Long> memberRisks = new LinkedHashMap<>();
+    private final Set<Hash> changed = new LinkedHashSet<>();
+
+    /** When each sale ends if the ledgers do not change. */
+    private final Map<Hash, End> ends = new LinkedHashMap<>();
+
+    private final TreeSet<End> endsInOrder =
+            new TreeSet<>(Comparator.comparingLong(End::millis).thenComparing(End::lock));
+    private long lastMillis = Long.MAX_VALUE;
 
     Provider(
             PeerId self,
@@ -68,6 +85,7 @@ final class Provider {
         this.limits = limits;
         this.isListed = isListed;
         this.sales = store.summary("provider.sales");
+        sales.values().forEach(sale -> addRisk(sale.consumer(), sale.memberMicros()));
     }
 
     /** Decides whether to serve a lock up to a total, and charges that total if so. */
@@ -78,6 +96,7 @@ final class Provider {
         }
         MoneyLock lock = archive.statement(id).lock();
         Sale sale = sales.computeIfAbsent(id, unused -> new Sale(lock.account(), nowMillis, nowMillis, 0, 0));
+        changed.add(id);
         if (history.firm().counts(id)) {
             return new Service.Serve(true);
         }
@@ -102,25 +121,55 @@ final class Provider {
     void served(Hash id, long totalMicros, long nowMillis) {
         Sale sale = sales.get(id);
         if (sale != null) {
+            changed.add(id);
             charge(id, sale, Math.max(0, Math.min(totalMicros, lockOf(id).amountMicros())), nowMillis);
         }
     }
 
     /** What is at risk with a consumer or lost to it, of the trust that admission grants. */
     long memberRiskMicros(PeerId consumer) {
-        return sales.values().stream()
-                .filter(sale -> sale.consumer().equals(consumer))
-                .mapToLong(Sale::memberMicros)
-                .sum();
+        return memberRisks.getOrDefault(consumer, 0L);
     }
 
-    /** Follows the ledgers, and returns when the next sale ends if they do not change. */
-    long act(long nowMillis) {
-        long next = Millis.NEVER;
-        for (Hash id : List.copyOf(sales.keySet())) {
-            next = Math.min(next, review(id, requireNonNull(sales.get(id)), nowMillis));
+    /** Notes that a lock or its outcome may stand otherwise in a ledger. */
+    void changed(Hash lock) {
+        if (sales.containsKey(lock)) {
+            changed.add(lock);
         }
-        return next;
+    }
+
+    /** Reviews the sales that have changed or ended, and returns when the next one ends. */
+    long act(long nowMillis) {
+        if (nowMillis < lastMillis) {
+            // A start, or the clock was set back.
+            changed.addAll(sales.keySet());
+        }
+        lastMillis = nowMillis;
+        if (!sales.isEmpty()) {
+            // Reading clears the ledgers, which reports what that moves.
+            history.ledger().account(self);
+            history.firm().account(self);
+        }
+        while (!endsInOrder.isEmpty() && endsInOrder.first().millis() <= nowMillis) {
+            changed.add(requireNonNull(endsInOrder.pollFirst()).lock());
+        }
+        for (Hash id : List.copyOf(changed)) {
+            setEnd(id, review(id, requireNonNull(sales.get(id)), nowMillis));
+        }
+        changed.clear();
+        return endsInOrder.isEmpty() ? Millis.NEVER : endsInOrder.first().millis();
+    }
+
+    private void setEnd(Hash id, long millis) {
+        End old = ends.remove(id);
+        if (old != null) {
+            endsInOrder.remove(old);
+        }
+        if (millis != Millis.NEVER) {
+            End end = new End(millis, id);
+            ends.put(id, end);
+            endsInOrder.add(end);
+        }
     }
 
     private Service.@Nullable Refuse refusal(Hash id, long nowMillis) {
@@ -159,7 +208,13 @@ final class Provider {
         }
         Sale charged = sale.charged(member, other);
         sales.put(id, charged);
+        addRisk(sale.consumer(), member - sale.memberMicros());
         return charged;
+    }
+
+    private void addRisk(PeerId consumer, long micros) {
+        long risk = memberRiskMicros(consumer) + micros;
+        memberRisks.compute(consumer, (unused, old) -> risk == 0 ? null : risk);
     }
 
     private long review(Hash id, Sale before, long nowMillis) {

@@ -2,6 +2,7 @@ package io.omerta.protocol.v3.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.ledger.Rule;
@@ -14,6 +15,7 @@ import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -31,6 +33,9 @@ final class Steward implements Duty {
     /** Honest restores can split the witnesses so that no quorum is possible. After this long without news, the winner is sealed. */
     static final long SPLIT_MILLIS = 3 * Millis.DAY;
 
+    /** A rank is ahead if it is so far beyond the steward's clock. */
+    private static final long AHEAD_MILLIS = Millis.DAY;
+
     private static final String LAST = "last seal";
 
     /** An undecided slot in which every witness has testified. */
@@ -38,15 +43,17 @@ final class Steward implements Duty {
 
     private final Author author;
     private final History history;
+    private final Archive archive;
     private final BooleanSupplier maySign;
     private final Map<String, Long> times;
     private final Map<Slot, Split> splits;
     private final Queue<Slot> changed;
     private final Set<Slot> decided = new LinkedHashSet<>();
 
-    Steward(Author author, Store store, History history, BooleanSupplier maySign) {
+    Steward(Author author, Store store, History history, Archive archive, BooleanSupplier maySign) {
         this.author = author;
         this.history = history;
+        this.archive = archive;
         this.maySign = maySign;
         this.times = store.summary("steward.times");
         this.splits = store.summary("steward.splits");
@@ -57,8 +64,8 @@ final class Steward implements Duty {
         return history.members().steward().equals(author.id());
     }
 
-    Statement admission(PeerId member, long grantMicros) {
-        return author.admission(head(), member, grantMicros);
+    Statement admission(PeerId member, long grantMicros, long nowMillis) {
+        return author.admission(head(false, nowMillis), member, grantMicros);
     }
 
     /**
@@ -86,7 +93,9 @@ final class Steward implements Duty {
             pinned.addAll(history.heads(before.steward()));
         }
         return new LedgerList(
-                new Members(steward, witnesses, grantMicros, List.copyOf(pinned)), history.heads(steward));
+                new Members(steward, witnesses, grantMicros, List.copyOf(pinned)),
+                history.heads(steward),
+                last.number() + 1);
     }
 
     @Override
@@ -155,13 +164,32 @@ final class Steward implements Duty {
                 .toList();
         if (!winners.isEmpty() && history.terms().has(Rule.SEAL)) {
             times.put(LAST, nowMillis);
-            Batches.of(winners).forEach(ids -> publish.accept(author.seal(head(), ids)));
+            for (boolean isAhead : List.of(false, true)) {
+                Batches.of(winners.stream()
+                                .filter(id -> isAhead(id, nowMillis) == isAhead)
+                                .toList())
+                        .forEach(ids -> publish.accept(author.seal(head(isAhead, nowMillis), ids)));
+            }
         }
     }
 
-    /** After a restore there may be several. All count, and a handover pins them all. */
-    private @Nullable Hash head() {
-        List<Hash> heads = history.heads(author.id());
-        return heads.isEmpty() ? null : heads.get(0);
+    private boolean isAhead(Hash id, long nowMillis) {
+        return archive.rank(id) * Millis.MINUTE > nowMillis + AHEAD_MILLIS;
+    }
+
+    /**
+     * The head to extend. A seal ranks above all that it names, so one payment with a false date would move all later seals to the end
+     * of a newcomer's catching up, and fill its heap with unsealed slots. What is ahead is therefore sealed on a branch of its own. All
+     * branches count, like those after a restore, and a handover pins them all.
+     */
+    private @Nullable Hash head(boolean isAhead, long nowMillis) {
+        List<Hash> heads = history.heads(author.id()).stream()
+                .sorted(Comparator.comparingInt(archive::rank))
+                .toList();
+        if (heads.isEmpty()) {
+            return null;
+        }
+        Hash head = heads.get(isAhead ? heads.size() - 1 : 0);
+        return isAhead(head, nowMillis) == isAhead || (isAhead && heads.size() > 1) ? head : null;
     }
 }

@@ -2,6 +2,7 @@ package io.omerta.protocol.v3.statement;
 
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.HASH;
 import static io.omerta.protocol.wire.TypeDescriptor.Primitive.PEER_ID;
+import static io.omerta.protocol.wire.TypeDescriptor.Primitive.UINT;
 
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.chain.RecordCodec;
@@ -15,6 +16,8 @@ import io.omerta.protocol.wire.TypeDescriptor.ListOf;
 import io.omerta.protocol.wire.TypeDescriptor.StructOf;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -22,14 +25,18 @@ import java.util.stream.Stream;
  * The ledger's part of a member list. The list has its steward and grant already; the rest travels in its {@link #extension}.
  *
  * @param heads of the steward's chain when the list was signed. A node that followed the list without them would empty all accounts.
+ * @param number one more than that of the list before it
  */
-public record LedgerList(Members members, List<Hash> heads) {
+public record LedgerList(Members members, List<Hash> heads, long number) {
+    /** The first byte of an extension, so that any release can tell it whatever follows. */
+    public static final int VERSION = 1;
+
     /** Of the pinned heads, and of the steward's own. */
     public static final int HEADS_MAX = 256;
 
-    private static final StructShape SHAPE = StructShape.of("LedgerList", "witnesses", "pinned", "heads");
+    private static final StructShape SHAPE = StructShape.of("LedgerList", "witnesses", "pinned", "heads", "number");
     private static final RecordCodec<List<Value>> CODEC = new RecordCodec<>(
-            new StructOf(SHAPE, List.of(new ListOf(PEER_ID), new ListOf(HASH), new ListOf(HASH))),
+            new StructOf(SHAPE, List.of(new ListOf(PEER_ID), new ListOf(HASH), new ListOf(HASH), UINT)),
             20 << 10,
             values -> Struct.of(SHAPE, values),
             values -> values);
@@ -45,6 +52,11 @@ public record LedgerList(Members members, List<Hash> heads) {
         }
     }
 
+    /** A list with none before it. */
+    public LedgerList(Members members, List<Hash> heads) {
+        this(members, heads, 0);
+    }
+
     /** What holds before a network's first list: no money, and the founder as the only witness. */
     public static LedgerList founding(PeerId steward) {
         return new LedgerList(new Members(steward, List.of(steward), 0, List.of()), List.of());
@@ -52,27 +64,45 @@ public record LedgerList(Members members, List<Hash> heads) {
 
     /** Reads the extension of a verified list. Never throws. */
     public static Parsed<LedgerList> read(PeerId steward, long grantMicros, ByteString extension) {
-        Parsed<List<Value>> parsed = CODEC.parse(extension);
+        byte[] bytes = extension.toByteArray();
+        if (bytes.length == 0) {
+            return new Parsed.Unreadable<>("the member list names no witnesses");
+        }
+        if (bytes[0] != VERSION) {
+            return new Parsed.Unreadable<>("the ledger's part of the member list has format version "
+                    + Byte.toUnsignedInt(bytes[0]) + ", and this release reads version " + VERSION
+                    + "; upgrade this node");
+        }
+        Parsed<List<Value>> parsed = CODEC.parse(ByteString.ofOwned(Arrays.copyOfRange(bytes, 1, bytes.length)));
         if (parsed instanceof Parsed.Unreadable<List<Value>> unreadable) {
             return new Parsed.Unreadable<>(unreadable.message());
         }
-        List<ValueList> lists = ((Parsed.Read<List<Value>>) parsed)
-                .record().stream().map(ValueList.class::cast).toList();
+        List<Value> fields = ((Parsed.Read<List<Value>>) parsed).record();
+        List<ValueList> lists =
+                fields.stream().limit(3).map(ValueList.class::cast).toList();
         try {
             Members members = new Members(
                     steward,
                     lists.get(0).elements(PeerId.class),
                     grantMicros,
                     lists.get(1).elements(Hash.class));
-            return new Parsed.Read<>(new LedgerList(members, lists.get(2).elements(Hash.class)));
+            return new Parsed.Read<>(
+                    new LedgerList(members, lists.get(2).elements(Hash.class), ((Value.Int) fields.get(3)).value()));
         } catch (IllegalArgumentException broken) {
             return new Parsed.Unreadable<>(String.valueOf(broken.getMessage()));
         }
     }
 
     public ByteString extension() {
-        return ByteString.ofOwned(CODEC.encode(
-                List.of(ValueList.of(members.witnesses()), ValueList.of(members.pinned()), ValueList.of(heads))));
+        byte[] fields = CODEC.encode(List.of(
+                ValueList.of(members.witnesses()),
+                ValueList.of(members.pinned()),
+                ValueList.of(heads),
+                new Value.Int(number)));
+        return ByteString.ofOwned(ByteBuffer.allocate(1 + fields.length)
+                .put((byte) VERSION)
+                .put(fields)
+                .array());
     }
 
     /** What a node must hold before its ledger follows this list. */

@@ -15,5 +15,9 @@ public enum Refusal {
     /** It has left the waiting room before all that it names had arrived, or before it was due. A foreign lock ends here. */
     INCOMPLETE,
     /** It came from an unlisted neighbour, and today's share of those is used up. */
-    UNLISTED
+    UNLISTED,
+    /** It came from an unlisted neighbour that sends too much, or has just sent forgeries. */
+    TOO_FAST,
+    /** The message has a format version that this release does not read. */
+    OTHER_VERSION
 }

@@ -16,6 +16,7 @@ import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.math.BigInteger;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -161,6 +162,39 @@ class DutiesTest {
         steward.run(node -> node.confirmRestore(club.now));
 
         assertEquals(List.of(4L, 1L), List.of(steward.count(Kind.TESTIMONY), steward.count(Kind.SEAL)));
+    }
+
+    @Test
+    void aRestoredStewardWaitsForItsPeersMemberListAndSoSealsNoRivalOfAFirmPayment() {
+        Identity cheat = club.funded(true);
+        steward.signList(List.of(steward.id), steward.roll.listed());
+        Member.Backup backup = steward.backup();
+        steward.signList(Club.ids(club.members.subList(0, 4)), steward.roll.listed());
+        club.run(Club.HOUR);
+        club.isolate(steward);
+        List<Statement> rivals = IntStream.of(1, 2)
+                .mapToObj(amount -> cheat.author.payment(null, payee.id, amount, club.now))
+                .sorted(Comparator.comparing(Statement::id).reversed())
+                .toList();
+        for (Statement rival : rivals) {
+            payee.tell(cheat.id, List.of(rival));
+            club.run(Club.HOUR);
+        }
+        assertTrue(payee.firm().counts(rivals.get(0).id()));
+        Club.Roll newest = payee.roll;
+        steward.restore(backup);
+        // The hosts gossip the old list, while their nodes follow the new one.
+        club.members.forEach(member -> member.roll = backup.roll());
+        club.linkAll(club.members);
+        club.run(Millis.MINUTE);
+        assertEquals(5, steward.node.unheardPeers().size());
+
+        steward.hear(newest);
+        club.run(Club.HOUR);
+
+        assertEquals(List.of(), steward.node.unheardPeers());
+        assertEquals(Set.of(), payee.slots().unsealed());
+        assertTrue(payee.firm().counts(rivals.get(0).id()));
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.exchange.Place;
+import io.omerta.protocol.v3.exchange.Range;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Refusal;
@@ -13,6 +14,7 @@ import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.lang.management.ManagementFactory;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
@@ -218,6 +220,102 @@ class ExchangeTest {
         assertEquals(1, answersAtOnce.applyAsLong(greedy));
         assertEquals(1, answersAtOnce.applyAsLong(modest));
         assertEquals(100, answersAtOnce.applyAsLong(member));
+    }
+
+    @Test
+    void theHostHearsOfEachReconciliationThatFails() {
+        Club club = Club.of(1, 1);
+        Member node = club.get(0);
+        List<PeerId> peers = Stream.generate(() -> club.identity().id).limit(4).toList();
+
+        node.run(own -> own.reconcile(peers.get(0), club.now));
+        node.tell(peers.get(1), List.of());
+        node.dropOutsiders();
+        node.tell(peers.get(2), List.of());
+        answer(node, peers.get(2), List.of());
+        node.tell(peers.get(3), List.of());
+        club.run(149 * Millis.SECOND);
+        assertEquals(peers.subList(0, 3), node.failures, "no link, a lost link, and an answer that does not fit");
+        club.run(Millis.SECOND);
+
+        assertEquals(peers, node.failures);
+    }
+
+    @Test
+    void aStrangerThatListsStatementsAndSendsNoneIsAskedAtALimitedRateAndThenGivenUp() {
+        Club club = Club.of(1, 1);
+        Member node = club.get(0);
+        PeerId stranger = club.identity().id;
+        node.tell(stranger, List.of());
+        List<Hash> ids =
+                IntStream.range(0, 16).mapToObj(i -> Hash.ofWords(i, 1, 1, 1)).toList();
+        answer(node, stranger, List.of(new Message.Description(new Range(0, 0, 0), false, ids)));
+        for (int round = 0; round < 2; round++) {
+            answer(
+                    node,
+                    stranger,
+                    lastAsk(node).ranges().stream()
+                            .map(range -> new Message.Description(range, true, ids))
+                            .toList());
+        }
+        long start = lastAsk(node).number();
+
+        for (int i = 0; i < 5; i++) {
+            answer(node, stranger, List.of());
+        }
+        assertEquals(start, lastAsk(node).number());
+        for (int round = 0; round < 260 && node.failures.isEmpty(); round++) {
+            club.run(100);
+            answer(node, stranger, List.of());
+        }
+
+        assertEquals(List.of(stranger), node.failures);
+        assertTrue(lastAsk(node).number() > start + 200);
+    }
+
+    private static Message.Ask lastAsk(Member node) {
+        return node.toOutsiders.stream()
+                .flatMap(message -> message.body() instanceof Message.Ask ask ? Stream.of(ask) : Stream.empty())
+                .reduce((earlier, later) -> later)
+                .orElseThrow();
+    }
+
+    private static void answer(Member node, PeerId from, List<Message.Description> descriptions) {
+        Message.Answer answer = new Message.Answer(lastAsk(node).number(), 0, List.of(), descriptions, 0);
+        node.tell(from, new Message(new Place(0, from, 0), false, answer));
+    }
+
+    @Test
+    void aPaymentThatIsDatedFarAheadIsSealedAndLeavesANewcomerLittleThatIsUnsealed() {
+        Club club = Club.of(3, 1);
+        Identity early = club.funded(true);
+        Hash ahead = null;
+        for (int day = 0; day < 30; day++) {
+            Statement payment = early.author.payment(ahead, early.id, 1, club.now + 9_000 * Millis.DAY);
+            ahead = payment.id();
+            club.get(1).tell(early.id, List.of(payment));
+            for (int i = 0; i < 20; i++) {
+                club.get(1).pay(club.get(2), 1);
+            }
+            club.run(Millis.DAY);
+        }
+        club.run(2 * Millis.DAY);
+        Member old = club.get(1);
+        assertEquals(Set.of(), old.slots().unsealed());
+        assertEquals(2, old.node.history().heads(club.get(0).id).size());
+        Member newcomer = club.join(club.identity(), club.get(0).id);
+        newcomer.hear(old.roll);
+        List<Statement> inOrderOfFetching = new ArrayList<>();
+        old.node.archive().forEach(inOrderOfFetching::add);
+        inOrderOfFetching.sort(
+                Comparator.comparingInt(statement -> old.node.archive().rank(statement.id())));
+
+        for (Statement statement : inOrderOfFetching) {
+            newcomer.tell(early.id, List.of(statement));
+            assertTrue(newcomer.slots().unsealed().size() <= 60);
+        }
+
+        assertEquals(World.balances(old.firm()), World.balances(newcomer.firm()));
     }
 
     private static long answers(Member node) {

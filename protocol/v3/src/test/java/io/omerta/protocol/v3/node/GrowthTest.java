@@ -186,6 +186,25 @@ class GrowthTest {
         assertTrue(store.accesses < 2_000, store.accesses + " accesses");
     }
 
+    @Test
+    void anInputCostsNoMoreReadsWhenManySalesAreOpen() {
+        LedgerNode node = start();
+        Identity consumer = accounts.get(9);
+        give(steward.author.admission(null, consumer.id, Club.GRANT));
+        List<Long> accesses = new ArrayList<>();
+        Hash lock = null;
+        for (int sale = 0; sale < 200; sale++) {
+            store.accesses = 0;
+            lock = give(consumer.lock(lock, own.id, 1_000, club.now));
+            deliver(node);
+            assertEquals(new Service.Serve(false), node.serve(lock, 1_000, club.now));
+            accesses.add(store.accesses);
+        }
+
+        assertEquals(accesses.get(2), accesses.get(199));
+        assertEquals(200_000, node.memberRiskMicros(consumer.id));
+    }
+
     private List<Hash> unknownIds() {
         return Stream.generate(() -> Hash.ofWords(club.random.nextLong(), 1, 1, 1))
                 .limit(16)
@@ -200,7 +219,7 @@ class GrowthTest {
     }
 
     private void answer(LedgerNode node, int served, List<Message.Description> descriptions) {
-        Message.Answer answer = new Message.Answer(lastAsk().number(), served, List.of(), descriptions);
+        Message.Answer answer = new Message.Answer(lastAsk().number(), served, List.of(), descriptions, 0);
         node.receive(steward.id, new Message(new Place(0, steward.id, 0), false, answer), club.now);
     }
 

@@ -157,7 +157,7 @@ class IntakeTest {
                 new Message.News(statements, List.of(lock.id())),
                 new Message.Want(List.of(lock.id())),
                 new Message.Ask(1, lock.id(), List.of(lock.id()), List.of(new Range(0, 0, 0), new Range(-1, 16, 31))),
-                new Message.Answer(1, 0, statements, List.of(leaf)));
+                new Message.Answer(1, 0, statements, List.of(leaf), 7));
         Map<PeerId, Long> balances = World.balances(node.ledger());
         for (Message.Body body : bodies) {
             Message message = new Message(new Place(Long.MAX_VALUE, member.id, Long.MAX_VALUE), true, body);
@@ -290,6 +290,86 @@ class IntakeTest {
                 "1fa0c7121ba3b24602d81b9b058886e5754d17ea97084b9313c72bc2bb4c8e3c",
                 received.id().toHex(),
                 "the encoding or the id has changed, which splits a network");
+    }
+
+    @Test
+    void aMessageOrListOfAnotherVersionIsNamedAsSuch() {
+        Statement payment = member.author.payment(null, node.id, 5, club.now);
+        byte[] message = MessageCodec.encode(
+                new Message(new Place(0, member.id, 0), false, new Message.News(List.of(payment), List.of())));
+        byte[] extension = club.get(0).roll.list().extension().toByteArray();
+        node.tell(member.id, List.of());
+        assertEquals(List.of(1, 1), List.of((int) message[0], (int) extension[0]));
+        message[0] = 2;
+        extension[0] = 2;
+
+        assertRefused(Refusal.OTHER_VERSION, () -> node.node.receive(member.id, message, club.now));
+        assertEquals(
+                new Parsed.Unreadable<>("the ledger's part of the member list has format version 2, and this release"
+                        + " reads version 1; upgrade this node"),
+                LedgerList.read(club.get(0).id, Club.GRANT, ByteString.ofOwned(extension)));
+    }
+
+    @Test
+    void aStrangersForgeriesCostFourSignatureChecksAlsoOverNewLinksAndDelayNoOtherStranger() {
+        Identity honest = club.funded(false);
+        PeerId forger = club.identity().id;
+        Struct payment = member.author.payment(null, node.id, 1, club.now).struct();
+        List<Statement> forged = IntStream.range(2, 102)
+                .mapToObj(amount -> member.read(with(payment, "amount", new Value.Int(amount))))
+                .toList();
+        for (int link = 0; link < 5; link++) {
+            node.tell(forger, forged);
+            node.dropOutsiders();
+        }
+        Statement real = honest.author.payment(null, node.id, 5, club.now);
+        node.tell(honest.id, List.of(real));
+
+        assertEquals(4, node.refused(Refusal.INVALID));
+        assertTrue(node.ledger().counts(real.id()));
+        club.run(Millis.SECOND);
+        node.tell(forger, forged);
+        assertEquals(5, node.refused(Refusal.INVALID));
+    }
+
+    @Test
+    void aStrangersBytesAreReadAtALimitedRateAndAMembersAreNot() {
+        PeerId stranger = club.identity().id;
+        byte[] noise = new byte[512 << 10];
+        noise[0] = MessageCodec.VERSION;
+
+        for (int i = 0; i < 20; i++) {
+            node.node.receive(stranger, noise, club.now);
+            node.node.receive(member.id, noise, club.now);
+        }
+
+        assertEquals(List.of(20L + 8, 12L), List.of(node.refused(Refusal.MALFORMED), node.refused(Refusal.TOO_FAST)));
+    }
+
+    @Test
+    void admissionsOfOthersThanTheStewardStayOutOfTheHeapUntilTheirSignerIsAppointed() {
+        Member heir = club.get(2);
+        PeerId friend = club.identity().id;
+        club.run(Club.HOUR);
+        node.node.archive().digest();
+        int rows = node.store.summaryRows();
+        Hash head = null;
+        for (int grant = 1; grant <= 100; grant++) {
+            Statement admission = heir.identity.author.admission(head, friend, grant);
+            node.tell(member.id, List.of(admission));
+            head = admission.id();
+        }
+        club.run(Club.HOUR);
+        node.node.archive().digest();
+        assertEquals(rows, node.store.summaryRows());
+        assertEquals(List.of(head), node.node.history().heads(heir.id));
+
+        club.get(0).signList(List.of(heir.id), heir.roll.listed());
+        club.run(Millis.MINUTE);
+        node.restart();
+
+        assertEquals(100, node.ledger().balanceMicros(friend));
+        assertEquals(List.of(head), node.node.history().heads(heir.id));
     }
 
     @Test

@@ -49,6 +49,9 @@ final class Member implements Transport {
     /** What was sent to peers without a node. */
     final List<Message> toOutsiders = new ArrayList<>();
 
+    /** The neighbours of the reconciliations that have failed. */
+    final List<PeerId> failures = new ArrayList<>();
+
     HeapStore store;
     LedgerNode node;
     Club.Roll roll;
@@ -248,6 +251,11 @@ final class Member implements Transport {
                 }
             });
         }
+    }
+
+    @Override
+    public void reconciliationFailed(PeerId neighbour) {
+        failures.add(neighbour);
     }
 
     private void deliver(PeerId from, Message message) {
