@@ -20,7 +20,9 @@ public record Image(List<Part> parts, Architecture architecture) {
         /** A file system, read-only; what the machine changes stays in its memory. */
         ROOT,
         /** A cloud image: a whole disk as qcow2, with its own boot loader and cloud-init. It is an image's only part. */
-        CLOUD
+        CLOUD,
+        /** The archive of a job's inputs. It is stored and fetched like the other parts, but belongs to no image. */
+        INPUTS
     }
 
     /**
@@ -28,7 +30,12 @@ public record Image(List<Part> parts, Architecture architecture) {
      *
      * @param hash SHA-256 of its content
      */
-    public record Part(Role role, Hash hash, long bytes) {}
+    public record Part(Role role, Hash hash, long bytes) {
+        /** What it belongs to, for messages. */
+        public String whole() {
+            return role == Role.INPUTS ? "input archive" : "image";
+        }
+    }
 
     /** More is no image but an attempt to fill a disk. */
     public static final long PART_BYTES_MAX = 8L << 30;

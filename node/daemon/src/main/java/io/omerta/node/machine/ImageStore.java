@@ -10,6 +10,7 @@ import io.omerta.node.container.ImageReference;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.platform.Architecture;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
@@ -38,14 +39,19 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** The images of a node: parts by their hashes, shared by all machines, and names that its owner gave to some. */
+/**
+ * The images of a node: parts by their hashes, shared by all machines, and names that its owner gave to some. The inputs that it keeps
+ * for consumers lie among the parts, so that they expire and make room by the same rules.
+ */
 public final class ImageStore {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String NAME = "[a-zA-Z0-9][a-zA-Z0-9._-]{0,63}";
     private static final String SUFFIX = ".json";
     private static final String FETCHED = "fetched";
+    private static final String INPUTS = "inputs-";
 
     /** For how long a part is kept that nobody uses and no name leads to. */
     private static final Duration KEPT = Duration.ofDays(7);
@@ -56,10 +62,41 @@ public final class ImageStore {
     private final Path folder;
     private final Path parts;
 
+    /** Begins the names of the files of parts. */
+    private final String prefix;
+
     /** @throws IOException if the folder cannot be made */
     public ImageStore(Path folder) throws IOException {
+        this(folder, Files.createDirectories(folder.resolve("parts")), "");
+    }
+
+    private ImageStore(Path folder, Path parts, String prefix) {
         this.folder = folder;
-        this.parts = Files.createDirectories(folder.resolve("parts"));
+        this.parts = parts;
+        this.prefix = prefix;
+    }
+
+    /** The same store with parts of its own for one consumer. No hash leads to them from this store, or from another consumer's. */
+    public ImageStore inputsOf(PeerId consumer) {
+        return new ImageStore(folder, parts, INPUTS + consumer.toHex() + "-");
+    }
+
+    /** The files of all consumers' inputs, by consumer; those first that were used longest ago. */
+    public Map<String, List<Path>> inputs() throws IOException {
+        Map<Path, Long> used = new TreeMap<>();
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(parts, INPUTS + "*-*")) {
+            files.forEach(file -> used.put(file, file.toFile().lastModified()));
+        }
+        return oldestFirst(used).stream()
+                .collect(Collectors.groupingBy(
+                        file -> file.toFile().getName().split("-", -1)[1], TreeMap::new, Collectors.toList()));
+    }
+
+    private static List<Path> oldestFirst(Map<Path, Long> usedMillis) {
+        return usedMillis.entrySet().stream()
+                .sorted(Map.Entry.comparingByValue())
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** What images and machines may still take of the disk. */
@@ -69,7 +106,7 @@ public final class ImageStore {
 
     /** Where a part is, or will be. */
     public Path file(Image.Part part) {
-        return parts.resolve(part.hash().toHex());
+        return parts.resolve(prefix + part.hash().toHex());
     }
 
     /** Whether a part is there, and whole. */
@@ -92,7 +129,12 @@ public final class ImageStore {
      * @throws IOException if there is no such part
      */
     public byte[] read(Hash part, long offset, int bytesMax) throws IOException {
-        try (FileChannel channel = FileChannel.open(parts.resolve(part.toHex()), StandardOpenOption.READ)) {
+        return read(parts.resolve(prefix + part.toHex()), offset, bytesMax);
+    }
+
+    /** The same of any file. */
+    public static byte[] read(Path file, long offset, int bytesMax) throws IOException {
+        try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             ByteBuffer piece = ByteBuffer.allocate((int) Math.max(0, Math.min(bytesMax, channel.size() - offset)));
             while (piece.hasRemaining() && channel.read(piece, offset + piece.position()) > 0) {
                 // A read may bring less than there is.
@@ -124,14 +166,14 @@ public final class ImageStore {
                 source.read(piece -> {
                     bytes[0] += piece.length;
                     if (bytes[0] > part.bytes()) {
-                        throw new IOException("a part of the image is longer than it was said to be");
+                        throw new IOException("a part of the " + part.whole() + " is longer than it was said to be");
                     }
                     digest.update(piece);
                     out.write(piece);
                 });
             }
             if (!Hash.of(digest.digest()).equals(part.hash())) {
-                throw new IOException("a part of the image is damaged: its hash does not match");
+                throw new IOException("a part of the " + part.whole() + " is damaged: its hash does not match");
             }
             DurableFile.commit(draft, file(part));
         } finally {
@@ -302,17 +344,24 @@ public final class ImageStore {
     /** Whether all parts of an image are there and have the right hashes; reads them whole. */
     public boolean isSound(Image image) throws IOException {
         for (Image.Part part : image.parts()) {
-            MessageDigest digest = sha256();
-            try (InputStream in = new DigestInputStream(Files.newInputStream(file(part)), digest)) {
-                in.transferTo(OutputStream.nullOutputStream());
+            try {
+                if (!hash(file(part)).equals(part.hash())) {
+                    return false;
+                }
             } catch (NoSuchFileException missing) {
-                return false;
-            }
-            if (!Hash.of(digest.digest()).equals(part.hash())) {
                 return false;
             }
         }
         return true;
+    }
+
+    /** The hash that a file has as a part. */
+    public static Hash hash(Path file) throws IOException {
+        MessageDigest digest = sha256();
+        try (InputStream in = new DigestInputStream(Files.newInputStream(file), digest)) {
+            in.transferTo(OutputStream.nullOutputStream());
+        }
+        return Hash.of(digest.digest());
     }
 
     /** Drops what an earlier life of the node was receiving when it ended. */
@@ -365,10 +414,7 @@ public final class ImageStore {
             files.filter(file ->
                             !file.toString().endsWith(".draft") && !kept.contains(String.valueOf(file.getFileName())))
                     .forEach(file -> used.put(file, file.toFile().lastModified()));
-            return used.entrySet().stream()
-                    .sorted(Map.Entry.comparingByValue())
-                    .map(Map.Entry::getKey)
-                    .toList();
+            return oldestFirst(used);
         } catch (IOException | UncheckedIOException unreadable) {
             return List.of();
         }

@@ -2,14 +2,21 @@ package io.omerta.node.machine;
 
 import io.omerta.node.guest.Addresses;
 import io.omerta.protocol.wire.PeerId;
+import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * What a consumer wants of a machine, and has been promised.
  *
  * @param sshKey the Base64 part of an Ed25519 key that may log in
  * @param number of the machine in the private network that it has a place in, or {@link #ALONE}
+ * @param inputs a job's inputs that the provider keeps for this consumer, and attaches as a read-only disk
  */
-public record Order(PeerId consumer, MachineSize size, Image image, String sshKey, int number) {
+public record Order(
+        PeerId consumer, MachineSize size, Image image, String sshKey, int number, Optional<Image.Part> inputs) {
+    /** The serial number by which a guest finds the disk of its inputs. */
+    public static final String INPUTS_SERIAL = "omerta-inputs";
+
     /** The machine has no neighbours. */
     public static final int ALONE = -1;
 
@@ -23,6 +30,20 @@ public record Order(PeerId consumer, MachineSize size, Image image, String sshKe
             throw new IllegalArgumentException(
                     "a private network has at most " + Addresses.MACHINES_MAX + " VMs, from number 0 on");
         }
+    }
+
+    /** Without inputs. */
+    public Order(PeerId consumer, MachineSize size, Image image, String sshKey, int number) {
+        this(consumer, size, image, sshKey, number, Optional.empty());
+    }
+
+    public Order with(Image.Part archive) {
+        return new Order(consumer, size, image, sshKey, number, Optional.of(archive));
+    }
+
+    /** Where its inputs are, or will be. */
+    public Optional<Path> inputsFile(ImageStore images) {
+        return inputs.map(images.inputsOf(consumer)::file);
     }
 
     int address() {

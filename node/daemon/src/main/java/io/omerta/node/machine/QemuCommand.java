@@ -2,6 +2,7 @@ package io.omerta.node.machine;
 
 import io.omerta.node.guest.Addresses;
 import io.omerta.node.platform.Architecture;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.EnumMap;
@@ -9,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -70,6 +72,8 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
                     shown(images.file(part), "/" + part.role().name().toLowerCase(Locale.ROOT), command));
         }
         String key = scratch == null ? "" : shown(scratch.key(), "/key", command);
+        Optional<String> inputs =
+                order.inputsFile(images).filter(Files::isReadable).map(file -> shown(file, "/inputs", command));
         command.addAll(List.of(program, "-name", name, "-machine", board()));
         command.addAll(accelerator.options(architecture));
         command.addAll(List.of(
@@ -86,6 +90,7 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
                 cloud == null
                         ? fromKernel(order, parts, scratch)
                         : fromCloudImage(cloud, Objects.requireNonNull(scratch)));
+        inputs.ifPresent(file -> command.addAll(inputsDisk(file)));
         command.addAll(List.of("-object", "rng-random,id=r,filename=/dev/urandom", "-device", "virtio-rng-pci,rng=r"));
         command.addAll(List.of(
                 "-netdev",
@@ -166,6 +171,13 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
                 "-machine", "graphics=off", // so the firmware says on the console if nothing boots
                 "-boot", "reboot-timeout=1000", // and then ends the machine
                 "-smbios", "type=1,serial=ds=nocloud;dsmode=net;s=http://10.0.2.2/");
+    }
+
+    /** In a late slot, so that the other disks keep their names. */
+    private static List<String> inputsDisk(String file) {
+        return List.of(
+                "-drive", "file=" + value(file) + ",if=none,id=inputs,format=raw,readonly=on",
+                "-device", "virtio-blk-pci,drive=inputs,addr=0x10,serial=" + Order.INPUTS_SERIAL);
     }
 
     /** As it stands in a list of options. */

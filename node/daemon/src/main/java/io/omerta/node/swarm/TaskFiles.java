@@ -1,6 +1,7 @@
 package io.omerta.node.swarm;
 
 import io.omerta.node.file.DurableFile;
+import io.omerta.node.machine.Order;
 import io.omerta.node.swarm.FolderScript.Part;
 import java.io.FilterInputStream;
 import java.io.IOException;
@@ -20,11 +21,14 @@ final class TaskFiles {
     private static final List<String> STREAMS = List.of("out", "err");
     private static final int LOG_PIECE_BYTES = 256 << 10;
     private static final int NOTE_BYTES_MAX = 4_000;
+    private static final String INPUTS = "in";
+    private static final int NO_DISK_EXIT_CODE = 66;
 
     private final TaskPlan plan;
     private final JobFolder folder;
     private final TaskScript script;
     private final FolderScript folders;
+    private final Consumer<String> say;
 
     /** By VM, the folders that it has received. Each set is also the lock for uploads to its VM. */
     private final Map<String, Set<String>> sent = new ConcurrentHashMap<>();
@@ -44,6 +48,12 @@ final class TaskFiles {
     }
 
     TaskFiles(JobOrder order, JobFolder folder) {
+        this(order, folder, line -> {});
+    }
+
+    /** @param say takes a line for the job's owner */
+    TaskFiles(JobOrder order, JobFolder folder, Consumer<String> say) {
+        this.say = say;
         this.plan = order.plan();
         this.folder = folder;
         this.script = new TaskScript(order);
@@ -70,7 +80,7 @@ final class TaskFiles {
 
     /** Sends the inputs and the task's checkpoint, unless the VM has them. */
     void stage(Fleet.Machine machine, Attempt attempt) throws IOException {
-        send(machine, folder.inputs(), "in");
+        send(machine, folder.inputs(), INPUTS);
         if (attempt.number() > 1) {
             send(machine, folder.checkpoint(attempt.task()), attempt.name() + ".restore");
         }
@@ -79,7 +89,10 @@ final class TaskFiles {
     private void send(Fleet.Machine machine, Path archive, String name) throws IOException {
         Set<String> there = sent.computeIfAbsent(machine.id(), id -> ConcurrentHashMap.newKeySet());
         synchronized (there) {
-            if (!there.contains(name) && Files.exists(archive) && machine.run(folders.has(name), output -> {}) != 0) {
+            if (!there.contains(name)
+                    && Files.exists(archive)
+                    && machine.run(folders.has(name), output -> {}) != 0
+                    && !(name.equals(INPUTS) && plan.cacheInputs() && unpacksCachedInputs(machine))) {
                 AtomicLong progress = new AtomicLong();
                 uploads.put(machine.id(), new Upload(progress, Files.size(archive)));
                 try {
@@ -90,6 +103,26 @@ final class TaskFiles {
             }
             there.add(name);
         }
+    }
+
+    /** A provider that keeps the inputs attaches their archive as a disk. Why one does not was said at the reservation. */
+    private boolean unpacksCachedInputs(Fleet.Machine machine) throws IOException {
+        StringBuilder said = new StringBuilder();
+        int exitCode = machine.run(
+                """
+    disk=$(grep -lsx %s /sys/block/*/serial | cut -d / -f 4)
+    [ -n "$disk" ] || exit %s
+    [ -r "/dev/$disk" ] || { echo "the image's user is not root"; exit 1; }
+    {
+    %s} <"/dev/$disk"
+    """
+                        .formatted(Order.INPUTS_SERIAL, NO_DISK_EXIT_CODE, folders.receive(INPUTS)),
+                output -> said.append(line(output)));
+        if (exitCode != 0 && exitCode != NO_DISK_EXIT_CODE) {
+            say.accept("the VM " + machine.id() + " cannot unpack the inputs from its provider's cache (" + said
+                    + "), so they are sent again");
+        }
+        return exitCode == 0;
     }
 
     /** SSH serves a VM that has no wget, or no room for the archive beside its content. */

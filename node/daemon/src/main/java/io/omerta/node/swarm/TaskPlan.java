@@ -20,6 +20,7 @@ import java.util.TreeMap;
  * @param arguments one for each task, or none
  * @param checkpoint a folder in the task folder that a later attempt gets back; may be empty
  * @param taskSeconds after which a task is killed; 0 for no limit
+ * @param cacheInputs whether providers are asked to keep the inputs for later VMs and jobs
  */
 public record TaskPlan(
         boolean ownFolder,
@@ -30,7 +31,8 @@ public record TaskPlan(
         List<String> arguments,
         String checkpoint,
         long checkpointSeconds,
-        long taskSeconds) {
+        long taskSeconds,
+        boolean cacheInputs) {
     /** A bare command. */
     public static final TaskPlan NONE = of(MissingNode.getInstance());
 
@@ -64,6 +66,30 @@ public record TaskPlan(
         ownFolder |= !outputs.isEmpty() || !checkpoint.isEmpty();
     }
 
+    /** A plan whose inputs no provider keeps. */
+    public TaskPlan(
+            boolean ownFolder,
+            List<String> outputs,
+            long outputBytesMax,
+            Map<String, String> environment,
+            String setup,
+            List<String> arguments,
+            String checkpoint,
+            long checkpointSeconds,
+            long taskSeconds) {
+        this(
+                ownFolder,
+                outputs,
+                outputBytesMax,
+                environment,
+                setup,
+                arguments,
+                checkpoint,
+                checkpointSeconds,
+                taskSeconds,
+                false);
+    }
+
     TaskPlan withoutArguments() {
         return new TaskPlan(
                 ownFolder,
@@ -74,7 +100,8 @@ public record TaskPlan(
                 List.of(),
                 checkpoint,
                 checkpointSeconds,
-                taskSeconds);
+                taskSeconds,
+                cacheInputs);
     }
 
     /** Parses {@code NAME=VALUE} pairs; the last value of a name counts. */
@@ -125,7 +152,8 @@ public record TaskPlan(
                 texts(json.path("arguments")),
                 json.path("checkpoint").asText(),
                 json.path("checkpoint_seconds").asLong(120),
-                json.path("task_seconds").asLong());
+                json.path("task_seconds").asLong(),
+                json.path("cache_inputs").asBoolean());
     }
 
     private static List<String> texts(JsonNode list) {
@@ -143,7 +171,8 @@ public record TaskPlan(
                 .put("setup", setup)
                 .put("checkpoint", checkpoint)
                 .put("checkpoint_seconds", checkpointSeconds)
-                .put("task_seconds", taskSeconds);
+                .put("task_seconds", taskSeconds)
+                .put("cache_inputs", cacheInputs);
         outputs.forEach(json.putArray("outputs")::add);
         arguments.forEach(json.putArray("arguments")::add);
         environment.forEach(json.putObject("env")::put);

@@ -37,19 +37,29 @@ final class ImageWatch {
     private final long imageBytes;
     private final ProgressListener say;
 
+    /** What the provider fetches after the image. */
+    private long inputBytes;
+
     ImageWatch(Port port, long imageBytes, ProgressListener say) {
         this.port = port;
         this.imageBytes = imageBytes;
         this.say = say;
     }
 
+    /** Also waits for the inputs of a job. */
+    ImageWatch andInputs(long bytes) {
+        inputBytes = bytes;
+        return this;
+    }
+
     /**
      * Waits until the provider has all of the image. Its silence is borne for as long as it has answered before, which is what
      * beginning anew with another would cost.
      *
+     * @return its last answer
      * @throws RentException if it will not get it
      */
-    void await() throws IOException {
+    Note await() throws IOException {
         long began = port.nanos();
         long heardAt = began;
         long movedAt = began;
@@ -63,10 +73,10 @@ final class ImageWatch {
                     throw new RentException(port.silence());
                 }
             } else if (isDone(state)) {
-                return;
+                return state;
             } else {
                 heardAt = now;
-                if (state.number("fetched") - fetched >= PartFetch.PIECE_BYTES && fetched < imageBytes) {
+                if (state.number("fetched") - fetched >= PartFetch.PIECE_BYTES && fetched < imageBytes + inputBytes) {
                     fetched = state.number("fetched");
                     movedAt = now;
                 }
@@ -90,6 +100,10 @@ final class ImageWatch {
     }
 
     private String progress(@Nullable Note state) {
+        if (state != null && inputBytes > 0 && state.number("fetched") >= imageBytes) {
+            return "the provider has " + ((state.number("fetched") - imageBytes) >> 20) + " of " + (inputBytes >> 20)
+                    + " MiB of the inputs";
+        }
         return state == null
                 ? port.silence() + "; still waiting, since it has a part of the image"
                 : "the provider has " + (state.number("fetched") >> 20) + " of " + (imageBytes >> 20)

@@ -5,6 +5,7 @@ import io.omerta.node.machine.ImageStore;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Collection;
@@ -68,27 +69,32 @@ public final class PartFetch {
         long there = 0;
         for (Image.Part part : image.parts()) {
             long before = there;
-            boolean isThere = images.has(part);
-            while (!isThere) {
-                isThere = bring(from, part, bytes -> progress.accept(before + bytes));
-            }
+            one(from, part, images, bytes -> progress.accept(before + bytes));
             there += part.bytes();
             progress.accept(there);
         }
     }
 
+    /** Brings a part into a store, unless it is there. */
+    public void one(PeerId from, Image.Part part, ImageStore into, Progress progress) throws IOException {
+        boolean isThere = into.has(part);
+        while (!isThere) {
+            isThere = bring(from, part, into, progress);
+        }
+    }
+
     /** Fetches a part, or waits for the end of another attempt to; gives whether it is there then. */
-    private boolean bring(PeerId from, Image.Part part, Progress progress) throws IOException {
+    private boolean bring(PeerId from, Image.Part part, ImageStore into, Progress progress) throws IOException {
         Origin origin = new Origin(from, part.hash());
         Coming mine = new Coming();
         Coming earlier = coming.putIfAbsent(origin, mine);
         if (earlier != null) {
             watch(earlier, progress);
-            return images.has(part);
+            return into.has(part);
         }
         try {
-            if (!images.has(part)) {
-                images.receive(
+            if (!into.has(part)) {
+                into.receive(
                         part,
                         receiver -> fetch(from, part, piece -> {
                             receiver.take(piece);
@@ -151,7 +157,7 @@ public final class PartFetch {
             try {
                 byte[] piece = answer.get();
                 if (piece.length != expected) {
-                    throw new IOException("the sender does not have the whole image");
+                    throw new IOException("the sender does not have the whole " + part.whole());
                 }
                 return piece;
             } catch (InterruptedException e) {
@@ -159,7 +165,7 @@ public final class PartFetch {
                 throw new IOException("interrupted", e);
             } catch (ExecutionException silent) {
                 if (i == TRIES) {
-                    throw new IOException("the sender does not send the image", silent);
+                    throw new IOException("the sender does not send the " + part.whole(), silent);
                 }
                 answer = ask(from, part, number);
             }
@@ -180,9 +186,19 @@ public final class PartFetch {
         }
         boolean named = shared.stream().anyMatch(image -> image.parts().stream()
                 .anyMatch(each -> each.hash().equals(part)));
-        long number = question.number("number");
-        return named && number >= 0 && number < Image.PART_BYTES_MAX / PIECE_BYTES
-                ? images.read(part, number * PIECE_BYTES, PIECE_BYTES)
-                : new byte[0];
+        return named && isPiece(question) ? images.read(part, offset(question), PIECE_BYTES) : new byte[0];
+    }
+
+    /** The piece of a file that such a question asks for. */
+    public static byte[] piece(Path file, Note question) throws IOException {
+        return isPiece(question) ? ImageStore.read(file, offset(question), PIECE_BYTES) : new byte[0];
+    }
+
+    private static boolean isPiece(Note question) {
+        return question.number("number") >= 0 && question.number("number") < Image.PART_BYTES_MAX / PIECE_BYTES;
+    }
+
+    private static long offset(Note question) {
+        return question.number("number") * PIECE_BYTES;
     }
 }

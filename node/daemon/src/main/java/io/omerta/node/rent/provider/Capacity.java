@@ -96,10 +96,13 @@ public record Capacity(int cpus, long memoryBytes, LongSupplier diskBytes) {
     }
 
     private static List<Path> unused(ImageStore images, List<Order> orders) {
-        return images.unused(orders.stream().map(Order::image).toList());
+        List<Path> unused =
+                new ArrayList<>(images.unused(orders.stream().map(Order::image).toList()));
+        orders.forEach(order -> order.inputsFile(images).ifPresent(unused::remove));
+        return unused;
     }
 
-    /** Drops images of earlier machines, the oldest first, as far as another one needs their room; gives its {@link #refusal}. */
+    /** Drops images and inputs of earlier machines, the oldest first, as far as another one needs their room; gives its {@link #refusal}. */
     String makeRoom(Order order, List<Order> promised, ImageStore images) {
         List<Order> all = new ArrayList<>(promised);
         all.add(order);
@@ -122,6 +125,10 @@ public record Capacity(int cpus, long memoryBytes, LongSupplier diskBytes) {
 
     private static long diskBytes(Order order, ImageStore images) {
         return order.size().spentDiskBytes()
+                + order.inputs()
+                        .filter(part -> !images.inputsOf(order.consumer()).has(part))
+                        .map(Image.Part::bytes)
+                        .orElse(0L)
                 + order.image().parts().stream()
                         .filter(part -> !images.has(part))
                         .mapToLong(Image.Part::bytes)
