@@ -114,10 +114,23 @@ public final class WishReader {
                         || ShortPeerId.of(peer).hex().startsWith(text))
                 .toList();
         if (text.isEmpty() || meant.size() != 1) {
-            throw new RentException(
-                    (meant.isEmpty() ? "nobody" : meant.size() + " providers") + " with an id that begins with \""
-                            + text + "\" can be reached and offers VMs; \"omerta machine offers\" shows who does");
+            throw new RentException(whyNoProvider(nameOrId, text, meant.size())
+                    + "; \"omerta machine offers\" shows the providers with their names and ids");
         }
         return meant.get(0);
+    }
+
+    /** @param id is the given text unless that is a member's name */
+    private static String whyNoProvider(String given, String id, int matches) {
+        if (!id.equalsIgnoreCase(given)) {
+            return "the member \"" + given + "\" cannot be reached, or offers this node no VMs now";
+        }
+        String noName = "this node knows no member called \"" + given + "\"";
+        if (!id.matches("[0-9a-f]+")) {
+            return noName;
+        }
+        return matches == 0
+                ? noName + ", and nobody with an id that begins like that can be reached and offers VMs"
+                : "\"" + given + "\" is the beginning of " + matches + " providers' ids";
     }
 }
