@@ -62,8 +62,8 @@ def test_a_download_reports_stale_files_keeps_them_and_writes_the_table(fake, vi
 
 
 def test_a_retry_warns_of_changed_inputs(fake, view):
-    view["changed_inputs"] = ["work.sh"]
-    with pytest.warns(UserWarning, match=r"work\.sh.*inputs="):
+    view |= {"changed_inputs": ["work.sh"], "sources": {"local": "/study", "paths": ["work.sh", "data"]}}
+    with pytest.warns(UserWarning, match=r"work\.sh.*inputs=\['work.sh', 'data'\]\) in /study"):
         Node(fake.folder).job("a").retry()
 
 

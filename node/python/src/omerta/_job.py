@@ -42,6 +42,7 @@ class JobOptions(VMOptions, total=False):
     repeat: Sequence[Literal["failed", "slow"]]
     inputs: Sequence[str | os.PathLike[str]]
     exclude: Sequence[str]
+    cache_inputs: bool
     outputs: Sequence[str]
     output_max_mib: int
     env: Mapping[str, str]
@@ -166,9 +167,10 @@ class Job:
         """Run the failed and unfinished tasks again. What is left out keeps its value, and so do the inputs."""
         view = ask(self._socket, "job_retry", id=self.id, **_fields(command, options))
         if changed := view.get("changed_inputs"):
+            sources = view["sources"]
             warnings.warn(
                 f"the retry uses the old copies of inputs that have changed: {_some(changed)}; "
-                "to send the new ones, call end() and then retry(inputs=[...]) with all inputs",
+                f"to send the new ones, call end() and then retry(inputs={sources['paths']}) in {sources['local']}",
                 stacklevel=2,
             )
 
@@ -229,6 +231,8 @@ def _plan(given: Json) -> Json:
     for name, field in (("args", "arguments"), ("outputs", "outputs")):
         if name in given:
             plan[field] = [str(each) for each in _options.words(given[name])]
+    if "cache_inputs" in given:
+        plan["cache_inputs"] = bool(given["cache_inputs"])
     if "env" in given:
         plan["env"] = dict(given["env"])
     if "output_max_mib" in given:

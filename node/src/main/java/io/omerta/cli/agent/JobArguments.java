@@ -17,6 +17,7 @@ final class JobArguments {
             Map.entry("sum", List.of("/micros_max")),
             Map.entry("count", List.of("/count")),
             Map.entry("args", List.of("/count", "/plan/arguments")),
+            Map.entry("cache_inputs", List.of("/plan/cache_inputs")),
             Map.entry("outputs", List.of("/plan/outputs")),
             Map.entry("env", List.of("/plan/env")),
             Map.entry("setup", List.of("/plan/setup")),
@@ -45,6 +46,8 @@ final class JobArguments {
                         "args",
                         "One for each task: its $OMERTA_ARG, and its last argument unless the command names that variable.")
                 .optionalTexts("inputs", "Files or folders inside " + results + " that each task gets.")
+                .optionalFlag(
+                        "cache_inputs", "Ask providers to keep the inputs, so that later jobs need not send them.")
                 .optionalTexts("outputs", "Patterns of files to fetch from each task, such as out/*.csv.")
                 .optionalTexts("env", "Variables, each as NAME=VALUE.")
                 .optionalText("setup", "A line of sh that runs once on each VM.")
@@ -113,6 +116,7 @@ final class JobArguments {
                 arguments.texts("args"),
                 arguments.text("checkpoint"),
                 TaskPlan.NONE.checkpointSeconds(),
-                arguments.number("task_seconds", 3_600));
+                arguments.number("task_seconds", 3_600),
+                arguments.flag("cache_inputs"));
     }
 }

@@ -146,7 +146,10 @@ final class JobTools {
         Path archive = socket.resolveSibling("inputs" + name + ".draft").toAbsolutePath();
         try (DeskClient node = DeskClient.open(socket)) {
             if (!arguments.texts("inputs").isEmpty()) {
-                pack(arguments.texts("inputs"), archive);
+                pack(
+                        arguments.texts("inputs"),
+                        archive,
+                        arguments.has("job") ? List.of("job-" + mine(arguments)) : List.of());
                 order.put("inputs", archive.toString());
                 order.set("sources", Submission.sources(out.results(), arguments.texts("inputs")));
             }
@@ -162,12 +165,12 @@ final class JobTools {
         }
     }
 
-    private void pack(List<String> inputs, Path archive) throws IOException {
+    private void pack(List<String> inputs, Path archive, List<String> excludes) throws IOException {
         for (String input : inputs) {
             Path unused =
                     out.existing(out.results().resolve(input).normalize().toString()); // as the archive resolves it
         }
-        InputArchive.write(archive, out.results(), inputs, List.of(), List.of());
+        InputArchive.write(archive, out.results(), inputs, excludes, List.of());
     }
 
     private ObjectNode request(ToolArguments arguments, long micros) throws IOException {
@@ -209,7 +212,8 @@ final class JobTools {
 
     private static String changedInputs(JsonNode view) {
         return "the retry uses the old copies of inputs that have changed: " + view.path("changed_inputs")
-                + "; to send the new ones, call swarm_retry with all of \"inputs\", after swarm_end if the job still runs";
+                + "; to send the new ones, call swarm_retry with \"inputs\": " + view.at("/sources/paths")
+                + ", after swarm_end if the job still runs";
     }
 
     private synchronized String report(JsonNode view) throws IOException {

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,6 +44,7 @@ final class JobOptions {
             Map.entry("--detach", List.of("/away")),
             Map.entry("--args-from", List.of("/count", "/plan/arguments")),
             Map.entry("--in", List.of("/plan/own_folder")),
+            Map.entry("--cache-inputs", List.of("/plan/cache_inputs")),
             Map.entry("--output", List.of("/plan/outputs")),
             Map.entry("--output-max", List.of("/plan/output_bytes_max")),
             Map.entry("--env", List.of("/plan/env")),
@@ -145,6 +147,9 @@ final class JobOptions {
 
     /** The options that the command line or the job file has set. */
     private final Set<String> given = new TreeSet<>();
+
+    /** Where the job that is retried has put results. */
+    private final List<Path> earlierResults = new ArrayList<>();
 
     boolean isDetached() {
         return detached;
@@ -251,7 +256,7 @@ final class JobOptions {
         }
     }
 
-    /** Lets the new inputs of a retry leave out what the job's did, unless these options are given again. */
+    /** Lets the new inputs of a retry leave out the job's results, and what its inputs did unless these options are given again. */
     void keepFilter(Supplier<JsonNode> job) {
         if (!tasks.hasInputs()) {
             if (given.contains("--exclude-ignored")) {
@@ -259,7 +264,10 @@ final class JobOptions {
             }
             return;
         }
-        JsonNode filter = job.get().path("filter");
+        JsonNode view = job.get();
+        earlierResults.add(Path.of("job-" + view.path("id").asText()));
+        view.path("result_folders").forEach(folder -> earlierResults.add(Path.of(folder.asText())));
+        JsonNode filter = view.path("filter");
         if (!given.contains("--exclude")) {
             spec.findOption("--exclude")
                     .setValue(filter.path("exclude")
@@ -282,7 +290,10 @@ final class JobOptions {
                 ? Path.of("")
                 : file.resolveSibling("");
         say.accept("packing the inputs");
-        Path archive = tasks.pack(base, node.root(), out);
+        Path archive = tasks.pack(
+                base,
+                node.root(),
+                Stream.concat(earlierResults.stream(), Stream.ofNullable(out)).toList());
         ObjectNode filter = request.putObject("filter")
                 .put("exclude_ignored", spec.findOption("--exclude-ignored").<Boolean>getValue());
         spec.findOption("--exclude").<List<String>>getValue().forEach(filter.putArray("exclude")::add);

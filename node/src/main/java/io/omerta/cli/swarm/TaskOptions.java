@@ -2,6 +2,7 @@ package io.omerta.cli.swarm;
 
 import io.omerta.cli.options.Quantities;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.swarm.IgnoredInputs;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.TaskPlan;
@@ -13,6 +14,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
@@ -48,6 +50,12 @@ final class TaskOptions {
             names = "--exclude-ignored",
             description = "Leave .git, .env files and what Git ignores out of input folders.")
     private boolean excludeIgnored;
+
+    @Option(
+            names = "--cache-inputs",
+            description =
+                    "Ask providers to keep the inputs for your later VMs and jobs, until a week after their last use.")
+    private boolean cacheInputs;
 
     @Option(
             names = "--output",
@@ -107,7 +115,8 @@ final class TaskOptions {
                     arguments(),
                     checkpoint,
                     seconds("--checkpoint-every", checkpointEvery),
-                    taskTime.isEmpty() ? 0 : seconds("--task-time", taskTime));
+                    taskTime.isEmpty() ? 0 : seconds("--task-time", taskTime),
+                    cacheInputs);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         }
@@ -171,8 +180,8 @@ final class TaskOptions {
         return !inputs.isEmpty();
     }
 
-    /** Packs the inputs into a temporary file. The node's folder, with its keys, and the folder for results are left out. */
-    Path pack(Path base, Path node, @Nullable Path out) {
+    /** Packs the inputs into a temporary file. The node's folder, with its keys, and the folders for results are left out. */
+    Path pack(Path base, Path node, List<Path> results) {
         try {
             Path archive = Files.createTempFile(node, "inputs", ".draft").toAbsolutePath();
             archive.toFile().deleteOnExit();
@@ -184,7 +193,8 @@ final class TaskOptions {
                     base,
                     inputs,
                     globs,
-                    out == null ? List.of(node) : List.of(node, out),
+                    Stream.concat(Stream.of(node), results.stream().filter(Files::exists))
+                            .toList(),
                     excludeIgnored ? ignored.byGit() : List.of());
             describe(files, ignored.among(files), base.toRealPath());
             return archive;

@@ -4,20 +4,18 @@ import java.io.BufferedInputStream;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
-import java.nio.file.InvalidPathException;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.PathMatcher;
+import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
@@ -25,20 +23,13 @@ import org.apache.commons.compress.archivers.tar.TarConstants;
 
 /** Packs files for a VM as a stream. They lie under {@code files/}; a last entry, {@code complete}, shows that all have arrived. */
 public final class InputArchive {
-    private final TarArchiveOutputStream tar;
-    private final List<PathMatcher> excluded = new ArrayList<>();
-    private final Set<Path> skipped = new HashSet<>();
-    private final Map<Path, Path> sources = new TreeMap<>();
-    private final List<Path> links = new ArrayList<>();
+    /** GNU tar warns of a time of 0. */
+    private static final FileTime EARLIEST = FileTime.fromMillis(1_000);
 
-    private InputArchive(TarArchiveOutputStream tar) {
-        this.tar = tar;
-        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
-        tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_STAR);
-    }
+    private InputArchive() {}
 
     /**
-     * Writes an archive.
+     * Writes an archive. The same files with the same times give the same bytes, so that a provider finds them in its cache.
      *
      * @param base an input inside this folder keeps its relative path; any other keeps its last name
      * @param excludes globs for a name, or for a whole path in the task folder
@@ -63,23 +54,66 @@ public final class InputArchive {
             throws IOException {
         try (TarArchiveOutputStream tar = new TarArchiveOutputStream(
                 new BufferedOutputStream(Files.newOutputStream(archive), 1 << 16), "UTF-8")) {
-            InputArchive packing = new InputArchive(tar);
-            excludes.forEach(glob -> packing.excluded.add(matcher(glob)));
-            packing.skipped.add(archive.toRealPath());
-            packing.skipped.addAll(entries);
+            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
+            tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_STAR);
+            Set<Path> leftOut = new HashSet<>(entries);
+            leftOut.add(archive.toRealPath());
             for (Path each : skipped) {
-                packing.skipped.add(each.toRealPath());
+                leftOut.add(each.toRealPath());
             }
-            packing.addEmpty(new TarArchiveEntry("files/"));
+            InputTree tree = new InputTree(base, excludes, leftOut);
             for (String input : inputs) {
-                packing.addInput(base.toAbsolutePath().normalize(), input);
+                tree.add(input);
             }
-            packing.addLinks();
-            packing.addEmpty(new TarArchiveEntry("complete"));
-            return packing.sources.values().stream()
-                    .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
-                    .toList();
+            return write(tar, tree);
         }
+    }
+
+    private static List<Path> write(TarArchiveOutputStream tar, InputTree tree) throws IOException {
+        List<Path> files = tree.entries().values().stream()
+                .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+                .toList();
+        // Folders and links get the time of the newest file: their own changes with files that are left out.
+        FileTime newest = EARLIEST;
+        for (Path file : files) {
+            newest = Collections.max(List.of(newest, Files.getLastModifiedTime(file)));
+        }
+        addEmpty(tar, new TarArchiveEntry("files/"), newest);
+        List<TarArchiveEntry> links = new ArrayList<>();
+        for (Map.Entry<Path, Path> each : tree.entries().entrySet()) {
+            String name = Path.of("files").resolve(each.getKey()).toString();
+            Path file = each.getValue();
+            if (Files.isSymbolicLink(file)) {
+                TarArchiveEntry link = new TarArchiveEntry(name, TarConstants.LF_SYMLINK);
+                link.setLinkName(tree.target(each.getKey(), file).toString());
+                links.add(link);
+            } else if (Files.isDirectory(file)) {
+                addEmpty(tar, new TarArchiveEntry(name + "/"), newest);
+            } else {
+                TarArchiveEntry entry = new TarArchiveEntry(name);
+                entry.setSize(Files.size(file));
+                entry.setMode(mode(file));
+                entry.setModTime(Files.getLastModifiedTime(file));
+                tar.putArchiveEntry(entry);
+                Files.copy(file, tar);
+                tar.closeArchiveEntry();
+            }
+        }
+        for (TarArchiveEntry link : links) {
+            addEmpty(tar, link, newest);
+        }
+        addEmpty(tar, new TarArchiveEntry("complete"), newest);
+        return files;
+    }
+
+    static int mode(Path file) {
+        return Files.isExecutable(file) ? 0755 : 0644;
+    }
+
+    private static void addEmpty(TarArchiveOutputStream tar, TarArchiveEntry entry, FileTime time) throws IOException {
+        entry.setModTime(time);
+        tar.putArchiveEntry(entry);
+        tar.closeArchiveEntry();
     }
 
     /** Whether two archives have the same names and contents, whatever their times are. */
@@ -99,43 +133,7 @@ public final class InputArchive {
         }
     }
 
-    /**
-     * The plain files of an archive whose originals have another content now. One that is gone or cannot be read does not count.
-     *
-     * @param base and the inputs are those with which it was written
-     */
-    static List<String> changed(Path archive, Path base, List<String> inputs) throws IOException {
-        Map<Path, Path> roots = new TreeMap<>();
-        for (String input : inputs) {
-            Path path = base.resolve(input).normalize();
-            roots.put(Path.of("files").resolve(nameOf(base, path)), path);
-        }
-        List<String> changed = new ArrayList<>();
-        try (TarArchiveInputStream tar = open(archive)) {
-            for (TarArchiveEntry entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
-                Path name = Path.of(entry.getName());
-                Path root = name;
-                while (root != null && !roots.containsKey(root)) {
-                    root = root.getParent();
-                }
-                if (root != null && !entry.isDirectory() && !entry.isSymbolicLink()) {
-                    Path original = roots.getOrDefault(root, base).resolve(root.relativize(name));
-                    if (Files.isRegularFile(original) && Files.isReadable(original) && differs(tar, entry, original)) {
-                        changed.add(Path.of("files").relativize(name).toString());
-                    }
-                }
-            }
-        }
-        return changed;
-    }
-
-    private static boolean differs(TarArchiveInputStream tar, TarArchiveEntry entry, Path file) throws IOException {
-        try (InputStream now = Files.newInputStream(file)) {
-            return Files.size(file) != entry.getSize() || !startAlike(tar, now, entry.getSize());
-        }
-    }
-
-    private static boolean startAlike(InputStream one, InputStream other, long bytes) throws IOException {
+    static boolean startAlike(InputStream one, InputStream other, long bytes) throws IOException {
         for (long left = bytes; left > 0; left -= 1 << 16) {
             if (!Arrays.equals(one.readNBytes(1 << 16), other.readNBytes(1 << 16))) {
                 return false;
@@ -144,98 +142,7 @@ public final class InputArchive {
         return true;
     }
 
-    private static TarArchiveInputStream open(Path archive) throws IOException {
+    static TarArchiveInputStream open(Path archive) throws IOException {
         return new TarArchiveInputStream(new BufferedInputStream(Files.newInputStream(archive)), "UTF-8");
-    }
-
-    /** Java replaces bytes that it cannot decode, so two such names could become one. */
-    private static boolean isText(Path name) {
-        try {
-            return Path.of(name.toString()).equals(name);
-        } catch (InvalidPathException e) {
-            return false;
-        }
-    }
-
-    private static PathMatcher matcher(String glob) {
-        try {
-            return FileSystems.getDefault().getPathMatcher("glob:" + glob.replaceAll("^\\./|/$", ""));
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException(
-                    "--exclude: \"" + glob + "\" is not a pattern like *.log or data/raw", e);
-        }
-    }
-
-    private void addInput(Path base, String input) throws IOException {
-        Path path = base.resolve(input).normalize();
-        if (input.isEmpty() || !Files.exists(path)) {
-            throw new IllegalArgumentException("--in: \"" + input + "\" does not exist; paths start at " + base);
-        }
-        add(path.toRealPath(), nameOf(base, path));
-    }
-
-    private static Path nameOf(Path base, Path input) {
-        return input.startsWith(base)
-                ? base.relativize(input)
-                : Path.of(input.toFile().getName());
-    }
-
-    private void add(Path file, Path name) throws IOException {
-        if (!isText(name)) {
-            throw new IllegalArgumentException(
-                    "--in: the name of " + file.toUri().getRawPath()
-                            + " is not UTF-8; rename it, pack it with tar, or leave it out with --exclude");
-        }
-        Path before = sources.putIfAbsent(name, file);
-        if (before != null) {
-            if (!Files.isSameFile(before, file)) {
-                throw new IllegalArgumentException(
-                        "--in: " + before + " and " + file + " would both be " + name + "; rename one");
-            }
-        } else if (Files.isSymbolicLink(file)) {
-            links.add(name);
-        } else if (Files.isDirectory(file)) {
-            addEmpty(new TarArchiveEntry(Path.of("files").resolve(name) + "/"));
-            for (Path each : JobFolder.content(file)) {
-                Path last = file.relativize(each);
-                Path inner = name.resolve(last);
-                if (!skipped.contains(each)
-                        && excluded.stream().noneMatch(glob -> glob.matches(last) || glob.matches(inner))) {
-                    add(each, inner);
-                }
-            }
-        } else if (Files.isRegularFile(file)) {
-            TarArchiveEntry entry = new TarArchiveEntry("files/" + name);
-            entry.setSize(Files.size(file));
-            entry.setMode(Files.isExecutable(file) ? 0755 : 0644);
-            entry.setModTime(Files.getLastModifiedTime(file));
-            tar.putArchiveEntry(entry);
-            Files.copy(file, tar);
-            tar.closeArchiveEntry();
-        } else {
-            throw new IllegalArgumentException(
-                    "--in: " + file + " is a socket, pipe or device; leave it out with --exclude");
-        }
-    }
-
-    /** A link must lead to the same file on the VM as it does here. */
-    private void addLinks() throws IOException {
-        for (Path name : links) {
-            Path file = sources.getOrDefault(name, name);
-            Path target = Files.readSymbolicLink(file);
-            Path packed = sources.get(name.resolveSibling(target).normalize());
-            if (packed == null || !Files.exists(file) || !Files.isSameFile(packed, file)) {
-                throw new IllegalArgumentException("--in: the link " + file + " leads out of the inputs, to " + target
-                        + "; copy its target in, or leave it out with --exclude");
-            }
-            TarArchiveEntry entry = new TarArchiveEntry("files/" + name, TarConstants.LF_SYMLINK);
-            entry.setLinkName(target.toString());
-            addEmpty(entry);
-        }
-    }
-
-    private void addEmpty(TarArchiveEntry entry) throws IOException {
-        tar.putArchiveEntry(entry);
-        tar.closeArchiveEntry();
     }
 }

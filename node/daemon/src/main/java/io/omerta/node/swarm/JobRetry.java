@@ -1,10 +1,12 @@
 package io.omerta.node.swarm;
 
 import io.omerta.node.file.DurableFile;
+import io.omerta.node.shell.ShellWord;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Changes the folder of a job that is over, so that its next start repeats the tasks that have not succeeded. */
@@ -41,6 +43,7 @@ final class JobRetry {
                 DurableFile.commit(draft, stored);
             }
             int resuming = keepCheckpoints(store.files(), before, next);
+            new Delivery(folder).reset(); // first, or after a crash the retry's results would count as delivered
             next.write(folder.resolve(KeptJob.ORDER_FILE));
             store.reopen();
             return resuming;
@@ -64,12 +67,11 @@ final class JobRetry {
         return kept;
     }
 
-    /** The stored inputs whose originals have another content now. */
+    /** See {@link InputChanges#of}. */
     static List<String> changedInputs(JobOrder order, JobFolder files) throws IOException {
-        Submission from = order.submission();
-        return from.inputBase().isEmpty() || !Files.exists(files.inputs())
+        return order.submission().inputBase().isEmpty() || !Files.exists(files.inputs())
                 ? List.of()
-                : InputArchive.changed(files.inputs(), Path.of(from.inputBase()), from.inputPaths());
+                : InputChanges.of(order, files);
     }
 
     static List<String> named(List<String> changed) {
@@ -80,9 +82,15 @@ final class JobRetry {
         return "warning: the retry uses the old copies of inputs that have changed: "
                 + String.join(", ", named(changed))
                 + (changed.size() > NAMES_MAX ? " and " + (changed.size() - NAMES_MAX) + " more" : "")
-                + ". To send the new ones, end the job (omerta swarm end " + order.id()
-                + ") and retry it with all its inputs: --in "
-                + String.join(" --in ", order.submission().inputPaths()) + ", from "
-                + order.submission().inputBase();
+                + ". To send the new ones: omerta swarm end " + order.id()
+                + " && cd " + word(order.submission().inputBase())
+                + " && omerta swarm retry " + order.id()
+                + order.submission().inputPaths().stream()
+                        .map(path -> (path.startsWith("-") ? " --in=" : " --in ") + word(path))
+                        .collect(Collectors.joining());
+    }
+
+    private static String word(String text) {
+        return text.matches("[\\w./-]+") ? text : ShellWord.quoted(text);
     }
 }

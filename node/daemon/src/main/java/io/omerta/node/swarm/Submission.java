@@ -13,12 +13,15 @@ import java.util.List;
  * @param number rises with each job of a node, whatever its clock does; 0 for a job of an earlier release
  * @param out the folder that gets the results when the job is over; may be empty
  * @param inputBase the folder at which the input paths start; empty if it is not known
+ * @param resultFolders every {@code --out} that the job has had, which are never among its inputs
  */
-public record Submission(long number, String out, String inputBase, List<String> inputPaths) {
+public record Submission(
+        long number, String out, String inputBase, List<String> inputPaths, List<String> resultFolders) {
     public static final Submission NONE = of(MissingNode.getInstance());
 
     public Submission {
         inputPaths = List.copyOf(inputPaths);
+        resultFolders = List.copyOf(resultFolders);
         for (String folder : List.of(out, inputBase)) {
             if (!folder.isEmpty() && !Path.of(folder).isAbsolute()) {
                 throw new IllegalArgumentException("a job's folders must be absolute paths, not " + folder);
@@ -26,13 +29,18 @@ public record Submission(long number, String out, String inputBase, List<String>
         }
     }
 
-    /** Reads {@code number}, {@code out} and {@code sources} of a request or a stored job. All are optional. */
+    /** Reads {@code number}, {@code out}, {@code sources} and {@code result_folders} of a request or a stored job. All are optional. */
     public static Submission of(JsonNode json) {
         return new Submission(
                 json.path("number").asLong(),
                 json.path("out").asText(""),
                 json.at("/sources/local").asText(""),
-                json.at("/sources/paths").valueStream().map(JsonNode::asText).toList());
+                json.at("/sources/paths").valueStream().map(JsonNode::asText).toList(),
+                json.path("result_folders")
+                        .valueStream()
+                        .map(JsonNode::asText)
+                        .distinct()
+                        .toList());
     }
 
     /** The field {@code sources} for inputs that were packed from these paths. */
@@ -48,14 +56,13 @@ public record Submission(long number, String out, String inputBase, List<String>
 
     /** The fields that {@link #of} reads. */
     public ObjectNode toJson() {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("number", number)
-                .put("out", out)
-                .set("sources", sources(inputBase, inputPaths));
+        ObjectNode json =
+                JsonNodeFactory.instance.objectNode().put("number", number).put("out", out);
+        resultFolders.forEach(json.putArray("result_folders")::add);
+        return json.set("sources", sources(inputBase, inputPaths));
     }
 
     Submission numbered(long next) {
-        return new Submission(next, out, inputBase, inputPaths);
+        return new Submission(next, out, inputBase, inputPaths, resultFolders);
     }
 }

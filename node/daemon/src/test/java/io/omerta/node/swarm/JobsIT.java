@@ -327,9 +327,9 @@ class JobsIT {
 
         jobs.retry(job, Long.MAX_VALUE);
 
-        assertEquals(List.of("src/edited", "outside"), job.changedInputs());
+        assertEquals(List.of("outside", "src/edited", "src/gone (removed)"), job.changedInputs());
         String warning = job.view(0, 0).lines().get(0);
-        assertTrue(warning.contains("src/edited, outside") && warning.contains("--in . --in ../outside"), warning);
+        assertTrue(warning.contains("outside, src/edited") && warning.contains("--in . --in ../outside"), warning);
         job.end();
         jobs.retry(job, job.order(), archive);
         assertEquals(List.of(), job.changedInputs());

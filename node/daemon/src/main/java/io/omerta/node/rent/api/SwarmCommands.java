@@ -143,6 +143,11 @@ final class SwarmCommands {
         ObjectNode folders = machine.objectNode();
         folders.set("sources", request.get("sources"));
         folders.set("out", outlivesCommand ? request.get("out") : null);
+        ArrayNode resultFolders = folders.putArray("result_folders");
+        request.path("result_folders").forEach(resultFolders::add);
+        if (!request.path("out").asText("").isEmpty()) {
+            resultFolders.add(request.get("out"));
+        }
         try {
             return new JobOrder(
                     id,

@@ -1,4 +1,4 @@
-package io.omerta.cli.swarm;
+package io.omerta.node.swarm;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -14,9 +14,9 @@ import java.util.TreeSet;
 import java.util.function.Consumer;
 
 /** Finds what people rarely mean to send in an input folder: {@code .git}, {@code .env} files, and whatever Git ignores. */
-final class IgnoredInputs {
+public final class IgnoredInputs {
     /** Names that count in any folder, with or without Git. */
-    static final List<String> GLOBS = List.of(".git", ".env", ".env.*");
+    public static final List<String> GLOBS = List.of(".git", ".env", ".env.*");
 
     private static final PathMatcher NAMES =
             FileSystems.getDefault().getPathMatcher("glob:{" + String.join(",", GLOBS) + "}");
@@ -24,7 +24,7 @@ final class IgnoredInputs {
     private final Set<Path> inputs = new HashSet<>();
     private final Set<Path> byGit = new HashSet<>();
 
-    IgnoredInputs(Path base, List<String> names, Consumer<String> warn) throws IOException {
+    public IgnoredInputs(Path base, List<String> names, Consumer<String> warn) throws IOException {
         for (String name : names) {
             Path input = base.toAbsolutePath().resolve(name).normalize();
             if (Files.exists(input)
@@ -68,12 +68,12 @@ final class IgnoredInputs {
     }
 
     /** The files and folders that Git ignores. */
-    Set<Path> byGit() {
+    public Set<Path> byGit() {
         return byGit;
     }
 
     /** The ignored files and folders that some files belong to. One that is itself named as an input does not count. */
-    Set<Path> among(List<Path> files) {
+    public Set<Path> among(List<Path> files) {
         Set<Path> found = new TreeSet<>();
         for (Path file : files) {
             for (Path each = file; each != null && !inputs.contains(each); each = each.getParent()) {
