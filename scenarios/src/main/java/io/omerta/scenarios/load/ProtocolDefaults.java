@@ -25,13 +25,16 @@ final class ProtocolDefaults {
     /** The scenario with the version written out where its default would be another one. */
     static YamlNode written(YamlNode scenario) {
         if (!(scenario instanceof YamlNode.Mapping root)
-                || !"2".equals(text(root.find("schema_version")))
+                || !List.of("2", "3").contains(text(root.find("schema_version")))
                 || !(value(root.find("workload")) instanceof YamlNode.Mapping workload)
                 || !"sessions".equals(text(workload.find("type")))
                 || workload.find(VERSION) != null) {
             return scenario;
         }
-        return with(root, "workload", with(workload, VERSION, new YamlNode.Scalar(workload.span(), "2", true)));
+        return with(
+                root,
+                "workload",
+                with(workload, VERSION, new YamlNode.Scalar(workload.span(), text(root.find("schema_version")), true)));
     }
 
     /**
@@ -45,7 +48,7 @@ final class ProtocolDefaults {
         AgentsSpec agents = read.find(ScenarioSchema.AGENTS);
         if (agents == null
                 || !(read.find(ScenarioSchema.WORKLOAD) instanceof SessionsSpec sessions)
-                || !sessions.isMetered()
+                || sessions.version() != 2
                 || !(scenario instanceof YamlNode.Mapping root)
                 || !(value(root.find("workload")) instanceof YamlNode.Mapping workload)) {
             return null;

@@ -93,8 +93,8 @@ public final class ScenarioSchema {
 
     private static final Key<Long> SCHEMA_VERSION = Key.required(
             "schema_version",
-            new IntegerSchema(1, 2),
-            "Version of the scenario format. With 2, sessions run protocol v2.");
+            new IntegerSchema(1, 3),
+            "Version of the scenario format. With 2, sessions run protocol v2. With 3, sessions, clubs and attack plans run protocol v3.");
     private static final Key<String> NAME = Key.optional(
             NAME_KEY,
             new TextSchema("a name of lower-case letters, digits and '-'", NAME_PATTERN, "gossip-fanout", null),

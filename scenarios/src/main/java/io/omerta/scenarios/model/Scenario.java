@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * A scenario with every default filled in and every name resolved. All times are nanoseconds of virtual time.
  *
- * @param schemaVersion version of the scenario language, now 1
+ * @param schemaVersion version of the scenario language, 1 to 3
  * @param name machine name, also the name of the run's folder
  * @param title one line for people
  * @param description paragraphs for people; may be empty

@@ -215,7 +215,7 @@ class ScenarioErrorsTest {
     @Test
     void allProblemsAreReportedTogetherInOrderOfPosition() {
         String message = Examples.messageOf(
-                "schema_version: 3\nseed: x\nseed: 2\nnetwork: {preset: nowhere, nodes: 1}\nworkload: {type: chat}\n");
+                "schema_version: 4\nseed: x\nseed: 2\nnetwork: {preset: nowhere, nodes: 1}\nworkload: {type: chat}\n");
         assertEquals(
                 "test.yaml:1:17: test.yaml:2:7: test.yaml:3:1: test.yaml:4:19: test.yaml:4:35: test.yaml:5:18:",
                 message.lines()

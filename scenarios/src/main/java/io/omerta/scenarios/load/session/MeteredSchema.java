@@ -28,10 +28,10 @@ public final class MeteredSchema {
     /** By which version sessions are held; a scenario that does not say it has the one of its own language. */
     public static final Key<Long> VERSION = Key.withDefault(
             "version",
-            new IntegerSchema(1, 2),
+            new IntegerSchema(1, 3),
             "1",
             "Protocol version of the sessions; by default that of \"schema_version\". A"
-                    + " variant may set the other one, to compare.");
+                    + " variant may set another, to compare.");
 
     private static final Key<Long> DEALT = Key.withDefault(
             "dealt",
@@ -161,7 +161,7 @@ public final class MeteredSchema {
                         MembersSchema.check(fields);
                     }),
             "{}",
-            "Settings for protocol v2, in which a VM is paid by the second.");
+            "Settings for protocols v2 and v3, in which a VM is paid by the second.");
 
     private MeteredSchema() {}
 

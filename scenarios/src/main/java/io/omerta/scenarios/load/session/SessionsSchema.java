@@ -8,6 +8,7 @@ import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.session.wire.NetworkAttacker;
 import io.omerta.sim.network.session.wire.Tampering;
+import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.SessionsSpec.Accounts;
@@ -36,6 +37,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Declares the sessions workload. */
@@ -332,8 +334,10 @@ final class SessionsSchema {
                                     PER_DAY,
                                     DAYS,
                                     DAILY_MODEL,
-                                    MeteredSchema.METERED),
+                                    MeteredSchema.METERED,
+                                    LedgerSchema.LEDGER),
                             SessionsSchema::bind)
+                    .checking(LedgerSchema::check)
                     .checking(SessionsSchema::checkReachOfWholePeers));
 
     private SessionsSchema() {}
@@ -370,7 +374,8 @@ final class SessionsSchema {
         Map<String, ProtocolParameters.Given> parameters = fields.find(PARAMETERS);
         Reach reach = fields.get(REACH);
         Map<String, ProtocolParameters.Given> given = parameters == null ? new LinkedHashMap<>() : parameters;
-        int version = fields.get(MeteredSchema.VERSION).intValue();
+        boolean isVersion3 = fields.get(MeteredSchema.VERSION) == 3;
+        int version = Math.min(2, fields.get(MeteredSchema.VERSION).intValue());
         SessionProtocol protocol =
                 ProtocolParameters.compile(version, fields.find(CHANGES), given, transactions(reach, version));
         List<Faulty> faulty = new ArrayList<>();
@@ -410,6 +415,7 @@ final class SessionsSchema {
                 fields.find(ECLIPSE),
                 fields.get(DELIVERY),
                 new SessionsSpec.Daily(fields.get(PER_DAY), fields.get(DAYS).intValue(), fields.get(DAILY_MODEL)),
-                fields.get(MeteredSchema.METERED));
+                fields.get(MeteredSchema.METERED),
+                isVersion3 ? Objects.requireNonNullElse(fields.find(LedgerSchema.LEDGER), LedgerSpec.USUAL) : null);
     }
 }

@@ -92,6 +92,9 @@ public final class SessionWorkload implements Workload {
             RandomStreams streams,
             OwnerChoice choice,
             boolean nodesMayRestart) {
+        if (spec.ledger() != null) {
+            throw new IllegalArgumentException("sessions cannot run protocol v3 yet; set workload.version to 2");
+        }
         this.spec = spec;
         this.marks = new SessionMarks(spec.reach() != SessionsSpec.Reach.LOCK);
         this.network = network;

@@ -36,7 +36,8 @@ import org.jspecify.annotations.Nullable;
  * @param eclipse whose neighbours are all an adversary's, or null
  * @param delivery what becomes of a message that the network loses
  * @param daily sessions that are drawn day by day
- * @param metered what sessions of version 2 have beside that
+ * @param metered what sessions of versions 2 and 3 have beside that
+ * @param ledger of protocol v3; null in the other versions
  */
 @API(status = API.Status.STABLE)
 public record SessionsSpec(
@@ -58,11 +59,57 @@ public record SessionsSpec(
         @Nullable Eclipse eclipse,
         Delivery delivery,
         Daily daily,
-        Metered metered)
+        Metered metered,
+        @API(status = API.Status.INTERNAL) @Nullable LedgerSpec ledger)
         implements WorkloadSpec {
+    @API(status = API.Status.INTERNAL)
     public SessionsSpec {
         locks = List.copyOf(locks);
         faulty = List.copyOf(faulty);
+    }
+
+    /** Of protocol v1 or v2. */
+    public SessionsSpec(
+            Roles roles,
+            Accounts accounts,
+            Arrivals arrivals,
+            List<Lock> locks,
+            Reach reach,
+            long sessionNanos,
+            Signing signing,
+            SessionProtocol protocol,
+            List<Faulty> faulty,
+            int checkedOneIn,
+            Engine engine,
+            Traced trace,
+            Knowledge knowledge,
+            NetworkAttacker.Plan wire,
+            boolean openingsGiveWay,
+            @Nullable Eclipse eclipse,
+            Delivery delivery,
+            Daily daily,
+            Metered metered) {
+        this(
+                roles,
+                accounts,
+                arrivals,
+                locks,
+                reach,
+                sessionNanos,
+                signing,
+                protocol,
+                faulty,
+                checkedOneIn,
+                engine,
+                trace,
+                knowledge,
+                wire,
+                openingsGiveWay,
+                eclipse,
+                delivery,
+                daily,
+                metered,
+                null);
     }
 
     /** With the engine, the trace and the metering of a scenario that names none. */
@@ -126,7 +173,8 @@ public record SessionsSpec(
                 eclipse,
                 delivery,
                 daily,
-                metered);
+                metered,
+                ledger);
     }
 
     /**
@@ -458,14 +506,19 @@ public record SessionsSpec(
         return arrivals.sessions() > 0 || !locks.isEmpty() || daily.perConsumer() > 0 || metered.job() != null;
     }
 
-    /** Whether sessions are held by version 2 of the protocol. */
+    /** The version of the protocol: 1, 2 or 3. */
+    public int version() {
+        return ledger != null ? 3 : protocol.version();
+    }
+
+    /** Whether VMs are paid by the second, as in versions 2 and 3 of the protocol. */
     public boolean isMetered() {
-        return protocol.version() == 2;
+        return version() >= 2;
     }
 
     /** Whether nodes run the transactions of a version: that of the protocol, and the first until the second begins. */
     public boolean runsVersion(int version) {
-        return version == protocol.version() || (version == 1 && metered.fromNanos() > 0);
+        return version == version() || (version == 1 && metered.fromNanos() > 0);
     }
 
     /** Whether anything may read a chain below its head. The shipped transactions of protocol v2 only append. */

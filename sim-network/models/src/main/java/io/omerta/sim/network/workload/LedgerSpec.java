@@ -1,0 +1,55 @@
+package io.omerta.sim.network.workload;
+
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.ledger.Rule;
+import io.omerta.protocol.v3.node.TrustLimits;
+import io.omerta.protocol.v3.statement.Network;
+import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.fault.NodeSelector;
+import java.util.List;
+import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The ledger of a protocol v3 network: who holds its offices, and whom it trusts.
+ *
+ * @param steward id of a node, or null for the first honest one
+ * @param witnesses besides the steward; null for the first honest members, so that there are 1, 4 or 7 in all
+ * @param admitted strangers and faulty nodes that are on the member list all the same
+ * @param memberTrustNanos the VM time for which a provider trusts a listed member
+ * @param without defences that nobody has, for controls
+ */
+@API(status = API.Status.INTERNAL)
+public record LedgerSpec(
+        @Nullable String steward,
+        @Nullable NodeSelector witnesses,
+        NodeSelector admitted,
+        long memberTrustNanos,
+        List<Rule> without,
+        List<Backup> backups) {
+    /** Of a scenario that says nothing of it. */
+    public static final LedgerSpec USUAL = new LedgerSpec(
+            null,
+            null,
+            new NodeSelector.Fraction(0),
+            TrustLimits.MEMBER_HOURS * VirtualTime.HOUR,
+            List.of(),
+            List.of());
+
+    /** A node that loses its disk starts again from its latest backup. */
+    public record Backup(NodeSelector nodes, long atNanos) {}
+
+    public LedgerSpec {
+        without = List.copyOf(without);
+        backups = List.copyOf(backups);
+    }
+
+    public LedgerTerms terms() {
+        return new LedgerTerms(LedgerTerms.STANDARD.feeMicros(), without);
+    }
+
+    /** The grace period of a v3 network whose scenario asks for so many days. */
+    public static int graceDays(int wantedDays) {
+        return Math.max(wantedDays, Network.GRACE_DAYS_MIN);
+    }
+}
