@@ -48,11 +48,11 @@ class TaskOptionsIT {
         }
         Files.createSymbolicLink(folder.resolve("alias"), Path.of("work"));
         Files.writeString(folder.resolve(".gitignore"), "keys/\ndata\nalias\n");
-        parse("--in", ".", "--in", "data").pack(folder, node, null);
+        parse("--in", ".", "--in", "data").pack(folder, node, List.of());
         assertTrue(said.toString().contains("read .env, .git, keys; "), said::toString);
 
         String archive = Files.readString(
-                parse("--in", ".", "--in", "data", "--exclude-ignored").pack(folder, node, null));
+                parse("--in", ".", "--in", "data", "--exclude-ignored").pack(folder, node, List.of()));
         assertEquals("inputs: 3 files, 1 KiB\n", said.toString());
         assertTrue(archive.contains("content of data/b") && archive.contains("content of work"));
         assertFalse(archive.contains("content of .env") || archive.contains("content of keys"));
