@@ -119,7 +119,7 @@ public final class LedgerSchema {
         } else if (witnesses instanceof NodeSelector.Fraction part) {
             others = Math.min(part.of(nodes), nodes - 1);
         } else if (witnesses instanceof NodeSelector.All) {
-            others = nodes - 1;
+            others = nodes - 1L;
         }
         if (others >= Members.WITNESSES_MAX) {
             fields.problem(
