@@ -60,7 +60,7 @@ public final class History {
         this.facts = store.history("facts");
         this.testimonies = store.history("testimonies");
         this.list = store.summary("members");
-        this.stewards = new Stewards(store, list.computeIfAbsent(IN_FORCE, unused -> first));
+        this.stewards = new Stewards(store, terms, list.computeIfAbsent(IN_FORCE, unused -> first));
         this.votes = new Votes(store, observer);
         this.slots = new Slots(store, terms, stewards, votes);
         this.ledger =
@@ -149,6 +149,10 @@ public final class History {
                 } else if (slots.isOpen(candidate.slot())) {
                     counted.add(id);
                     open.add(candidate.slot());
+                    if (!terms.has(Rule.LASTING_TESTIMONY)) {
+                        slots.candidates(candidate.slot())
+                                .forEach(rival -> votes.forget(rival.id(), testimony.witness()::equals));
+                    }
                 }
             }
         }

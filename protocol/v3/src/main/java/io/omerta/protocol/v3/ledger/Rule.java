@@ -17,5 +17,17 @@ public enum Rule {
     /** The steward seals what is decided. */
     SEAL,
     /** A restored steward hears its peers before it signs a list, testimony or seal. */
-    RESTORED_STEWARD_WAITS
+    RESTORED_STEWARD_WAITS,
+    /** Of a former steward only the pinned chain counts. */
+    PINNED_HEADS,
+    /** A testimony cannot be taken back. Without this, one for a rival replaces it, as if it were an unsigned word. */
+    LASTING_TESTIMONY,
+    /** The beginning of a chain names the network. */
+    NETWORK_BINDING,
+    /** Unlisted neighbours share a daily limit. */
+    UNLISTED_LIMIT,
+    /** An account releases a lock that is due and has no outcome. */
+    RELEASE,
+    /** A provider refuses a lock with less than the network's grace period. */
+    FULL_GRACE
 }

@@ -45,9 +45,14 @@ final class Stewards {
     /** Of the present steward. */
     private Heads heads = new Heads();
 
+    /** The seniority of each steward all of whose acts count. */
+    private final Map<PeerId, Integer> inOffice = new LinkedHashMap<>();
+
+    private final LedgerTerms terms;
     private Members members;
 
-    Stewards(Store store, Members members) {
+    Stewards(Store store, LedgerTerms terms, Members members) {
+        this.terms = terms;
         this.acts = store.summary("steward.acts");
         this.filed = store.history("steward.filed");
         this.lastFiled = store.history("steward.last_filed");
@@ -109,6 +114,8 @@ final class Stewards {
         seniorities = new LinkedHashMap<>();
         highestGrants.clear();
         awaited.clear();
+        inOffice.clear();
+        inOffice.put(list.steward(), list.pinned().size());
         for (int seniority = 0; seniority < list.pinned().size(); seniority++) {
             countChain(list.pinned().get(seniority), seniority);
         }
@@ -144,18 +151,23 @@ final class Stewards {
             if (!act.steward().equals(last.steward())) {
                 return;
             }
+            if (!terms.has(Rule.PINNED_HEADS)) {
+                inOffice.putIfAbsent(act.steward(), seniority);
+            }
             count(act, seniority);
             id = act.previous();
         }
     }
 
     private boolean countIfPresent(StewardAct act) {
-        boolean isPresent = act.steward().equals(members.steward());
-        if (isPresent) {
-            count(act, members.pinned().size());
+        Integer seniority = inOffice.get(act.steward());
+        if (seniority != null) {
+            count(act, seniority);
+        }
+        if (act.steward().equals(members.steward())) {
             heads.add(act);
         }
-        return isPresent;
+        return seniority != null;
     }
 
     private void count(StewardAct act, int seniority) {

@@ -67,13 +67,20 @@ final class Votes {
     }
 
     void forget(Hash candidate) {
+        forget(candidate, witness -> true);
+    }
+
+    void forget(Hash candidate, Predicate<PeerId> witnesses) {
+        List<Vote> kept = new ArrayList<>();
         for (Vote vote : of(candidate)) {
-            if (remaining.merge(vote.testimony(), -1, Integer::sum) == 0) {
+            if (!witnesses.test(vote.witness())) {
+                kept.add(vote);
+            } else if (remaining.merge(vote.testimony(), -1, Integer::sum) == 0) {
                 remaining.remove(vote.testimony());
                 observer.testimonyMatters(vote.testimony(), false);
             }
         }
-        byCandidate.remove(candidate);
+        byCandidate.compute(candidate, (id, old) -> kept.isEmpty() ? null : List.copyOf(kept));
     }
 
     /** Leaves it to the caller to {@link #add} each testimony of these witnesses again. */

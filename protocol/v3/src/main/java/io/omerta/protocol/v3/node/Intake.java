@@ -157,7 +157,9 @@ final class Intake {
         }
         long today = Math.floorDiv(nowMillis, Millis.DAY);
         boolean isRationed = !isTrusted(guest.from()) && !isOwn(statement, fact) && !isHarmless(fact);
-        if (isRationed && takenFromUnlisted.getOrDefault(today, 0) >= UNLISTED_DAILY_MAX) {
+        if (isRationed
+                && takenFromUnlisted.getOrDefault(today, 0) >= UNLISTED_DAILY_MAX
+                && network.ledger().has(Rule.UNLISTED_LIMIT)) {
             return refused(Refusal.UNLISTED);
         }
         if (!reads(guest.from(), nowMillis)) {

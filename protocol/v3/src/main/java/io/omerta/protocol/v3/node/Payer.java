@@ -122,7 +122,8 @@ final class Payer implements Duty {
         if (!(origin instanceof Lock lock)) {
             return Millis.NEVER;
         }
-        if (history.slots().winner(Slot.outcomeOf(lock)) == null) {
+        if (history.slots().winner(Slot.outcomeOf(lock)) == null
+                && history.terms().has(Rule.RELEASE)) {
             if (nowMillis < lock.dueSeconds() * Millis.SECOND) {
                 return lock.dueSeconds() * Millis.SECOND;
             }

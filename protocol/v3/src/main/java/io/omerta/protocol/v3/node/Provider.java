@@ -9,6 +9,7 @@ import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.v3.statement.Network;
@@ -180,7 +181,8 @@ final class Provider {
         if (limits.belief().isExcluded(lock.account())) {
             return Service.Refuse.EXCLUDED;
         }
-        if (terms.graceSeconds() < network.locks().graceSeconds()) {
+        if (terms.graceSeconds() < network.locks().graceSeconds()
+                && network.ledger().has(Rule.FULL_GRACE)) {
             return Service.Refuse.SHORT_GRACE;
         }
         if (nowMillis >= terms.endSeconds() * Millis.SECOND) {

@@ -34,8 +34,8 @@ public final class WitnessChoice {
      * @param present the steward first
      * @param candidates the members that have a grant, those seen most first
      */
-    public static List<PeerId> fill(List<PeerId> present, List<PeerId> candidates) {
-        List<PeerId> all =
+    public static <T> List<T> fill(List<T> present, List<T> candidates) {
+        List<T> all =
                 Stream.concat(present.stream(), candidates.stream()).distinct().toList();
         int size = SIZES.stream()
                 .filter(places -> places <= all.size())

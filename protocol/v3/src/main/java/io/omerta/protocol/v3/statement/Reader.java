@@ -6,6 +6,7 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
 import io.omerta.protocol.wire.Decoded;
@@ -89,7 +90,9 @@ public final class Reader {
 
     /** What the first statement of a chain names as the one before it. This binds locks, which have no other field for it, to the network. */
     public Hash beginning(PeerId signer) {
-        return hasher.hash(BEGINNING, ValueList.of(network.id(), signer));
+        return hasher.hash(
+                BEGINNING,
+                network.ledger().has(Rule.NETWORK_BINDING) ? ValueList.of(network.id(), signer) : ValueList.of(signer));
     }
 
     private static boolean isOversized(Struct struct) {
