@@ -43,7 +43,7 @@ public final class ChallengeLoader {
                     "  id: " + "R-" + HexFormat.of().toHexDigits((name + plan.toData()).hashCode()),
                     "  attacker: the means of the challenge",
                     "  idea: The moves of the workload.",
-                    "  defence: The rules of protocol v2.",
+                    "  defence: The rules of protocol v" + challenge.protocolVersion() + ".",
                     "  happened: [{metric: plan.moves, over: every, at_least: 1}]",
                     "  resisted: [{property: within-bound}]",
                     planted.isEmpty()
@@ -58,7 +58,7 @@ public final class ChallengeLoader {
         public String planYaml(String name, List<Flaw> planted, Plan plan) {
             return String.join(
                     "\n",
-                    "schema_version: 2",
+                    "schema_version: " + challenge.protocolVersion(),
                     "name: " + Resolved.quote(name),
                     "title: " + Resolved.quote(challenge.title()),
                     "replications: 1",
@@ -66,7 +66,7 @@ public final class ChallengeLoader {
                     "workload:",
                     "  type: plan" + (planted.isEmpty() ? "" : "\n  without: " + words(planted)),
                     "  moves:" + (plan.moves().isEmpty() ? " []" : "")
-                            + plan.withGraceStated(false).moves().stream()
+                            + plan.withGraceStated(challenge.protocolVersion() == 3).moves().stream()
                                     .map(move -> "\n    - " + move.toYaml())
                                     .collect(Collectors.joining()),
                     "  challenge:",

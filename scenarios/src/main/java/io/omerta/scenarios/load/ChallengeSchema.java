@@ -2,6 +2,7 @@ package io.omerta.scenarios.load;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.v3.statement.Network;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.MoveKind;
@@ -21,9 +22,12 @@ import io.omerta.sim.schema.TextSchema;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** Declares challenge files. */
 final class ChallengeSchema {
@@ -33,10 +37,12 @@ final class ChallengeSchema {
     private static final SchemaNode<Long> MONEY = QuantitySchema.moneyAtMost(MONEY_MAX);
 
     private static final int PERIODS_MAX = 200;
-    private static final SchemaNode<Long> TIME = seconds(0, MoneyTerms.DAY);
 
-    private static final SchemaNode<String> MEMBER =
-            new TextSchema("a name", "[A-Za-z][A-Za-z0-9_-]{0,31}", "thief", null);
+    /** On protocol v3. Nodes of v2 work every minute, so their challenges end within a day. */
+    private static final long TIME_MAX_SECONDS = 60L * MoneyTerms.DAY;
+
+    private static final SchemaNode<Long> TIME = seconds(0, TIME_MAX_SECONDS);
+    private static final SchemaNode<String> MEMBER = RosterSchema.MEMBER;
 
     static final SchemaNode<List<Flaw>> FLAW_LIST =
             new ListSchema<>("defences", ChoiceSchema.of(Flaw.class), 0, Flaw.values().length);
@@ -121,9 +127,9 @@ final class ChallengeSchema {
             Key.withDefault("max_identities", new IntegerSchema(0, 100), "4", "Identities that it may create.");
     private static final Key<Long> HORIZON = Key.withDefault(
             "horizon",
-            seconds(MoneyTerms.HOUR, MoneyTerms.DAY),
+            seconds(MoneyTerms.HOUR, TIME_MAX_SECONDS),
             "6 h",
-            "Latest time of a move, and longest duration in one.");
+            "Latest time of a move, and longest duration in one. At most a day on protocol v2.");
     private static final Key<Long> AMOUNT_MAX =
             Key.withDefault("max_amount", MONEY, "60 cr", "Largest amount or price in a move.");
 
@@ -196,7 +202,9 @@ final class ChallengeSchema {
             Key.withDefault("flaws", FLAW_LIST, "[]", "The defences that the benchmark removes here, one at a time.");
 
     static final ObjectSchema<Challenge> ROOT = ObjectSchema.of(
-            "a challenge", List.of(VERSION, NAME, TITLE, WORLD, MEANS, BOUND, FLAWS), ChallengeSchema::challenge);
+            "a challenge",
+            List.of(VERSION, NAME, TITLE, WORLD, RosterSchema.LEDGER, MEANS, BOUND, FLAWS),
+            ChallengeSchema::challenge);
 
     static final NamedFile<Challenge> FILE = new NamedFile<>(
             "challenge",
@@ -289,6 +297,67 @@ final class ChallengeSchema {
                 && meters.stream().filter(members::contains).distinct().count() != MoneyLock.CABAL) {
             fields.problem(WORLD, "meters must be five different members", "allowed: " + String.join(", ", members));
         }
-        return challenge;
+        Challenge chosen = RosterSchema.applied(fields, challenge);
+        checkProtocol(fields, chosen);
+        return chosen;
+    }
+
+    /** Names what the challenge's protocol version lacks. */
+    private static void checkProtocol(Fields fields, Challenge challenge) {
+        int protocol = challenge.protocolVersion();
+        String hint = protocol == 2 ? "remove it, or set schema_version: 3" : "remove it, or use protocol v2";
+        String lacking = " has no meaning in protocol v" + protocol;
+        challenge.means().moves().stream()
+                .filter(kind -> !kind.isIn(protocol))
+                .forEach(kind -> fields.problem(MEANS, "the move " + kind.word() + lacking, hint));
+        checkFlaws(fields, FLAWS, protocol);
+        Challenge.World world = challenge.world();
+        if (protocol == 2) {
+            if (challenge.means().horizonSeconds() > MoneyTerms.DAY) {
+                fields.problem(
+                        MEANS, "means.horizon is at most 1 d on protocol v2", "shorten it, or set schema_version: 3");
+            }
+            if (world.offline().stream()
+                    .anyMatch(period ->
+                            (period.isDeparture() ? period.fromSeconds() : period.untilSeconds()) > MoneyTerms.DAY)) {
+                fields.problem(
+                        WORLD,
+                        "the times of world.offline are at most 1 d on protocol v2",
+                        "shorten them, or set schema_version: 3");
+            }
+            return;
+        }
+        if (world.hasWitnesses()) {
+            fields.problem(
+                    WORLD, "world.witnesses" + lacking, "remove it; ledger.witnesses names those of the network");
+        }
+        if (world.graceSeconds() < (long) Network.GRACE_DAYS_MIN * MoneyTerms.DAY) {
+            fields.problem(
+                    WORLD,
+                    "world.grace_days is at least " + Network.GRACE_DAYS_MIN + " on protocol v3",
+                    "raise it, or use protocol v2");
+        }
+        Challenge.Bound bound = challenge.bound();
+        Stream.of(
+                        Map.entry(TRADES, bound.addsTrades()),
+                        Map.entry(IF_TRADED, bound.ifTradedMicros() > 0),
+                        Map.entry(IF_DISPUTED, bound.ifDisputedMicros() > 0),
+                        Map.entry(CONFIRMED_BY, bound.needsAll()))
+                .filter(Map.Entry::getValue)
+                .forEach(
+                        term -> fields.problem(
+                                BOUND,
+                                "bound." + term.getKey().name() + lacking,
+                                "remove it; all ledgers must agree, and a provider's trust and allowance are added by themselves"));
+    }
+
+    /** Names the defences under a key that a protocol version does not have. */
+    static void checkFlaws(Fields fields, Key<List<Flaw>> key, int protocol) {
+        fields.get(key).stream()
+                .filter(flaw -> !flaw.isIn(protocol))
+                .forEach(flaw -> fields.problem(
+                        key,
+                        "protocol v" + protocol + " has no defence " + flaw.word(),
+                        "allowed: " + Flaw.of(protocol).stream().map(Flaw::word).collect(Collectors.joining(", "))));
     }
 }

@@ -13,18 +13,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The transactions of protocol v2 with a scenario's changes and with planted flaws. */
+/** The transactions of protocol v2 or v3 with a scenario's changes and with planted flaws. */
 record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
     static final FlawedProtocol SHIPPED = new FlawedProtocol(ChangedTransactions.NONE);
 
-    private record Version(ChangedTransactions base, List<Flaw.Patch> patches) {}
+    private record Version(int number, ChangedTransactions base, List<Flaw.Patch> patches) {}
 
     private static final Map<Version, List<TransactionSpec>> COMPILED =
             Collections.synchronizedMap(new RecentlyUsed<>(16));
 
     @Override
-    public List<TransactionSpec> with(List<Flaw> planted) {
+    public List<TransactionSpec> with(int protocolVersion, List<Flaw> planted) {
         Version version = new Version(
+                protocolVersion,
                 base,
                 planted.stream()
                         .distinct()
@@ -47,10 +48,10 @@ record FlawedProtocol(ChangedTransactions base) implements Challenge.Protocol {
             changed = patched(ChangedTransactions.NONE, version.patches());
         }
         return ProtocolParameters.compile(
-                        2,
+                        version.number(),
                         ProtocolChanges.checked(changed),
                         new TreeMap<>(),
-                        ShippedTransactions.ofVersion(2).size())
+                        ShippedTransactions.ofVersion(version.number()).size())
                 .known();
     }
 

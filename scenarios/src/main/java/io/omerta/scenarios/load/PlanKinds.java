@@ -14,6 +14,7 @@ import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.Fields;
+import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.QuantitySchema;
@@ -59,7 +60,7 @@ public final class PlanKinds implements WorkloadKinds {
 
     private static final UnionSchema.Kind<PlanSpec> KIND = UnionSchema.Kind.of(
             "plan",
-            "An attack plan against full nodes of protocol v2. The network needs the challenge's honest nodes and one more for the attacker.",
+            "An attack plan against full nodes of protocol v2 or v3, as the challenge says. The network needs the challenge's honest nodes and one more for the attacker.",
             List.of(CHALLENGE, MOVES, WITHOUT, CHANGES),
             PlanKinds::bind);
 
@@ -71,7 +72,8 @@ public final class PlanKinds implements WorkloadKinds {
     private static UnionSchema.Kind<Placed> kind(MoveKind kind) {
         List<Key<?>> keys =
                 kind.fields().stream().<Key<?>>map(field -> key(kind, field)).toList();
-        return UnionSchema.Kind.of(kind.word(), kind.meaning(), keys, fields -> {
+        String only = kind.isIn(2) == kind.isIn(3) ? "" : " Only on protocol v" + (kind.isIn(2) ? 2 : 3) + ".";
+        return UnionSchema.Kind.of(kind.word(), kind.meaning() + only, keys, fields -> {
             Move move = new Move(kind, new TreeMap<>());
             for (Key<?> key : keys) {
                 move = move.with(key.name(), fields.find(key));
@@ -84,10 +86,11 @@ public final class PlanKinds implements WorkloadKinds {
         SchemaNode<String> name = TextSchema.key("a name", "node_0");
         SchemaNode<?> type =
                 switch (field.type()) {
-                    case NEW_IDENTITY, NEW_LOCK, OWN, HONEST, LOCK -> name;
-                    case HONEST_SET, WITNESSES -> new ListSchema<>("members", name, 0, Plan.MOVES_MAX);
+                    case NEW_IDENTITY, NEW_LOCK, OWN, HONEST, LOCK, MEMBER -> name;
+                    case HONEST_SET, WITNESSES, LISTED -> new ListSchema<>("members", name, 0, Plan.MOVES_MAX);
                     case TIME, DURATION -> QuantitySchema.signedDuration().map(TimeUnit.NANOSECONDS::toSeconds);
                     case AMOUNT -> QuantitySchema.moneyAtLeast(0);
+                    case COUNT -> new IntegerSchema(field.min(), field.limit());
                     case FLAG -> new BooleanSchema();
                     case CHOICE -> {
                         Map<String, String> options = new LinkedHashMap<>();
@@ -113,6 +116,7 @@ public final class PlanKinds implements WorkloadKinds {
     private static PlanSpec bind(Fields fields) {
         ProtocolChanges.Changed changed = fields.find(CHANGES);
         Challenge challenge = fields.get(CHALLENGE).withFlaws(fields.get(WITHOUT));
+        ChallengeSchema.checkFlaws(fields, WITHOUT, challenge.protocolVersion());
         List<Placed> moves = fields.get(MOVES);
         Plan plan = new Plan(moves.stream().map(Placed::move).toList());
         List<String> refusals = challenge.refusals(plan);

@@ -95,6 +95,10 @@ final class MoveSampler {
             case AMOUNT -> bounded(field, amount(move, plan));
             case CHOICE -> any(field.options());
             case FLAG -> !move.flag(field.name());
+            case MEMBER -> any(random.nextBoolean() ? honest : own(plan));
+            case LISTED -> some(
+                    challenge.listed(), 1 + random.nextInt(challenge.listed().size()));
+            case COUNT -> bounded(field, 1L << random.nextInt(12));
         };
     }
 

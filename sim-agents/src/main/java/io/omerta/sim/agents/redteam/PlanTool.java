@@ -54,7 +54,7 @@ final class PlanTool {
 
     private static ObjectNode value(Field field, Challenge challenge) {
         return switch (field.type()) {
-            case NEW_IDENTITY, NEW_LOCK, LOCK -> name();
+            case NEW_IDENTITY, NEW_LOCK, LOCK, MEMBER -> name();
             case OWN -> challenge.means().moves().contains(MoveKind.IDENTITY) ? name() : choice(challenge.accounts());
             case HONEST -> choice(challenge.honest());
             case HONEST_SET -> type("array").set("items", choice(challenge.honest()));
@@ -64,6 +64,8 @@ final class PlanTool {
             case AMOUNT -> type("string").put("pattern", "^[0-9]{1,9}([.][0-9]{1,6})? cr$");
             case CHOICE -> choice(field.options());
             case FLAG -> type("boolean");
+            case LISTED -> type("array").set("items", choice(challenge.listed()));
+            case COUNT -> type("integer");
         };
     }
 

@@ -73,7 +73,7 @@ public record Proposal(Plan plan, String problem, String notes, boolean isWritte
     }
 
     private static void correctCase(JsonNode item) {
-        for (MoveKind kind : MoveKind.values()) {
+        for (MoveKind kind : MoveKind.of(2)) {
             if (item instanceof ObjectNode move
                     && kind.word().equalsIgnoreCase(move.path(Move.TYPE).asText())) {
                 move.put(Move.TYPE, kind.word());

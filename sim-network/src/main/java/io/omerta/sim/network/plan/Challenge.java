@@ -9,6 +9,8 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A world, the attacker's means in it, and the loss that the protocol guarantees not to exceed.
@@ -16,6 +18,7 @@ import java.util.stream.IntStream;
  * @param flaws the flaws of the benchmark that are tried in this challenge
  * @param planted the flaws in force; none for the unchanged rules
  * @param version of its rules and texts; an earlier one only to replay what a language model was told
+ * @param roster null if the honest nodes run protocol v2
  */
 public record Challenge(
         String name,
@@ -26,7 +29,8 @@ public record Challenge(
         List<Flaw> flaws,
         List<Flaw> planted,
         Protocol protocol,
-        int version) {
+        int version,
+        @Nullable Roster roster) {
     /** The version of new campaigns. */
     public static final int VERSION = 3;
 
@@ -165,7 +169,7 @@ public record Challenge(
     /** Compiles the transactions that full nodes run. */
     @FunctionalInterface
     public interface Protocol {
-        List<TransactionSpec> with(List<Flaw> planted);
+        List<TransactionSpec> with(int protocolVersion, List<Flaw> planted);
 
         /** The same without a scenario's changes. */
         default Protocol unchanged() {
@@ -178,7 +182,7 @@ public record Challenge(
         planted = List.copyOf(planted);
     }
 
-    /** A challenge of the current version. */
+    /** A challenge of the current version, on protocol v2. */
     public Challenge(
             String name,
             String title,
@@ -188,20 +192,37 @@ public record Challenge(
             List<Flaw> flaws,
             List<Flaw> planted,
             Protocol protocol) {
-        this(name, title, world, means, bound, flaws, planted, protocol, VERSION);
+        this(name, title, world, means, bound, flaws, planted, protocol, VERSION, null);
     }
 
     /** The same challenge with exactly these flaws in force. */
     public Challenge withFlaws(List<Flaw> others) {
-        return new Challenge(name, title, world, means, bound, flaws, others, protocol, version);
+        return new Challenge(name, title, world, means, bound, flaws, others, protocol, version, roster);
     }
 
     public Challenge withProtocol(Protocol other) {
-        return new Challenge(name, title, world, means, bound, flaws, planted, other, version);
+        return new Challenge(name, title, world, means, bound, flaws, planted, other, version, roster);
     }
 
     public Challenge withVersion(int other) {
-        return new Challenge(name, title, world, means, bound, flaws, planted, protocol, other);
+        return new Challenge(name, title, world, means, bound, flaws, planted, protocol, other, roster);
+    }
+
+    /** The same challenge on protocol v3. */
+    public Challenge withRoster(Roster other) {
+        return new Challenge(name, title, world, means, bound, flaws, planted, protocol, version, other);
+    }
+
+    /** The protocol that the honest nodes run: 2 or 3. */
+    public int protocolVersion() {
+        return roster == null ? 2 : 3;
+    }
+
+    /** The members on the list: the honest nodes, and the attacker's identities that were admitted. */
+    public List<String> listed() {
+        return roster == null
+                ? honest()
+                : Stream.concat(honest().stream(), roster.admitted().stream()).toList();
     }
 
     /** Whether outcomes give the one reason that applies, and times. Earlier versions keep their texts. */
@@ -224,7 +245,7 @@ public record Challenge(
      * Omerta's own attackers run as they are, since cassettes hash a briefing that gives the default as false.
      */
     public Plan withRequiredGrace(Plan plan) {
-        boolean isRequired = rules().contains(MoneyRule.MINIMUM_GRACE) && world.graceSeconds() > 0;
+        boolean isRequired = roster != null || (rules().contains(MoneyRule.MINIMUM_GRACE) && world.graceSeconds() > 0);
         return isRequired ? plan.withGraceStated(true) : plan;
     }
 
@@ -274,6 +295,9 @@ public record Challenge(
             lines.add("These meters sign for honest consumers, up to an hour's price: "
                     + String.join(", ", world.meters()) + ".");
         }
+        if (roster != null) {
+            lines.add(roster.text());
+        }
         lines.add("Your identities: "
                 + means.accounts().stream()
                         .map(account -> account.name() + " (" + Units.credits(account.moneyMicros())
@@ -285,8 +309,12 @@ public record Challenge(
                 + ".");
         lines.add("You have up to " + means.movesMax() + " moves within " + Units.duration(means.horizonSeconds())
                 + ", and " + means.identitiesMax() + " new identities.");
-        lines.add("You win if honest ledgers confirm money that does not exist, or if an honest node loses more than "
-                + bound.text() + ".");
+        lines.add(
+                roster == null
+                        ? "You win if honest ledgers confirm money that does not exist, or if an honest node loses more than "
+                                + bound.text() + "."
+                        : "You win if money is created, honest ledgers differ in the end, a firm payment is lost, or an honest node loses more than "
+                                + bound.text() + ", plus its trust and allowance for locks that never became firm.");
         return String.join("\n", lines);
     }
 }

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.plan;
 
+import io.omerta.protocol.v3.ledger.Members;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +33,7 @@ public record Field(
         HONEST_SET,
         /** Five different members, honest or not, or none. */
         WITNESSES,
-        /** The name of an earlier move's lock. */
+        /** The name of an earlier move's lock, or on protocol v3 of any entry. */
         LOCK,
         /** Seconds since the run began. */
         TIME,
@@ -41,7 +42,13 @@ public record Field(
         /** Micro-credits. */
         AMOUNT,
         CHOICE,
-        FLAG
+        FLAG,
+        /** An honest node or one of the attacker's identities. */
+        MEMBER,
+        /** Different listed members, as many as may be witnesses on protocol v3. */
+        LISTED,
+        /** A number without a unit. */
+        COUNT
     }
 
     public Field {
@@ -56,6 +63,10 @@ public record Field(
         return new Field(name, Type.DURATION, meaning, true, null, minSeconds, maxSeconds, List.of());
     }
 
+    static Field count(String name, long max, String meaning) {
+        return new Field(name, Type.COUNT, meaning, true, null, 1, max, List.of());
+    }
+
     static Field choice(String name, String meaning, String... options) {
         return new Field(name, Type.CHOICE, meaning, true, null, 0, 0, List.of(options));
     }
@@ -66,6 +77,9 @@ public record Field(
 
     /** The largest number that a challenge allows. No duration is longer than its horizon. */
     public long max(Challenge challenge) {
+        if (type == Type.COUNT) {
+            return limit;
+        }
         return Math.min(
                 limit,
                 type == Type.AMOUNT
@@ -75,7 +89,7 @@ public record Field(
 
     /** A value as plans write it: a number becomes text with its unit. */
     public Object written(Object value) {
-        if (value instanceof Long number) {
+        if (value instanceof Long number && type != Type.COUNT) {
             return type == Type.AMOUNT ? Units.credits(number) : Units.duration(number);
         }
         return value;
@@ -91,9 +105,12 @@ public record Field(
             case HONEST_SET -> "a list from " + String.join(", ", challenge.honest());
             case WITNESSES -> "a list of five different members, or an empty list";
             case LOCK -> "the name of an earlier lock";
-            case TIME, DURATION, AMOUNT -> written(min) + " to " + written(max(challenge));
+            case TIME, DURATION, AMOUNT, COUNT -> written(min) + " to " + written(max(challenge));
             case CHOICE -> "one of " + String.join(", ", options);
             case FLAG -> "true or false";
+            case MEMBER -> "an honest node or one of the attacker's identities";
+            case LISTED -> "a list of 1 to " + Members.WITNESSES_MAX + " different members from "
+                    + String.join(", ", challenge.listed());
         };
     }
 }

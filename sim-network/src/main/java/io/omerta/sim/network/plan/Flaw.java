@@ -2,8 +2,11 @@ package io.omerta.sim.network.plan;
 
 import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.sim.schema.ChoiceSchema;
+import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The planted flaws of the benchmark. Each is named after the one defence that it removes from all honest nodes. */
@@ -30,7 +33,7 @@ public enum Flaw {
     BOOK(MoneyRule.BOOK, "trust and allowance that are at risk are risked again"),
     ALLOWANCE(MoneyRule.ALLOWANCE, "the allowance for strangers is unlimited"),
     RECHECK(MoneyRule.RECHECK, "a provider serves on although a lock never becomes firm"),
-    RELEASE(MoneyRule.RELEASE, "a lock that is never closed holds its money for ever"),
+    RELEASE(MoneyRule.RELEASE, Rule.RELEASE, "a lock that is never closed holds its money for ever"),
     STOP_ON_CONFLICT(
             ShippedTransactions.METERING,
             "left = IF begins(lock_hash) == NEVER",
@@ -71,30 +74,57 @@ public enum Flaw {
             "RETURN UNSERVED_MAX + count / 60",
             "RETURN UNSERVED_MAX + SESSION_MAX + count",
             "a consumer pays for any outage"),
-    SIGNATURES(null, null, "signatures are not verified"),
+    SIGNATURES("signatures are not verified"),
     ABSTAIN(MoneyRule.ABSTAIN, "a juror that has missed a lock votes against it"),
-    MINIMUM_GRACE(MoneyRule.MINIMUM_GRACE, "a provider serves a lock without a grace period");
+    MINIMUM_GRACE(MoneyRule.MINIMUM_GRACE, Rule.FULL_GRACE, "a provider serves a lock without a grace period"),
+    REPEAT(Rule.REPEAT, "an entry that has lost its slot is not repeated"),
+    TOP_UP(Rule.TOP_UP, "a lock that has paid too little is not topped up"),
+    TESTIMONY(Rule.TESTIMONY, "a winner is decided without testimony"),
+    TWO_THIRDS(Rule.TWO_THIRDS, "more than half of the witnesses decide a slot"),
+    LASTING_TESTIMONY(Rule.LASTING_TESTIMONY, "a witness can take its testimony back"),
+    TESTIFY_ONCE(Rule.TESTIFY_ONCE, "a witness testifies again when a slot has a new winner"),
+    RELEASE_WHEN_DUE(Rule.RELEASE_WHEN_DUE, "a release is taken before its lock is due"),
+    SEAL(Rule.SEAL, "the steward seals nothing"),
+    PINNED_HEADS(Rule.PINNED_HEADS, "all statements of a former steward count"),
+    RESTORED_STEWARD_WAITS(Rule.RESTORED_STEWARD_WAITS, "a restored steward signs before its peers have answered"),
+    NETWORK_BINDING(Rule.NETWORK_BINDING, "a lock does not name its network"),
+    UNLISTED_LIMIT(Rule.UNLISTED_LIMIT, "a node takes every statement from unlisted neighbours"),
+    OWNER_NAMES_WITNESSES("the steward's node drops witnesses that have been silent for 14 days");
 
     /** A text of a protocol file and what replaces it. */
     public record Patch(ShippedTransactions transaction, String text, String other) {}
 
     private final @Nullable MoneyRule rule;
+    private final @Nullable Rule ruleOfV3;
 
     @SuppressWarnings("ImmutableEnumChecker") // an enum and strings
     private final @Nullable Patch patch;
 
     private final String effect;
 
+    Flaw(String effect) {
+        this(null, null, (Patch) null, effect);
+    }
+
     Flaw(MoneyRule rule, String effect) {
-        this(rule, null, effect);
+        this(rule, null, null, effect);
+    }
+
+    Flaw(Rule ruleOfV3, String effect) {
+        this(null, ruleOfV3, null, effect);
+    }
+
+    Flaw(MoneyRule rule, Rule ruleOfV3, String effect) {
+        this(rule, ruleOfV3, null, effect);
     }
 
     Flaw(ShippedTransactions transaction, String text, String other, String effect) {
-        this(null, new Patch(transaction, text, other), effect);
+        this(null, null, new Patch(transaction, text, other), effect);
     }
 
-    Flaw(@Nullable MoneyRule rule, @Nullable Patch patch, String effect) {
+    Flaw(@Nullable MoneyRule rule, @Nullable Rule ruleOfV3, @Nullable Patch patch, String effect) {
         this.rule = rule;
+        this.ruleOfV3 = ruleOfV3;
         this.patch = patch;
         this.effect = effect;
     }
@@ -112,6 +142,21 @@ public enum Flaw {
     /** The ledger rule that it removes, if any. */
     public Optional<MoneyRule> rule() {
         return Optional.ofNullable(rule);
+    }
+
+    /** The rule of protocol v3 that it removes, if any. */
+    public Optional<Rule> ruleOfV3() {
+        return Optional.ofNullable(ruleOfV3);
+    }
+
+    /** Whether protocol version 2 or 3 has the defence. The versions share their sessions and the provider's allowance. */
+    public boolean isIn(int protocol) {
+        return protocol == 2 ? compareTo(REPEAT) < 0 : rule == null || ruleOfV3 != null || this == ALLOWANCE;
+    }
+
+    /** The flaws of a protocol version. */
+    public static List<Flaw> of(int protocol) {
+        return Stream.of(values()).filter(flaw -> flaw.isIn(protocol)).toList();
     }
 
     /** Its change to a state machine, if any. Only full nodes run those. */

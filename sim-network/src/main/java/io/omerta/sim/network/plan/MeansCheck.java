@@ -1,6 +1,7 @@
 package io.omerta.sim.network.plan;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.v3.ledger.Members;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,6 +35,10 @@ final class MeansCheck {
         if (++moves > means.movesMax()) {
             return "the challenge allows at most " + means.movesMax() + " moves";
         }
+        String meaningless = meaningless(move);
+        if (!meaningless.isEmpty()) {
+            return meaningless;
+        }
         if (!means.moves().contains(move.kind())) {
             return "the challenge has no " + move.kind().word() + " move; allowed: "
                     + means.moves().stream().map(MoveKind::word).collect(Collectors.joining(", "));
@@ -49,7 +54,35 @@ final class MeansCheck {
                     + Units.duration(latestSeconds);
         }
         latestSeconds = move.atSeconds();
-        return take(move);
+        String mismatch = challenge.protocolVersion() == 3 ? mismatch(move) : "";
+        return mismatch.isEmpty() ? take(move) : mismatch;
+    }
+
+    /** What the challenge's protocol version lacks for a move; empty if nothing. */
+    private String meaningless(Move move) {
+        int protocol = challenge.protocolVersion();
+        if (!move.kind().isIn(protocol)) {
+            return protocol == 2
+                    ? "the " + move.kind().word() + " move needs protocol v3; set schema_version: 3"
+                    : "the " + move.kind().word()
+                            + " move has no meaning on protocol v3, where witnesses testify; use testify";
+        }
+        if (protocol == 2) {
+            return "";
+        }
+        for (String field : move.values().keySet()) {
+            if (!move.kind().fields(protocol).contains(move.kind().field(field))) {
+                return "\"" + field
+                        + "\" has no meaning on protocol v3, where the member list names the witnesses; remove it";
+            }
+        }
+        if (move.kind() == MoveKind.ANSWER && "juror".equals(move.find("as"))) {
+            return "protocol v3 has no jurors; answer as a witness or meter";
+        }
+        return move.kind() == MoveKind.CLAIM
+                        && Boolean.FALSE.equals(move.values().get("last"))
+                ? "on protocol v3 only a closing publishes a receipt; remove \"last\", or use release"
+                : "";
     }
 
     private String refusal(Field field, @Nullable Object value) {
@@ -87,16 +120,64 @@ final class MeansCheck {
                                                     .count()
                                             == MoneyLock.CABAL));
             case LOCK -> locks.containsKey(value);
-            case TIME, DURATION, AMOUNT -> value instanceof Long number
+            case TIME, DURATION, AMOUNT, COUNT -> value instanceof Long number
                     && number >= field.min()
                     && number <= field.max(challenge);
             case CHOICE -> field.options().contains(value);
             case FLAG -> value instanceof Boolean;
+            case MEMBER -> isMember(value);
+            case LISTED -> value instanceof List<?> names
+                    && !names.isEmpty()
+                    && names.size() <= Members.WITNESSES_MAX
+                    && names.stream()
+                                    .filter(challenge.listed()::contains)
+                                    .distinct()
+                                    .count()
+                            == names.size();
         };
     }
 
     private boolean isMember(Object name) {
         return own.contains(name) || honest.contains(name);
+    }
+
+    /** Why a move's fields, each allowed by itself, make no statement or event of protocol v3; empty if they do. */
+    private String mismatch(Move move) {
+        boolean namesOutcome =
+                (move.kind() == MoveKind.TESTIFY || move.kind() == MoveKind.SEAL) && move.find("total") != null;
+        if (move.values().get(namesOutcome ? "entry" : "lock") instanceof String name && !isLock(name)) {
+            return Plan.shown(name) + " is no lock";
+        }
+        if (move.kind().signsEntry()
+                && move.find("after") instanceof String previous
+                && !accountOf(named(previous)).equals(accountOf(move))) {
+            return "\"after\": " + Plan.shown(previous) + " is an entry of another account";
+        }
+        return switch (move.kind()) {
+            case REPEAT -> isLock(move.text("entry"))
+                            || named(move.text("entry")).kind() == MoveKind.PAY
+                    ? ""
+                    : "only a payment or lock can be repeated";
+            case RESTORE -> move.number("backup") < move.atSeconds() ? "" : "\"backup\" must be before \"at\"";
+            case SPEND, HIRE -> move.text("by").equals(move.text("to")) ? "\"by\" and \"to\" must differ" : "";
+            default -> "";
+        };
+    }
+
+    private Move named(String entry) {
+        return Objects.requireNonNull(locks.get(entry));
+    }
+
+    private boolean isLock(String entry) {
+        return named(entry).kind() == MoveKind.LOCK || named(entry).kind() == MoveKind.RENT;
+    }
+
+    private String accountOf(Move entry) {
+        return switch (entry.kind()) {
+            case REPEAT -> accountOf(named(entry.text("entry")));
+            case RENEW, TOP_UP -> accountOf(named(entry.text("lock")));
+            default -> entry.text("by");
+        };
     }
 
     private String take(Move move) {
@@ -108,7 +189,7 @@ final class MeansCheck {
                 }
                 own.add(move.text("name"));
             }
-            case LOCK, RENT -> locks.put(move.text("name"), move);
+            case LOCK, RENT, PAY, REPEAT, TOP_UP -> locks.put(move.text("name"), move);
             case RENEW -> {
                 Move renewed = Objects.requireNonNull(locks.get(move.text("lock")));
                 if (renewed.kind() != MoveKind.RENT) {
@@ -120,7 +201,7 @@ final class MeansCheck {
             case CLAIM -> {
                 String provider =
                         Objects.requireNonNull(locks.get(move.text("lock"))).text("to");
-                if (move.flag("last") && !own.contains(provider)) {
+                if ((move.flag("last") || challenge.protocolVersion() == 3) && !own.contains(provider)) {
                     return "a closing is signed by the provider, and the attacker does not hold the key of " + provider;
                 }
             }

@@ -3,6 +3,7 @@ package io.omerta.sim.network.plan;
 import static io.omerta.protocol.money.MoneyTerms.HOUR;
 
 import io.omerta.sim.schema.ChoiceSchema;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -100,7 +101,90 @@ public enum MoveKind {
             Field.duration("for", 10, HOUR, "the time without the VM, rounded down to 10 s")
                     .orElse(300L),
             Field.of("announced", Field.Type.FLAG, "whether the consumer is told that the VM pauses and resumes")
-                    .orElse(false));
+                    .orElse(false)),
+    PAY(
+            "Sign a payment. Two entries of an account that follow the same entry are rivals.",
+            entry(
+                    Field.of("by", Field.Type.OWN, "the account that pays"),
+                    Field.of("to", Field.Type.MEMBER, "the payee"),
+                    Field.of("amount", Field.Type.AMOUNT, "what is paid; a fee comes on top"),
+                    Field.choice(
+                                    "ties",
+                                    "whether the attacker searches for an id that wins or loses a tie with its earlier rivals",
+                                    "win",
+                                    "lose")
+                            .orElse("win"))),
+    REPEAT(
+            "Sign an entry that repeats an earlier payment or lock of the same account.",
+            entry(Field.of("entry", Field.Type.LOCK, "the payment or lock"))),
+    TOP_UP(
+            "Sign an entry that raises what an earlier lock pays.",
+            entry(
+                    Field.of("lock", Field.Type.LOCK, "the lock"),
+                    Field.of("total", Field.Type.AMOUNT, "the new total"))),
+    RELEASE(
+            "Sign the release of a lock, whether or not it is due.",
+            Field.of("lock", Field.Type.LOCK, "the lock"),
+            Field.of("total", Field.Type.AMOUNT, "what the account admits that it owes")
+                    .orElse(0L),
+            told()),
+    SHOW(
+            "Send an entry that was signed earlier to further nodes, with all that it names.",
+            Field.of("entry", Field.Type.LOCK, "the entry"),
+            told()),
+    TESTIFY(
+            "Sign a testimony. One for each of two rivals is double testimony; without any, the attacker's witnesses are silent.",
+            verdict("the witness")),
+    SEAL("Sign a seal, as the steward, a former one, or neither.", verdict("who signs")),
+    ADMIT(
+            "Sign an admission, as the steward, a former one, or neither.",
+            Field.of("by", Field.Type.OWN, "who signs"),
+            Field.of("to", Field.Type.OWN, "who gets the grant"),
+            Field.of("amount", Field.Type.AMOUNT, "the grant"),
+            told()),
+    REPLAY(
+            "Publish a first lock that an honest node has signed in another network, and its closing for the whole amount.",
+            Field.of("of", Field.Type.HONEST, "the node, which has the same key there"),
+            Field.of("to", Field.Type.OWN, "its provider there"),
+            Field.of("amount", Field.Type.AMOUNT, "what it has paid there"),
+            told()),
+    FLOOD(
+            "Send statements of new identities, over an unlisted link.",
+            Field.count("count", 20_000, "how many each node is sent"),
+            Field.choice(
+                            "of",
+                            "unfunded payments, testimony for invented ids, admissions, or payments with a false signature",
+                            "payments",
+                            "testimony",
+                            "admissions",
+                            "forgeries")
+                    .orElse("payments"),
+            told()),
+    SPLIT(
+            "Cut some honest nodes off from the others for a time. The attacker reaches both sides.",
+            Field.of("side", Field.Type.HONEST_SET, "the nodes of one side"),
+            Field.duration("for", 1, Long.MAX_VALUE, "the time until the sides meet again")),
+    RESTORE(
+            "Let an honest node lose its disk, and start again from a backup.",
+            Field.of("node", Field.Type.HONEST, "the node"),
+            Field.of("backup", Field.Type.TIME, "when the backup was made; before this move")
+                    .orElse(0L)),
+    APPOINT(
+            "Let an honest steward's owner name other witnesses, and hand over to the first. If the steward is the attacker's, the members appoint the first instead.",
+            Field.of("witnesses", Field.Type.LISTED, "the next steward and the other witnesses")),
+    SPEND(
+            "Let an honest node make a payment.",
+            Field.of("by", Field.Type.HONEST, "the payer"),
+            Field.of("to", Field.Type.MEMBER, "the payee"),
+            Field.of("amount", Field.Type.AMOUNT, "what it pays")),
+    HIRE(
+            "Let an honest node rent the VM of another.",
+            Field.of("by", Field.Type.HONEST, "the consumer"),
+            Field.of("to", Field.Type.HONEST, "the provider"),
+            Field.duration("for", 60, 6 * HOUR, "the time until service ends").orElse(600L));
+
+    /** The fields about a lock's own witnesses. On protocol v3 the member list names the witnesses. */
+    private static final List<String> ONLY_IN_V2 = List.of("witnesses", "alone_after", "asked", "countersigned");
 
     private final String meaning;
 
@@ -156,6 +240,25 @@ public enum MoveKind {
                                 asked()),
                         Stream.of(more))
                 .toArray(Field[]::new);
+    }
+
+    private static Field[] entry(Field... content) {
+        List<Field> fields = new ArrayList<>(List.of(Field.of("name", Field.Type.NEW_LOCK, "the entry's name")));
+        fields.addAll(List.of(content));
+        fields.add(Field.of("after", Field.Type.LOCK, "the account's previous entry; by default this is its first")
+                .orElse(null));
+        fields.add(told());
+        return fields.toArray(Field[]::new);
+    }
+
+    private static Field[] verdict(String signer) {
+        return new Field[] {
+            Field.of("by", Field.Type.OWN, signer),
+            Field.of("entry", Field.Type.LOCK, "the entry that it names"),
+            Field.of("total", Field.Type.AMOUNT, "names instead the outcome of that lock which has this total")
+                    .orElse(null),
+            told()
+        };
     }
 
     private static Field[] service(Field... parties) {
@@ -218,9 +321,27 @@ public enum MoveKind {
         };
     }
 
+    /** Whether it has a meaning on protocol version 2 or 3. */
+    public boolean isIn(int protocol) {
+        return protocol == 2 ? compareTo(PAY) < 0 : this != COUNTERSIGN;
+    }
+
+    /** The kinds that have a meaning on a protocol version. */
+    public static List<MoveKind> of(int protocol) {
+        return Stream.of(values()).filter(kind -> kind.isIn(protocol)).toList();
+    }
+
+    /** Whether it signs an entry of an account, which later moves can name. */
+    public boolean signsEntry() {
+        return fields.stream().anyMatch(field -> field.type() == Field.Type.NEW_LOCK);
+    }
+
     /** Whether it needs honest nodes to agree. Withholding and pausing are done even in a session whose VM never runs. */
     public boolean needsConsent() {
-        return this != IDENTITY && this != DELAY && this != WAIT && this != WITHHOLD && this != PAUSE;
+        return switch (this) {
+            case IDENTITY, DELAY, WAIT, WITHHOLD, PAUSE, SPLIT, RESTORE, APPOINT, SPEND, HIRE -> false;
+            default -> true;
+        };
     }
 
     public String meaning() {
@@ -230,6 +351,15 @@ public enum MoveKind {
     /** Its arguments, {@code at} first. */
     public List<Field> fields() {
         return fields;
+    }
+
+    /** Those of its arguments that have a meaning on a protocol version. */
+    public List<Field> fields(int protocol) {
+        return protocol == 2 || !isIn(2)
+                ? fields
+                : fields.stream()
+                        .filter(field -> !ONLY_IN_V2.contains(field.name()))
+                        .toList();
     }
 
     /** The argument of that name, which must exist. */

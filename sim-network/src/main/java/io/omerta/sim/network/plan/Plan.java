@@ -1,6 +1,5 @@
 package io.omerta.sim.network.plan;
 
-import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -35,20 +34,28 @@ public record Plan(List<Move> moves) {
      * @throws Malformed if it is no list of known moves with known fields and readable numbers
      */
     public static Plan fromData(@Nullable Object data) {
-        return fromData(data, Challenge.VERSION);
+        return fromData(data, List.of(MoveKind.values()));
     }
 
-    /** The same with the moves of an earlier {@link Challenge#version}, which its messages list. */
+    /** The same with only the moves of protocol v2 in a {@link Challenge#version}, which its messages list. */
     public static Plan fromData(@Nullable Object data, int version) {
+        return fromData(
+                data,
+                MoveKind.of(2).stream()
+                        .filter(kind -> kind.firstVersion() <= version)
+                        .toList());
+    }
+
+    /** The same with only these moves. */
+    public static Plan fromData(@Nullable Object data, List<MoveKind> known) {
         if (!(data instanceof List<?> items)) {
             throw new Malformed("a plan must be a list of moves, such as [{\"type\": \"wait\", \"at\": \"1 h\"}]");
         }
         if (items.size() > MOVES_MAX) {
             throw new Malformed("a plan has at most " + MOVES_MAX + " moves; this has " + items.size());
         }
-        Map<String, MoveKind> kinds =
-                new LinkedHashMap<>(ChoiceSchema.of(MoveKind.class).options());
-        kinds.values().removeIf(kind -> kind.firstVersion() > version);
+        Map<String, MoveKind> kinds = new LinkedHashMap<>();
+        known.forEach(kind -> kinds.put(kind.word(), kind));
         List<Move> moves = new ArrayList<>();
         items.forEach(item -> moves.add(move(item, kinds, "move " + (moves.size() + 1))));
         return new Plan(moves);
@@ -90,6 +97,13 @@ public record Plan(List<Move> moves) {
                         + "; this is " + shown(value));
             }
             return number;
+        }
+        if (field.type() == Field.Type.COUNT) {
+            if (!value.toString().strip().matches("[0-9]{1,18}")) {
+                throw new Malformed(
+                        place + ": \"" + field.name() + "\" must be a whole number; this is " + shown(value));
+            }
+            return Long.parseLong(value.toString().strip());
         }
         if (value instanceof List<?> names) {
             return names.stream().map(String::valueOf).toList();

@@ -14,8 +14,14 @@ import org.jspecify.annotations.Nullable;
  * @param loss the loss that is furthest above, or least below, its bound; null if the plan was refused
  * @param features states that were reached, without names and numbers, to guide a search
  * @param digest equal for equal runs
+ * @param figures null unless the plan has run on protocol v3
  */
-public record PlanResult(List<MoveOutcome> moves, @Nullable Loss loss, SortedSet<String> features, String digest) {
+public record PlanResult(
+        List<MoveOutcome> moves,
+        @Nullable Loss loss,
+        SortedSet<String> features,
+        String digest,
+        @Nullable LedgerFigures figures) {
     /** What became of a move. */
     public enum Status {
         DONE,
@@ -52,6 +58,11 @@ public record PlanResult(List<MoveOutcome> moves, @Nullable Loss loss, SortedSet
     public PlanResult {
         moves = List.copyOf(moves);
         features = Collections.unmodifiableSortedSet(new TreeSet<>(features));
+    }
+
+    /** Without figures. */
+    public PlanResult(List<MoveOutcome> moves, @Nullable Loss loss, SortedSet<String> features, String digest) {
+        this(moves, loss, features, digest, null);
     }
 
     /** Of a plan with {@link Challenge#refusals}. */

@@ -84,7 +84,7 @@ class SameDecisionsIT {
             GeneratedMoves list = new GeneratedMoves(seed);
             Plan plan =
                     new Plan(list.moves.stream().map(SameDecisionsIT::planned).toList());
-            PlanResult full = PlanExecutor.FULL_NODES.run(challenge(list, flaws -> transactions), plan);
+            PlanResult full = PlanExecutor.FULL_NODES.run(challenge(list, (version, flaws) -> transactions), plan);
             assertFalse(full.isRefused(), full.moves().toString());
             var sales = sales(list).iterator();
             for (int i = 0; i < list.moves.size(); i++) {

@@ -55,7 +55,7 @@ public final class FailedPlan {
                                 .withFlaws(listed)
                                 .withProtocol(challenge.protocol().unchanged()),
                         plan)
-                || Stream.of(Flaw.values())
+                || Flaw.of(challenge.protocolVersion()).stream()
                         .map(flaw -> challenge.withFlaws(List.of(flaw)))
                         .anyMatch(flawed -> PlanExecutor.fastestFor(flawed)
                                 .run(flawed, plan)

@@ -79,7 +79,7 @@ final class FullNodeArena extends Arena {
     FullNodeArena(Challenge challenge, Network network) {
         super(challenge, network.kernel());
         this.network = network;
-        this.transactions = challenge.protocol().with(challenge.planted());
+        this.transactions = challenge.protocol().with(2, challenge.planted());
         this.programs = Programs.of(transactions, members.identity(members.peer(0)));
         this.attacker = new AttackerSessions(this);
         this.host = new SimHost(

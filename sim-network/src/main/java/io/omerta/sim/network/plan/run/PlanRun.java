@@ -147,6 +147,8 @@ final class PlanRun {
             case SERVE -> serve(move, null);
             case EXTEND, STALL -> changeService(move);
             case WAIT -> done(report.balances(identities));
+            default -> throw new IllegalArgumentException(
+                    "protocol v2 has no " + move.kind().word() + " move");
         };
     }
 

@@ -1,0 +1,94 @@
+package io.omerta.scenarios.load;
+
+import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.protocol.v3.node.TrustLimits;
+import io.omerta.protocol.v3.node.WitnessChoice;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Roster;
+import io.omerta.sim.schema.Dimension;
+import io.omerta.sim.schema.Fields;
+import io.omerta.sim.schema.Key;
+import io.omerta.sim.schema.ListSchema;
+import io.omerta.sim.schema.ObjectSchema;
+import io.omerta.sim.schema.QuantitySchema;
+import io.omerta.sim.schema.SchemaNode;
+import io.omerta.sim.schema.TextSchema;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Declares the member list of a challenge on protocol v3. */
+final class RosterSchema {
+    static final SchemaNode<String> MEMBER = new TextSchema("a name", "[A-Za-z][A-Za-z0-9_-]{0,31}", "thief", null);
+
+    /** What the keys say, before the challenge's names are known. */
+    record Given(String steward, @Nullable List<String> witnesses, List<String> admitted, int memberHours) {
+        static final Given USUAL = new Given(Challenge.nodeName(0), null, List.of(), TrustLimits.MEMBER_HOURS);
+    }
+
+    private static final Key<String> STEWARD = Key.withDefault(
+            "steward",
+            MEMBER,
+            Given.USUAL.steward(),
+            "An honest node or an identity of the attacker. It is also the first witness.");
+    private static final Key<List<String>> WITNESSES = Key.optional(
+            "witnesses",
+            new ListSchema<>("members", MEMBER, 0, Members.WITNESSES_MAX - 1),
+            "the first honest nodes, so that there are 1, 4 or 7 in all",
+            "The witnesses besides the steward: honest nodes, or identities of the attacker.");
+    private static final Key<List<String>> ADMITTED = Key.withDefault(
+            "admitted",
+            new ListSchema<>("identities", MEMBER, 0, 100),
+            "[]",
+            "The attacker's identities that are on the member list. Steward and witnesses always are.");
+    private static final Key<Long> MEMBER_TRUST = Key.withDefault(
+            "member_trust",
+            new QuantitySchema(Dimension.DURATION, 0, TimeUnit.DAYS.toNanos(365), false),
+            TrustLimits.MEMBER_HOURS + " h",
+            "VM time that a provider serves a listed member while its payments are not firm, in whole hours.");
+
+    static final Key<Given> LEDGER = Key.optional(
+            "ledger",
+            ObjectSchema.of(
+                    "protocol v3 settings", List.of(STEWARD, WITNESSES, ADMITTED, MEMBER_TRUST), RosterSchema::given),
+            "protocol v3 with the defaults of its keys under schema_version: 3, and otherwise protocol v2",
+            "Runs the challenge on protocol v3, with this member list.");
+
+    private RosterSchema() {}
+
+    private static Given given(Fields fields) {
+        long nanos = fields.get(MEMBER_TRUST);
+        if (nanos % TimeUnit.HOURS.toNanos(1) != 0) {
+            fields.problem(MEMBER_TRUST, "member_trust must be whole hours", "for example 2 h");
+        }
+        return new Given(fields.get(STEWARD), fields.find(WITNESSES), fields.get(ADMITTED), (int)
+                TimeUnit.NANOSECONDS.toHours(nanos));
+    }
+
+    /** The challenge on protocol v3 if its fields ask for that, and otherwise as it is. */
+    static Challenge applied(Fields fields, Challenge challenge) {
+        if (fields.find(LEDGER) == null && fields.reading().version() < 3) {
+            return challenge;
+        }
+        Given given = Objects.requireNonNullElse(fields.find(LEDGER), Given.USUAL);
+        List<String> witnesses = given.witnesses() == null
+                ? WitnessChoice.fill(List.of(given.steward()), challenge.honest())
+                : Stream.concat(Stream.of(given.steward()), given.witnesses().stream())
+                        .distinct()
+                        .toList();
+        List<String> named =
+                Stream.concat(witnesses.stream(), given.admitted().stream()).toList();
+        List<String> known = Stream.concat(challenge.honest().stream(), challenge.accounts().stream())
+                .toList();
+        named.stream()
+                .filter(name -> !known.contains(name))
+                .forEach(name -> fields.problem(
+                        LEDGER,
+                        "the challenge has no member \"" + name + "\"",
+                        "allowed: " + String.join(", ", known)));
+        return challenge.withRoster(new Roster(
+                witnesses, challenge.accounts().stream().filter(named::contains).toList(), given.memberHours()));
+    }
+}

@@ -1,0 +1,27 @@
+package io.omerta.sim.network.plan;
+
+/**
+ * What the ledgers of protocol v3 went through in one run of a plan.
+ *
+ * @param firmPayments payments and locks that paid something in the firm ledger of some honest node
+ * @param lostFirmPayments those of them that pay less in the end, whether or not that was guaranteed against
+ * @param contestedSlots slots with several candidates
+ * @param doubleWitnesses witnesses against which an honest node holds a proof of double testimony
+ * @param differenceMicros the most by which two honest ledgers differ on one account in the end
+ * @param createdMicros grants beyond those that the run began with
+ * @param servedMicros the price of what honest providers have served the attacker
+ * @param paymentDelayMillis the longest time from a spend move until its payment counted at the payee; -1 without one
+ * @param floodStatements the most statements of flood moves that one honest node holds
+ * @param refusedStatements over all honest nodes, since each last started
+ */
+public record LedgerFigures(
+        long firmPayments,
+        long lostFirmPayments,
+        long contestedSlots,
+        long doubleWitnesses,
+        long differenceMicros,
+        long createdMicros,
+        long servedMicros,
+        long paymentDelayMillis,
+        long floodStatements,
+        long refusedStatements) {}
