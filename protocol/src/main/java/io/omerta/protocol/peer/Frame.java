@@ -28,7 +28,7 @@ public record Frame(Kind kind, Parcel content) {
         CHAIN_REQUEST(3, ChainRequest.ENCODED_BYTES_MAX),
         /** A {@link ChainPage}. */
         CHAIN_PAGE(4, ChainSegment.ENCODED_BYTES_MAX + 256),
-        /** Statements of money of version 2; peers of earlier versions ignore them. Tags 5 and 6 are taken. */
+        /** A message of the ledger, of version 2 or 3 as the network's terms say; peers of earlier versions ignore them. Tags 5 and 6 are taken. */
         MONEY(7, 3 << 18),
         /** A {@link ChainPage} of the sender's own chain that nobody has asked for; peers of earlier versions ignore it. */
         NEW_BLOCKS(8, ChainSegment.ENCODED_BYTES_MAX + 256),

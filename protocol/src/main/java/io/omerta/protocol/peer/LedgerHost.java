@@ -5,6 +5,7 @@ import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.MemberNode;
 import io.omerta.protocol.money.LedgerNatives;
 import io.omerta.protocol.money.LedgerSetup;
+import io.omerta.protocol.money.MoneyClock;
 import io.omerta.protocol.money.MoneyEffects;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.PeerLedger;
@@ -28,6 +29,7 @@ final class LedgerHost implements ProtocolVersion {
 
     static final long TICK_TIMER = -4;
     private static final long NEWS_TIMER = -5;
+    private static final long MEMBERS_TIMER = -6;
 
     private final PeerLedger ledger;
     private final MemberNode members;
@@ -41,11 +43,12 @@ final class LedgerHost implements ProtocolVersion {
     private long forgetsAtMillis;
     private boolean isAnnouncing;
     private boolean isStarted;
+    private boolean isMembersTimerRunning;
 
     LedgerHost(Peer.Setup setup, LedgerSetup money, PeerObserver observer, ReplayedPeer.@Nullable Handover replayed) {
         this.ledger = replayed == null ? money.open(setup.identity(), observer.ofMoney()) : replayed.ledger();
         this.replayedEntries = replayed == null ? 0 : replayed.entries();
-        this.members = new MemberNode(setup.identity());
+        this.members = new MemberNode(setup.identity(), money.firstMembers());
         this.machines = setup.compute();
         this.fromMillis = money.fromMillis();
     }
@@ -125,12 +128,14 @@ final class LedgerHost implements ProtocolVersion {
 
     void obey(MemberCommand command, PeerTurn turn) {
         members.obey(command, turn.ownChain(), new MemberTurn(turn, ledger));
+        scheduleMembers(turn);
     }
 
     @Override
     public void onNegotiated(PeerId neighbour, Negotiation negotiation, PeerTurn turn) {
         if (negotiation.uses(neighbour, Feature.MEMBER_LISTS)) {
             members.join(neighbour, new MemberTurn(turn, ledger));
+            scheduleMembers(turn);
         } else {
             members.leave(neighbour);
         }
@@ -140,6 +145,7 @@ final class LedgerHost implements ProtocolVersion {
     public boolean onFrame(PeerId from, Frame frame, PeerTurn turn) {
         if (frame.kind() == Frame.Kind.MEMBERS) {
             members.receive(from, frame.content(), new MemberTurn(turn, ledger));
+            scheduleMembers(turn);
         } else if (frame.kind() == Frame.Kind.MONEY) {
             ledger.receive(from, frame.content(), turn.nowMillis());
         } else {
@@ -155,6 +161,17 @@ final class LedgerHost implements ProtocolVersion {
         } else if (timer == NEWS_TIMER) {
             isAnnouncing = false;
             ledger.announce(turn.nowMillis());
+        } else if (timer == MEMBERS_TIMER) {
+            isMembersTimerRunning = false;
+            members.tick(new MemberTurn(turn, ledger));
+            scheduleMembers(turn);
+        }
+    }
+
+    private void scheduleMembers(PeerTurn turn) {
+        if (!isMembersTimerRunning && !ledger.ticksEveryMinute() && members.needsTick()) {
+            isMembersTimerRunning = true;
+            turn.startTimer(MEMBERS_TIMER, MoneyClock.TICK_MILLIS);
         }
     }
 
@@ -164,7 +181,9 @@ final class LedgerHost implements ProtocolVersion {
             forgetsAtMillis = turn.nowMillis() + 1_000L * MoneyTerms.DAY;
             ledger.forgetOld(turn::rememberedSessions);
         }
-        members.tick(new MemberTurn(turn, ledger));
+        if (ledger.ticksEveryMinute()) {
+            members.tick(new MemberTurn(turn, ledger));
+        }
         tickMillis = PeerLedger.NO_TICK;
         scheduleTick(turn);
     }

@@ -1,6 +1,8 @@
 package io.omerta.protocol.peer;
 
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.members.ListProposal;
+import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.MemberEffects;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.PeerLedger;
@@ -33,5 +35,15 @@ record MemberTurn(PeerTurn turn, PeerLedger money) implements MemberEffects {
     @Override
     public void refused(String why) {
         turn.refused(PeerRefusal.MEMBER_LIST, why);
+    }
+
+    @Override
+    public ListProposal.Answer propose(ListProposal proposal) {
+        return money.propose(proposal);
+    }
+
+    @Override
+    public void obeyed(MemberCommand command) {
+        money.obeyed(command);
     }
 }

@@ -20,6 +20,9 @@ public final class NodeLimits {
     /** Each recorded head is a block that is kept for ever, so protocol v2 records a peer once a week. */
     public static final PeerLimits V2 = recordingHeads(7 * 86_400_000L, 8).offering(EnumSet.allOf(Feature.class));
 
+    /** No decision of protocol v3 reads a chain of blocks, so each stays a local log. */
+    public static final PeerLimits V3 = V2.withoutChainGossip().offering(EnumSet.of(Feature.MEMBER_LISTS));
+
     private NodeLimits() {}
 
     private static PeerLimits recordingHeads(long headMillis, int headsPerHour) {

@@ -293,7 +293,7 @@ public final class Peer implements Machine {
         for (ProtocolVersion version : parts.versions) {
             version.beforeInput(turn);
         }
-        if (!parts.recovery.takes(input, turn)) {
+        if (!parts.recovery.takes(input, turn) && !isTakenByAVersion(input, turn)) {
             dispatch(input, turn);
         }
         parts.recovery.after(input, turn);
@@ -301,6 +301,15 @@ public final class Peer implements Machine {
         for (ProtocolVersion version : parts.versions) {
             version.afterInput(turn);
         }
+    }
+
+    private boolean isTakenByAVersion(Input input, PeerTurn turn) {
+        for (ProtocolVersion version : parts.versions) {
+            if (version.takes(input, turn)) {
+                return true;
+            }
+        }
+        return false;
     }
 
     private void dispatch(Input input, PeerTurn turn) {

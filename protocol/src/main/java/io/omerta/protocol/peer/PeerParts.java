@@ -83,6 +83,8 @@ final class PeerParts {
                 .orElse(null);
         List<ProtocolVersion> running = new ArrayList<>(List.of(v1));
         if (money != null) {
+            // What v3 hands to the sessions after an input can change the ledger's next tick.
+            ProtocolV3.of(money.ledger(), this).ifPresent(running::add);
             running.add(money);
             ProtocolV2.of(money.ledger(), setup, reserve, observer).ifPresent(running::add);
         }

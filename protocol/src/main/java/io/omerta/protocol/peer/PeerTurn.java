@@ -83,6 +83,10 @@ final class PeerTurn implements GossipEffects, ChainFollowing.Surroundings {
         host.startTimer(timer, delayMillis * NANOS_PER_MILLI);
     }
 
+    void cancelTimer(long timer) {
+        host.cancelTimer(timer);
+    }
+
     void append(PeerJournal.Part part, byte[] entry) {
         host.append(part.entry(new Parcel.Bytes(entry)));
     }

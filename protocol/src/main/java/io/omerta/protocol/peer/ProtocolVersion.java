@@ -2,6 +2,7 @@ package io.omerta.protocol.peer;
 
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.gossip.GossipItem;
+import io.omerta.protocol.host.Input;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.wire.PeerId;
@@ -23,6 +24,11 @@ interface ProtocolVersion {
 
     /** An input is about to reach its first session. */
     default void beforeSessions(PeerTurn turn) {}
+
+    /** Whether this version keeps an input from the rest of the peer: it is its own, or it will hand it to the sessions later. */
+    default boolean takes(Input input, PeerTurn turn) {
+        return false;
+    }
 
     default void afterInput(PeerTurn turn) {}
 

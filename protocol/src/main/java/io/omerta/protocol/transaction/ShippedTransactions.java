@@ -44,7 +44,13 @@ public enum ShippedTransactions {
     /** Statements are gathered, which convict a liar or nobody. */
     EVIDENCE("04@2", "v2/04_state_audit"),
     /** An account asks its witnesses whether they are there. */
-    WITNESS_HEALTH("05@2", "v2/05_health_check");
+    WITNESS_HEALTH("05@2", "v2/05_health_check"),
+    /** A provider closes a lock for its newest receipt, however late. */
+    CLOSING_V3("02@3", "v3/02_settlement"),
+    /** A peer shows an account's entries and their testimony. */
+    ENTRIES("03@3", "v3/03_state_query"),
+    /** Two ledgers are compared, and forks and double testimony are proven. */
+    COMPARISON("04@3", "v3/04_state_audit");
 
     private static final String EXTENSION = ".omt";
 
@@ -74,11 +80,19 @@ public enum ShippedTransactions {
         this.path = file + EXTENSION;
     }
 
-    /** The transactions of a version, in the order of their ids. */
+    /** The transactions of a version, in the order of their ids. Version 3 shares 00, 01 and 05 with version 2. */
     public static List<ShippedTransactions> ofVersion(int version) {
+        if (version == 3) {
+            return List.of(MONEY_LOCK, METERING, CLOSING_V3, ENTRIES, COMPARISON, WITNESS_HEALTH);
+        }
         return Arrays.stream(values())
                 .filter(shipped -> TransactionId.version(shipped.id) == version)
                 .toList();
+    }
+
+    /** Whether an id is that of {@link #CLOSING} or {@link #CLOSING_V3}, whose consumers and providers have the same triggers. */
+    public static boolean isClosing(String id) {
+        return CLOSING.id.equals(id) || CLOSING_V3.id.equals(id);
     }
 
     /** As sessions and envelopes name it: {@code 00}, or {@code 00@2} for the second version. */

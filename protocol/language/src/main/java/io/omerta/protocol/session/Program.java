@@ -39,6 +39,9 @@ final class Program {
     /** The role whose machines may use the {@link LockRoom}; empty if none may. */
     String roleForLocks = "";
 
+    /** The id of the earlier version whose triggers it takes; empty if there is none. */
+    String predecessor = "";
+
     private final List<MessageModel> messages;
     private final @Nullable Form[] forms;
 

@@ -93,6 +93,18 @@ public final class Programs {
         return this;
     }
 
+    /**
+     * The same, in which a later version takes the triggers and compositions that name an earlier one. So a transaction can be
+     * replaced without a new version of those that lead to it. It has no effect on nodes that run the earlier version too.
+     */
+    public Programs withSuccessor(String earlier, String later) {
+        Program program = find(later);
+        if (program != null) {
+            program.predecessor = earlier;
+        }
+        return this;
+    }
+
     /** The same, run by another engine than {@link Engine#FAST}. */
     public Programs runBy(Engine other) {
         engine = other;
@@ -148,6 +160,16 @@ public final class Programs {
             }
         }
         return null;
+    }
+
+    /** Like {@link #find}, or else the transaction's {@link #withSuccessor successor}. */
+    @Nullable
+    Program findOrSuccessor(String transaction) {
+        Program found = find(transaction);
+        for (int i = 0; found == null && i < programs.length; i++) {
+            found = transaction.equals(programs[i].predecessor) ? programs[i] : null;
+        }
+        return found;
     }
 
     EnvelopeWriter writer() {

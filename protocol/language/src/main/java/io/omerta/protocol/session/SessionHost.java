@@ -316,7 +316,7 @@ public final class SessionHost implements Machine {
     }
 
     private Program.@Nullable Part part(String transaction, String role) {
-        Program program = programs.find(transaction);
+        Program program = programs.findOrSuccessor(transaction);
         return program == null ? null : program.part(role);
     }
 
@@ -414,7 +414,7 @@ public final class SessionHost implements Machine {
 
     private void trigger(Turn turn, SessionCommand.Trigger trigger) {
         SessionKey key = trigger.session();
-        Program program = programs.find(key.transaction());
+        Program program = programs.findOrSuccessor(key.transaction());
         if (program == null) {
             observer.refused(SessionRefusal.UNKNOWN_MACHINE, key);
             return;

@@ -21,7 +21,7 @@ import java.util.List;
  * @param withoutGrant identities that get no grant when they are listed, the oldest entry first
  * @param expelled and not admitted since, the oldest entry first
  * @param changes the earlier lists that named another steward or key
- * @param extensions for later releases
+ * @param extensions the ledger's part; see {@link Membership#extension}
  */
 record ListDetails(
         long grantMicros,

@@ -14,6 +14,7 @@ import java.util.TreeSet;
 /** The list that a steward's command asks for, before it is signed. */
 final class ListDraft {
     private final Membership before;
+    private final MemberCommand command;
     private final ListHistory history;
     private final Set<PeerId> members;
     private final Set<PeerId> withoutGrant;
@@ -25,6 +26,7 @@ final class ListDraft {
     /** @param before has an appointment */
     ListDraft(Membership before, MemberCommand command) {
         this.before = before;
+        this.command = command;
         this.history = before.history();
         this.members = new TreeSet<>(before.listed());
         this.withoutGrant = new LinkedHashSet<>(before.details.withoutGrant());
@@ -75,6 +77,7 @@ final class ListDraft {
 
     boolean changesNothing() {
         return !changesAppointment()
+                && !(command instanceof MemberCommand.SetWitnesses)
                 && grantMicros == before.grantMicros()
                 && List.copyOf(members).equals(before.listed())
                 && List.copyOf(withoutGrant).equals(before.details.withoutGrant());
@@ -89,7 +92,7 @@ final class ListDraft {
         } else if (grantMicros < 0) {
             return Optional.of("a grant cannot be negative");
         } else if (withoutGrant.size() > ListDetails.WITHOUT_GRANT_MAX
-                || details().length() > MemberList.EXTENSION_BYTES_MAX) {
+                || details(unchanged()).length() > MemberList.EXTENSION_BYTES_MAX) {
             return Optional.of("a list has at most " + ListDetails.WITHOUT_GRANT_MAX + " members without a grant");
         } else if (changesAppointment() && history.changes().size() >= Membership.CHANGES_MAX) {
             return Optional.of("a list holds at most " + Membership.CHANGES_MAX
@@ -98,19 +101,32 @@ final class ListDraft {
         return Optional.empty();
     }
 
-    private ByteString details() {
+    ListProposal proposal() {
+        return new ListProposal(
+                command,
+                steward,
+                List.copyOf(members),
+                members.stream().filter(peer -> !withoutGrant.contains(peer)).toList(),
+                grantMicros);
+    }
+
+    private ListProposal.Amended unchanged() {
+        return new ListProposal.Amended(grantMicros, before.extension());
+    }
+
+    private ByteString details(ListProposal.Amended part) {
         return new ListDetails(
-                        grantMicros,
+                        part.grantMicros(),
                         List.copyOf(withoutGrant),
                         List.copyOf(expelled),
                         history.changes(),
-                        before.details.extensions())
+                        part.extension())
                 .encode();
     }
 
-    MemberList sign(long number, NodeIdentity signer) {
+    MemberList sign(long number, ListProposal.Answer ofLedger, NodeIdentity signer) {
         List<PeerId> listed = List.copyOf(members);
-        ByteString details = details();
+        ByteString details = details(ofLedger instanceof ListProposal.Amended part ? part : unchanged());
         Hash content = MemberList.contentHash(listed, details, signer.hasher());
         String keyId = changesKey
                 ? SharedKey.derive(signer, history.origin(), number, content).id()

@@ -10,7 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
-/** What the owner of a node orders about the member list. Only {@link Expel} changes something when it is repeated. */
+/** What the owner of a node orders about the member list. Only {@link Expel} and {@link SetWitnesses} sign a list when it is repeated. */
 public sealed interface MemberCommand {
     /** Follows a steward's lists, and drops those of any other appointment; null follows nobody. */
     record Follow(@Nullable Appointment appointment) implements MemberCommand {
@@ -102,6 +102,20 @@ public sealed interface MemberCommand {
         }
     }
 
+    /** The steward names the witnesses of protocol v3, who must be listed. It is the first of them, whether named or not. */
+    record SetWitnesses(List<PeerId> witnesses) implements MemberCommand {
+        private static final String NAME = "members-witnesses";
+
+        public SetWitnesses {
+            witnesses = List.copyOf(witnesses);
+        }
+
+        @Override
+        public Input.Command toInput() {
+            return new Input.Command(NAME, encode(witnesses));
+        }
+    }
+
     /** The host passes on the {@link Membership#notice} of a peer that is no neighbour. */
     record Notice(ByteString list) implements MemberCommand {
         private static final String NAME = "members-notice";
@@ -125,6 +139,7 @@ public sealed interface MemberCommand {
             case Remove.NAME -> arePeers ? new Remove(decode(argument)) : null;
             case Admit.WITHOUT_GRANT -> arePeers ? new Admit(decode(argument), false) : null;
             case Expel.NAME -> arePeers ? new Expel(decode(argument)) : null;
+            case SetWitnesses.NAME -> arePeers ? new SetWitnesses(decode(argument)) : null;
             case HandOver.NAME -> argument.length == PeerId.BYTES ? new HandOver(PeerId.of(argument)) : null;
             case SetGrant.NAME -> argument.length % PeerId.BYTES == Long.BYTES
                     ? new SetGrant(

@@ -19,4 +19,12 @@ public interface MemberEffects {
 
     /** A message or command had no effect. */
     void refused(String why);
+
+    /** Asks the ledger for its part of a list. Unless it refuses, the list is signed within this input. */
+    default ListProposal.Answer propose(ListProposal proposal) {
+        return proposal.withoutLedgerPart();
+    }
+
+    /** The list in force is now what a command has asked for, or was so already. */
+    default void obeyed(MemberCommand command) {}
 }

@@ -52,7 +52,7 @@ public final class MemberNode {
 
     private final NodeIdentity identity;
     private final TreeMap<PeerId, Link> links = new TreeMap<>();
-    private Membership state = Membership.NONE;
+    private Membership state;
     private long highestSeen;
     private long highestSeenTick;
     private long serial;
@@ -60,7 +60,13 @@ public final class MemberNode {
     private int requests;
 
     public MemberNode(NodeIdentity identity) {
+        this(identity, Membership.NONE);
+    }
+
+    /** @param first holds while the journal has no list */
+    public MemberNode(NodeIdentity identity, Membership first) {
         this.identity = identity;
+        this.state = first;
     }
 
     public Membership membership() {
@@ -83,6 +89,9 @@ public final class MemberNode {
     /** @throws IllegalArgumentException if the last entry is not of this release */
     public void start(List<byte[]> journal, MemberEffects effects) {
         if (journal.isEmpty()) {
+            if (state.appointment != null) {
+                effects.changed(state);
+            }
             return;
         }
         if (!(Membership.CODEC.parse(journal.get(journal.size() - 1)) instanceof Parsed.Read<Membership> read)) {
@@ -104,7 +113,14 @@ public final class MemberNode {
         links.remove(neighbour);
     }
 
-    /** To be called about once a minute. */
+    /** Whether a {@link #tick} would repeat something or lift a limit. Neighbours that agree need none. */
+    public boolean needsTick() {
+        return requests > 0
+                || links.values().stream()
+                        .anyMatch(link -> !link.hasAnswered || link.listsSent > 0 || state.wants(link.number));
+    }
+
+    /** To be called about once a minute, at least while it {@link #needsTick needs} that. */
     public void tick(MemberEffects effects) {
         ticks++;
         requests = 0;
@@ -125,6 +141,8 @@ public final class MemberNode {
             state.afterNotice(notice.list().toByteArray(), identity).ifPresent(next -> change(next, effects));
         } else if (state.appointment == null || !new ListDraft(state, command).changesNothing()) {
             refusal(command, chain).ifPresentOrElse(effects::refused, () -> sign(command, chain, effects));
+        } else {
+            effects.obeyed(command);
         }
     }
 
@@ -156,9 +174,16 @@ public final class MemberNode {
     }
 
     private void sign(MemberCommand command, Chain chain, MemberEffects effects) {
-        MemberList list = new ListDraft(state, command).sign(nextNumber(chain), identity);
+        ListDraft draft = new ListDraft(state, command);
+        ListProposal.Answer ofLedger = effects.propose(draft.proposal());
+        if (ofLedger instanceof ListProposal.Refused refused) {
+            effects.refused(refused.why());
+            return;
+        }
+        MemberList list = draft.sign(nextNumber(chain), ofLedger, identity);
         effects.record(ListBlocks.of(list.header(), identity.hasher()));
         change(new Membership(state.appointment, list, List.of()), effects);
+        effects.obeyed(command);
     }
 
     /** A message that overtakes its link's negotiation is dropped; the sender repeats it. */

@@ -4,6 +4,7 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.chain.RecordCodec;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
@@ -70,6 +71,19 @@ public final class Membership {
         return new Membership(appointment, null, List.of());
     }
 
+    /**
+     * The first list of a network whose members are known from the beginning.
+     *
+     * @param steward is listed too
+     * @throws IllegalArgumentException if no list can hold them
+     */
+    public static Membership founding(
+            NodeIdentity steward, String keyId, List<PeerId> members, ListProposal.Amended ofLedger) {
+        Appointment appointment = new Appointment(steward.peerId(), keyId);
+        ListDraft draft = new ListDraft(under(appointment), new MemberCommand.Admit(members));
+        return new Membership(appointment, draft.sign(1, ofLedger, steward), List.of());
+    }
+
     /** Needs an appointment. */
     ListHistory history() {
         ListHistory earlier = new ListHistory(Objects.requireNonNull(appointment), details.changes());
@@ -115,6 +129,16 @@ public final class Membership {
                 && isListed(peer)
                 && !appointment.steward().equals(peer)
                 && !details.withoutGrant().contains(peer);
+    }
+
+    /** Whether a peer is listed and was never denied a grant. Unlike {@link #hasGrant}, this includes the first steward. */
+    public boolean mayHaveGrant(PeerId peer) {
+        return isListed(peer) && !details.withoutGrant().contains(peer);
+    }
+
+    /** The ledger's part of the list: empty before the first list, and in protocol v2. */
+    public ByteString extension() {
+        return details.extensions();
     }
 
     /** The first steward, those admitted without a grant, and those that have been taken off the list before. */

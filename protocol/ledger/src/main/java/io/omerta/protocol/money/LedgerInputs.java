@@ -1,6 +1,8 @@
 package io.omerta.protocol.money;
 
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.members.ListProposal;
+import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -40,6 +42,11 @@ public interface LedgerInputs {
 
     void tick(long nowMillis);
 
+    /** Whether a tick comes every {@link MoneyClock#TICK_MILLIS}. If not, the member list needs a timer of its own. */
+    default boolean ticksEveryMinute() {
+        return true;
+    }
+
     /** Once a day: the ledger may forget which locks belong to sessions other than these. */
     void forgetOld(Supplier<Set<Hash>> rememberedSessions);
 
@@ -60,6 +67,14 @@ public interface LedgerInputs {
 
     /** The member list in force. It is not in the ledger's journal: the host sets it after each start that finds one. */
     void follow(Membership members);
+
+    /** The ledger's part of a list that its node is about to sign. */
+    default ListProposal.Answer propose(ListProposal proposal) {
+        return proposal.withoutLedgerPart();
+    }
+
+    /** The list in force is what this command of the owner has asked for. */
+    default void obeyed(MemberCommand command) {}
 
     /**
      * Names the members of a simulated network that has no steward.

@@ -35,6 +35,24 @@ public final class LedgerNatives {
         return provider(consumer(evidence(statements, calls), calls), provider, readLock);
     }
 
+    /** The same with the functions of keepers and audits. */
+    public static NativeLibrary withKeepersAndAudits(
+            NativeLibrary library,
+            KeeperAndAuditCalls calls,
+            ProviderView provider,
+            Function<Struct, MoneyLock> readLock) {
+        return added(library, calls, provider, readLock)
+                .with(MONEY, "keep_claim", (at, in) -> truth(calls.keepClaim(struct(in, 0))))
+                .with(MONEY, "show_claim", (at, in) -> truth(calls.showClaim(hash(in, 0))))
+                .with(MONEY, "newest_claim", (at, in) -> optional(calls.newestClaim(hash(in, 0))))
+                .with(MONEY, "receipt_keepers", (at, in) -> ValueList.of(calls.keepers(peer(in, 0))))
+                .with(MONEY, "held_locks", (at, in) -> ValueList.of(calls.heldLocks(peer(in, 0), number(in, 1))))
+                .with(MONEY, "held_closings", (at, in) -> ValueList.of(calls.heldClosings(peer(in, 0), number(in, 1))))
+                .with(MONEY, "held_totals", (at, in) -> ValueList.of(calls.heldTotals(peer(in, 0), number(in, 1))))
+                .with(MONEY, "hear_held", (at, in) -> truth(calls.hearHeld(list(in, 0), list(in, 1), list(in, 2))))
+                .with(MONEY, "contradictions", (at, in) -> ValueList.of(calls.contradictions(peer(in, 0))));
+    }
+
     private static NativeLibrary locks(NativeLibrary library, SessionCalls calls) {
         return library.with(MONEY, "next_lock", (at, in) -> optional(calls.nextLock()))
                 .with(
@@ -57,10 +75,6 @@ public final class LedgerNatives {
     private static NativeLibrary claims(NativeLibrary library, SessionCalls calls) {
         return library.with(MONEY, "keep_receipt", (at, in) -> truth(calls.keepReceipt(struct(in, 0))))
                 .with(MONEY, "keep_metered", (at, in) -> truth(calls.keepReceipt(struct(in, 0))))
-                .with(MONEY, "keep_claim", (at, in) -> truth(calls.keepClaim(struct(in, 0))))
-                .with(MONEY, "show_claim", (at, in) -> truth(calls.showClaim(hash(in, 0))))
-                .with(MONEY, "newest_claim", (at, in) -> optional(calls.newestClaim(hash(in, 0))))
-                .with(MONEY, "receipt_keepers", (at, in) -> ValueList.of(calls.keepers(peer(in, 0))))
                 .with(MONEY, "own_closing", (at, in) -> optional(calls.close(hash(in, 0), number(in, 1))))
                 .with(MONEY, "hear_closing", (at, in) -> truth(calls.hearClosing(struct(in, 0), at.session())))
                 .with(MONEY, "known_closing", (at, in) -> optional(calls.knownClosing(hash(in, 0))));
@@ -77,12 +91,7 @@ public final class LedgerNatives {
     }
 
     private static NativeLibrary evidence(NativeLibrary library, SessionCalls calls) {
-        return library.with(MONEY, "held_locks", (at, in) -> ValueList.of(calls.heldLocks(peer(in, 0), number(in, 1))))
-                .with(MONEY, "held_closings", (at, in) -> ValueList.of(calls.heldClosings(peer(in, 0), number(in, 1))))
-                .with(MONEY, "held_totals", (at, in) -> ValueList.of(calls.heldTotals(peer(in, 0), number(in, 1))))
-                .with(MONEY, "hear_held", (at, in) -> truth(calls.hearHeld(list(in, 0), list(in, 1), list(in, 2))))
-                .with(MONEY, "contradictions", (at, in) -> ValueList.of(calls.contradictions(peer(in, 0))))
-                .with(
+        return library.with(
                         MONEY,
                         "convicted_meters",
                         (at, in) -> ValueList.of(

@@ -1,5 +1,6 @@
 package io.omerta.protocol.money;
 
+import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.PeerId;
 import java.util.SortedMap;
@@ -17,6 +18,11 @@ public interface LedgerSetup {
 
     /** The trust limits of a peer whose journal is empty. */
     SortedMap<PeerId, Long> introducedMicros();
+
+    /** The member list of a peer whose journal has none. */
+    default Membership firstMembers() {
+        return Membership.NONE;
+    }
 
     /** A ledger that has taken no input yet. */
     PeerLedger open(NodeIdentity identity, MoneyObserver observer);

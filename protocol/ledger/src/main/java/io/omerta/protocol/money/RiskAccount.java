@@ -141,6 +141,14 @@ public final class RiskAccount {
         trust.deal(peer, micros, seconds);
     }
 
+    public void restoreLoss(PeerId consumer, long micros, long seconds) {
+        trust.lose(consumer, micros, seconds);
+    }
+
+    public void restoreConviction(PeerId peer) {
+        trust.exclude(peer);
+    }
+
     private void keepAtMost(Hash lock, long micros, long nowSeconds) {
         Optional<Belief.Risk> risk = trust.riskOf(lock);
         if (risk.isPresent() && Math.max(risk.get().knownMicros(), risk.get().strangersMicros()) > micros) {

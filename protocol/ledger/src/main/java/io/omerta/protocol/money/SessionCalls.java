@@ -47,18 +47,6 @@ public interface SessionCalls {
     /** {@code keep_receipt} and {@code keep_metered} */
     boolean keepReceipt(Struct receipt);
 
-    /** {@code keep_claim} */
-    boolean keepClaim(Struct provenClaim);
-
-    /** {@code show_claim} */
-    boolean showClaim(Hash lock);
-
-    /** {@code newest_claim} */
-    Optional<Struct> newestClaim(Hash lock);
-
-    /** {@code receipt_keepers} */
-    List<PeerId> keepers(PeerId consumer);
-
     /** {@code own_closing} */
     Optional<Struct> close(Hash lock, long owedMicros);
 
@@ -83,21 +71,6 @@ public interface SessionCalls {
     long settleAhead(Hash lock, long lostMicros);
 
     // ---- Evidence about others
-
-    /** {@code held_locks} */
-    List<Struct> heldLocks(PeerId account, long most);
-
-    /** {@code held_closings} */
-    List<Struct> heldClosings(PeerId account, long most);
-
-    /** {@code held_totals} */
-    List<Struct> heldTotals(PeerId account, long most);
-
-    /** {@code hear_held} */
-    boolean hearHeld(ValueList locks, ValueList closings, ValueList totals);
-
-    /** {@code contradictions} */
-    List<Struct> contradictions(PeerId account);
 
     /** {@code convicted_meters} */
     List<PeerId> convictMeters(Hash lock, List<Struct> totals);

@@ -4,10 +4,10 @@ import static io.omerta.protocol.money.LedgerNatives.MONEY;
 import static io.omerta.protocol.money.LedgerNatives.optional;
 import static io.omerta.protocol.money.LedgerNatives.truth;
 
+import io.omerta.protocol.money.KeeperAndAuditCalls;
 import io.omerta.protocol.money.LedgerNatives;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.SessionCalls;
 import io.omerta.protocol.money.books.NextGrace;
 import io.omerta.protocol.money.catchup.Balance;
 import io.omerta.protocol.money.catchup.JurorAnswer;
@@ -37,7 +37,7 @@ import java.util.Map;
 import java.util.Optional;
 
 /** The native functions of {@code shared/money.omt}, as the ledger of protocol v2 answers them. */
-public final class MoneyNatives implements SessionCalls {
+public final class MoneyNatives implements KeeperAndAuditCalls {
     /** Own locks that are shown with the next one, for those who have not heard them. */
     private static final int LINE_MAX = 8;
 
@@ -67,7 +67,7 @@ public final class MoneyNatives implements SessionCalls {
 
     @Override
     public NativeLibrary added(NativeLibrary library) {
-        return LedgerNatives.added(library, this, node.provider(), ledger.reader()::lock)
+        return LedgerNatives.withKeepersAndAudits(library, this, node.provider(), ledger.reader()::lock)
                 .with(
                         MONEY,
                         "witness_lock",

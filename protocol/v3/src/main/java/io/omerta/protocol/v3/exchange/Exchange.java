@@ -3,15 +3,20 @@ package io.omerta.protocol.v3.exchange;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One node's side of the exchange of statements. The node calls {@link #act} after each input, and at the time that it returns. */
@@ -49,6 +54,7 @@ public final class Exchange {
     private final SpanningTree tree;
     private final Recent recent = new Recent();
     private final Map<PeerId, Link> links = new LinkedHashMap<>();
+    private final Set<PeerId> reconciling = new LinkedHashSet<>();
 
     private long listNumber;
     private long questions;
@@ -79,6 +85,29 @@ public final class Exchange {
         reconcile(peer, nowMillis);
     }
 
+    /** Links a peer that is no neighbour, and sends it nothing yet. */
+    public void linkVisitor(PeerId peer) {
+        Link link = new Link(peer, isListed.test(peer), recent.end());
+        link.isVisitor = true;
+        link.isInTree = false;
+        links.put(peer, link);
+    }
+
+    /** The peers from which this node is fetching what it lacks. */
+    public Set<PeerId> reconciling() {
+        return Collections.unmodifiableSet(reconciling);
+    }
+
+    /** Pushes a statement to a peer at once. */
+    public void tell(PeerId peer, Statement statement) {
+        send(requireNonNull(links.get(peer)), new Message.News(List.of(statement), List.of()));
+    }
+
+    /** A push of any bytes as statements, which leaves the tree as it is. */
+    public byte[] encodeNews(PeerId peer, List<ByteString> statements) {
+        return MessageCodec.encodeNews(tree.place(), tree.isParent(peer), statements);
+    }
+
     public void linkDown(PeerId peer) {
         Link link = remove(peer);
         if (link != null && link.reconciliation != null) {
@@ -88,7 +117,8 @@ public final class Exchange {
 
     private @Nullable Link remove(PeerId peer) {
         Link link = links.remove(peer);
-        if (link != null) {
+        reconciling.remove(peer);
+        if (link != null && !link.isVisitor) {
             tree.forget(peer);
             reviewTree();
         }
@@ -113,7 +143,7 @@ public final class Exchange {
     private void reviewTree() {
         tree.review();
         for (Link link : links.values()) {
-            boolean isInTree = tree.includes(link.peer);
+            boolean isInTree = !link.isVisitor && tree.includes(link.peer);
             // What passed while the tree was broken went past this link.
             link.owesAnnouncement |= isInTree && !link.isInTree;
             link.isInTree = isInTree;
@@ -163,7 +193,7 @@ public final class Exchange {
     /** Acts on a message whose statements have been offered to the node. */
     public void receive(PeerId peer, Message message, long nowMillis) {
         Link link = requireNonNull(links.get(peer), "a message from a peer without a link");
-        if (tree.hear(peer, message.place(), message.isToParent(), nowMillis)) {
+        if (!link.isVisitor && tree.hear(peer, message.place(), message.isToParent(), nowMillis)) {
             reviewTree();
         }
         if (message.body() instanceof Message.News news) {
@@ -205,7 +235,7 @@ public final class Exchange {
     public long act(long nowMillis) {
         if (nowMillis >= safetyNetMillis) {
             safetyNetMillis = NEVER;
-            links.keySet().forEach(peer -> reconcile(peer, nowMillis));
+            neighbours().forEach(link -> reconcile(link.peer, nowMillis));
         }
         if (nowMillis >= announceMillis) {
             announceToOne(nowMillis);
@@ -213,7 +243,7 @@ public final class Exchange {
         // The second condition holds when the clock was set back.
         if (hasNews && (nowMillis >= batchMillis || nowMillis < batchMillis - BATCH_MILLIS)) {
             hasNews = false;
-            links.values().forEach(link -> push(link, nowMillis));
+            neighbours().forEach(link -> push(link, nowMillis));
         }
         long next = Math.min(hasNews ? batchMillis : NEVER, Math.min(announceMillis, safetyNetMillis));
         for (Link link : links.values()) {
@@ -228,6 +258,10 @@ public final class Exchange {
     }
 
     // ---- Pushing and announcing
+
+    private Stream<Link> neighbours() {
+        return links.values().stream().filter(link -> !link.isVisitor);
+    }
 
     private void push(Link link, long nowMillis) {
         List<Hash> announced = link.owesAnnouncement ? announcement(link, recent.end(), nowMillis) : List.of();
@@ -252,7 +286,7 @@ public final class Exchange {
     private void announceToOne(long nowMillis) {
         long end = recent.endAt(nowMillis - IN_FLIGHT_MILLIS);
         announceMillis = end < recent.end() ? nowMillis + ANNOUNCE_MILLIS : NEVER;
-        for (Link link : links.values().stream()
+        for (Link link : neighbours()
                 .sorted(Comparator.comparingLong(each -> each.announced))
                 .toList()) {
             List<Hash> ids = announcement(link, end, nowMillis);
@@ -285,7 +319,9 @@ public final class Exchange {
 
     /** Returns about how many bytes it has sent. */
     private int graft(Link link, Message.Want want, long nowMillis) {
-        link.graftedUntilMillis = nowMillis + GRAFT_MILLIS;
+        if (!link.isVisitor) {
+            link.graftedUntilMillis = nowMillis + GRAFT_MILLIS;
+        }
         List<Statement> statements = new ArrayList<>();
         int served = lookUp(want.ids(), statements);
         Message.News news = new Message.News(statements, List.of());
@@ -316,6 +352,7 @@ public final class Exchange {
 
     private void ask(Link link, Reconciliation reconciliation, @Nullable Hash digest, long nowMillis) {
         link.reconciliation = reconciliation;
+        reconciling.add(link.peer);
         link.ask = reconciliation.ask(++questions, digest);
         link.attempts = 0;
         askAgain(link, nowMillis);
@@ -371,7 +408,8 @@ public final class Exchange {
         transport.reconciliationFailed(link.peer);
     }
 
-    private static void endReconciliation(Link link) {
+    private void endReconciliation(Link link) {
+        reconciling.remove(link.peer);
         link.reconciliation = null;
         link.ask = null;
         link.askAgainMillis = NEVER;

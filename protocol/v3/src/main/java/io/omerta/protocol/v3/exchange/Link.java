@@ -16,6 +16,9 @@ final class Link {
     final PeerId peer;
     boolean isListed;
 
+    /** Whether it is no neighbour. It then reconciles and asks, but has no part in the tree. */
+    boolean isVisitor;
+
     /** To be pushed with the next batch. */
     final List<Statement> outbox = new ArrayList<>();
 

@@ -84,20 +84,43 @@ public final class MessageCodec {
     }
 
     public static byte[] encode(Message message) {
-        Struct body = write(message.body());
-        int kind = BODIES.stream().map(StructOf::shape).toList().indexOf(body.shape());
-        Place place = message.place();
-        byte[] fields = CanonicalEncoder.encode(Struct.of(
+        return encode(write(message));
+    }
+
+    /** @param message from {@link #write(Message)} */
+    public static byte[] encode(Struct message) {
+        return ByteBuffer.allocate(encodedBytes(message))
+                .put((byte) VERSION)
+                .put(CanonicalEncoder.encode(message))
+                .array();
+    }
+
+    /** The length of an encoding, without making it. */
+    public static int encodedBytes(Struct message) {
+        return 1 + message.encodedBytes();
+    }
+
+    public static Struct write(Message message) {
+        return write(message.place(), message.isToParent(), write(message.body()));
+    }
+
+    /** A push of any bytes as statements. */
+    public static byte[] encodeNews(Place place, boolean isToParent, List<ByteString> statements) {
+        return encode(write(place, isToParent, Struct.of(NEWS.shape(), ValueList.of(statements), ValueList.EMPTY)));
+    }
+
+    private static Struct write(Place place, boolean isToParent, Struct body) {
+        int kind = 0;
+        while (!BODIES.get(kind).shape().equals(body.shape())) {
+            kind++;
+        }
+        return Struct.of(
                 MESSAGES.get(kind).shape(),
                 new Value.Int(place.generation()),
                 place.root(),
                 new Value.Int(place.depth()),
-                new Value.Bool(message.isToParent()),
-                body));
-        return ByteBuffer.allocate(1 + fields.length)
-                .put((byte) VERSION)
-                .put(fields)
-                .array();
+                new Value.Bool(isToParent),
+                body);
     }
 
     /** Never throws. It reports each statement that it leaves out, or the whole message if it returns nothing. */

@@ -92,6 +92,11 @@ public final class Slots {
         return votes.count(candidate.id(), witnesses());
     }
 
+    /** The ids of the testimonies for a candidate in an unsealed slot. */
+    public List<Hash> testimonyIds(Candidate candidate) {
+        return votes.of(candidate.id()).stream().map(Votes.Vote::testimony).toList();
+    }
+
     /** The first proof against each witness. It changes no balance, and an honest witness that was restored can cause one. */
     public Map<PeerId, DoubleTestimony> doubleTestimonies() {
         return Collections.unmodifiableMap(doubleTestimonies);

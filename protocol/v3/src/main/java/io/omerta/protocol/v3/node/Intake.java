@@ -115,6 +115,26 @@ final class Intake {
         consider(List.of(new WaitingRoom.Guest(statement, from)), nowMillis);
     }
 
+    /**
+     * Takes a lock or closing that a session has brought, if a member has signed it or it cannot be part of a flood. It does not wait
+     * for what it names, since the session repeats it.
+     */
+    void offerOfSession(Statement statement, long nowMillis) {
+        List<Hash> missing =
+                statement.names().stream().filter(name -> !archive.holds(name)).toList();
+        Fact fact = missing.isEmpty() ? statement.fact(history::fact) : null;
+        if (fact == null) {
+            refuse(missing.isEmpty() ? Refusal.INVALID : Refusal.INCOMPLETE);
+            if (statement.kind() == Kind.LOCK) {
+                missing.forEach(name -> listener.missing(name, statement.lock().account()));
+            }
+        } else if (isTrusted(statement.signer(fact)) || isOwn(statement, fact) || isHarmless(fact)) {
+            offer(statement, self, nowMillis);
+        } else {
+            refuse(Refusal.UNLISTED);
+        }
+    }
+
     /** Takes the releases that have become due. */
     void act(long nowMillis) {
         if (nowMillis >= room.nextMillis()) {

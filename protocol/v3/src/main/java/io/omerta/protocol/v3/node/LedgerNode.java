@@ -3,6 +3,7 @@ package io.omerta.protocol.v3.node;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.exchange.Exchange;
 import io.omerta.protocol.v3.exchange.Message;
@@ -20,13 +21,17 @@ import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.util.Collection;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -52,13 +57,16 @@ public final class LedgerNode {
     private final Intake intake;
     private final Payer payer;
     private final Steward steward;
-    private final List<Duty> duties;
+    private final Map<Role, Duty> duties = new LinkedHashMap<>();
+    private final Map<Role, Boolean> abstentions;
+    private final Visitors visitors = new Visitors();
     private final Provider provider;
     private final WitnessChoice witnessChoice;
     private final Restore restore;
 
     private @Nullable MessageCodec codec;
 
+    private Consumer<Statement> observer = statement -> {};
     private boolean isReconciling;
     private boolean hasSigned;
     private long wakeMillis = Long.MIN_VALUE;
@@ -78,7 +86,10 @@ public final class LedgerNode {
         this.intake = new Intake(self, network, store, history, archive, newest::isListed, wiring);
         this.payer = new Payer(author, store, history);
         this.steward = new Steward(author, store, history, archive, this::maySign);
-        this.duties = List.of(payer, new Witness(author, store, history, this::maySign), steward);
+        duties.put(Role.PAYER, payer);
+        duties.put(Role.WITNESS, new Witness(author, store, history, this::maySign));
+        duties.put(Role.STEWARD, steward);
+        this.abstentions = store.summary("duties.abstentions");
         this.provider = new Provider(self, network, store, history, archive, setup.limits(), newest::isListed);
         this.witnessChoice = new WitnessChoice(store, history);
         this.restore = new Restore(store);
@@ -92,6 +103,9 @@ public final class LedgerNode {
     }
 
     public void wake(long nowMillis) {
+        for (PeerId gone = visitors.nextGone(nowMillis); gone != null; gone = visitors.nextGone(nowMillis)) {
+            unlink(gone, nowMillis);
+        }
         intake.act(nowMillis);
         long next;
         do {
@@ -101,8 +115,10 @@ public final class LedgerNode {
             }
             restore.follows(newest.numberInForce());
             next = Millis.NEVER;
-            for (Duty duty : duties) {
-                next = Math.min(next, duty.act(statement -> publish(statement, nowMillis), nowMillis));
+            for (Map.Entry<Role, Duty> duty : duties.entrySet()) {
+                if (!abstentions.containsKey(duty.getKey())) {
+                    next = Math.min(next, duty.getValue().act(statement -> publish(statement, nowMillis), nowMillis));
+                }
             }
         } while (hasSigned);
         next = Math.min(next, Math.min(provider.act(nowMillis), intake.nextMillis()));
@@ -114,13 +130,40 @@ public final class LedgerNode {
     }
 
     public void linkUp(PeerId peer, long nowMillis) {
+        visitors.forget(peer);
         exchange.linkUp(peer, nowMillis);
         wake(nowMillis);
     }
 
     public void linkDown(PeerId peer, long nowMillis) {
-        exchange.linkDown(peer);
-        intake.linkDown(peer, nowMillis);
+        visitors.forget(peer);
+        unlink(peer, nowMillis);
+        wake(nowMillis);
+    }
+
+    /**
+     * Lets a peer that is no neighbour exchange statements, until it has been silent for a minute. Call it before each
+     * {@link #reconcile} with such a peer, and before each of its messages. For a neighbour it does nothing.
+     */
+    public void visit(PeerId peer, long nowMillis) {
+        if (!exchange.isLinked(peer)) {
+            exchange.linkVisitor(peer);
+        } else if (!visitors.has(peer)) {
+            return;
+        }
+        visitors.note(peer, nowMillis);
+    }
+
+    /** Takes statements that a session has fetched from a peer, as if that had pushed them. */
+    public void receive(PeerId from, List<ByteString> statements, long nowMillis) {
+        visit(from, nowMillis);
+        if (intake.reads(from, nowMillis)) {
+            for (ByteString bytes : statements) {
+                reader.read(bytes, intake::refuse).ifPresent(statement -> intake.offer(statement, from, nowMillis));
+            }
+            intake.hasRead(
+                    from, statements.stream().mapToInt(ByteString::length).sum(), nowMillis);
+        }
         wake(nowMillis);
     }
 
@@ -184,6 +227,20 @@ public final class LedgerNode {
         wake(nowMillis);
     }
 
+    /** Whether the node is fetching what it lacks from any peer. */
+    public boolean isReconciling() {
+        return !exchange.reconciling().isEmpty();
+    }
+
+    public boolean isReconcilingWith(PeerId peer) {
+        return exchange.reconciling().contains(peer);
+    }
+
+    /** The fee of the next entry, and the few that the account keeps. */
+    public long keptMicros() {
+        return payer.keptMicros();
+    }
+
     /** The most that one more payment or lock may take. The account keeps enough for a few fees. */
     public long spendableMicros() {
         return payer.spendableMicros();
@@ -199,7 +256,12 @@ public final class LedgerNode {
             throw new IllegalArgumentException("cannot pay " + amountMicros
                     + " micro-credits: a payment is at least 1, and the account can spend " + spendableMicros());
         }
-        return publishNow(author.payment(payer.head(), payee, amountMicros, nowMillis), nowMillis);
+        Statement payment = author.payment(payer.head(), payee, amountMicros, nowMillis);
+        publishNow(payment, nowMillis);
+        if (visitors.has(payee)) {
+            exchange.tell(payee, payment);
+        }
+        return payment.id();
     }
 
     /** The field {@code before} of the account's next lock. */
@@ -208,7 +270,21 @@ public final class LedgerNode {
     }
 
     /**
-     * Offers a signed lock or closing of one of this node's sessions.
+     * Offers a signed lock or closing that a session has made or received. A stranger's lock is taken only if it counts.
+     *
+     * @return the statement of its id, if the node now holds one
+     */
+    public Optional<Statement> hear(Struct signed, long nowMillis) {
+        Optional<Statement> read = reader.read(signed, intake::refuse);
+        if (read.isPresent() && !archive.holds(read.get().id())) {
+            intake.offerOfSession(read.get(), nowMillis);
+            wake(nowMillis);
+        }
+        return read.map(Statement::id).filter(archive::holds).map(archive::statement);
+    }
+
+    /**
+     * Offers any statement as if this node had signed it, so no limit for strangers applies.
      *
      * @return its id, if the node now holds it
      */
@@ -231,6 +307,16 @@ public final class LedgerNode {
         Service service = provider.serve(lock, totalMicros, nowMillis);
         wake(nowMillis);
         return service;
+    }
+
+    /** What {@link #serve} would say to a lock that is not signed yet. It charges nothing. */
+    public Service wouldServe(MoneyLock draft, long totalMicros, long nowMillis) {
+        return provider.wouldServe(draft, totalMicros, nowMillis);
+    }
+
+    /** What is left of the trust that admission grants; 0 for a stranger. */
+    public long memberSpareMicros(PeerId member) {
+        return provider.memberSpareMicros(member);
     }
 
     /** Says that the service for a lock is over, and what it was worth. */
@@ -292,7 +378,26 @@ public final class LedgerNode {
         return next;
     }
 
+    // ---- For experiments
+
+    /** The node signs nothing by itself in these roles, also after a restart, and does its duty again in the others. */
+    public void abstain(Set<Role> roles, long nowMillis) {
+        abstentions.clear();
+        roles.forEach(role -> abstentions.put(role, true));
+        wake(nowMillis);
+    }
+
+    /** A message that pushes any bytes as statements to a peer. */
+    public byte[] encodeNews(PeerId peer, List<ByteString> statements) {
+        return exchange.encodeNews(peer, statements);
+    }
+
     // ---- Reading
+
+    /** Sets who is told of each statement that the node takes. It must not call the node's inputs. */
+    public void observe(Consumer<Statement> taken) {
+        observer = taken;
+    }
 
     /** For reading only: statements must come through this node's inputs. */
     public History history() {
@@ -330,6 +435,11 @@ public final class LedgerNode {
     }
 
     // ---- Between the parts
+
+    private void unlink(PeerId peer, long nowMillis) {
+        exchange.linkDown(peer);
+        intake.linkDown(peer, nowMillis);
+    }
 
     private boolean waitsForPeers() {
         return !restore.isOver() && history.terms().has(Rule.RESTORED_STEWARD_WAITS);
@@ -370,7 +480,7 @@ public final class LedgerNode {
 
         @Override
         public void slotChanged(Slot slot) {
-            for (Duty duty : duties) {
+            for (Duty duty : duties.values()) {
                 duty.slotChanged(slot);
             }
             if (slot.isOutcome()) {
@@ -397,6 +507,7 @@ public final class LedgerNode {
         public void taken(Statement statement, Fact fact, PeerId from, long nowMillis) {
             witnessChoice.taken(fact, isReconciling, nowMillis);
             exchange.spread(statement, from, isReconciling, nowMillis);
+            observer.accept(statement);
         }
 
         @Override

@@ -58,12 +58,11 @@ final class Payer implements Duty {
     /** The most that one more payment or lock may take. */
     long spendableMicros() {
         Account account = history.ledger().account(author.id());
-        return account.waits()
-                ? 0
-                : Math.max(
-                        0,
-                        account.balanceMicros()
-                                - (1 + FEES_KEPT) * history.terms().feeMicros());
+        return account.waits() ? 0 : Math.max(0, account.balanceMicros() - keptMicros());
+    }
+
+    long keptMicros() {
+        return (1 + FEES_KEPT) * history.terms().feeMicros();
     }
 
     @Nullable

@@ -6,6 +6,7 @@ import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.v3.ledger.History;
@@ -118,6 +119,36 @@ final class Provider {
         return new Service.Serve(false);
     }
 
+    /**
+     * What {@link #serve} would say to a lock that is not signed yet. Its previous entry does not matter here: another rental of the
+     * consumer may come first, and the lock is then drafted anew.
+     */
+    Service wouldServe(MoneyLock draft, long totalMicros, long nowMillis) {
+        PeerId consumer = draft.account();
+        Account account = history.ledger().account(consumer);
+        if (limits.belief().isExcluded(consumer)) {
+            return Service.Refuse.EXCLUDED;
+        }
+        if (account.waits() || account.balanceMicros() - history.terms().feeMicros() < draft.amountMicros()) {
+            return Service.Refuse.DOES_NOT_COUNT;
+        }
+        long nowSeconds = nowMillis / Millis.SECOND;
+        long moreMicros = Math.max(0, totalMicros - memberSpareMicros(consumer));
+        long ofAllowance = limits.belief().needMicros(moreMicros, consumer, List.of(), nowSeconds);
+        if (ofAllowance > limits.belief().leftMicros(nowSeconds)) {
+            return new Service.LimitReached(List.of());
+        }
+        return ofAllowance > 0 && !isListed.test(consumer)
+                ? new Service.Wait(nowMillis + STRANGER_WAIT_MILLIS)
+                : new Service.Serve(false);
+    }
+
+    /** What is left of the trust that admission grants. */
+    long memberSpareMicros(PeerId consumer) {
+        long limit = isListed.test(consumer) ? limits.memberMicros().applyAsLong(consumer) : 0;
+        return Math.max(0, limit - memberRiskMicros(consumer));
+    }
+
     /** The service is over, and its charge becomes what was really served, whatever the limits are. */
     void served(Hash id, long totalMicros, long nowMillis) {
         Sale sale = sales.get(id);
@@ -195,9 +226,7 @@ final class Provider {
     }
 
     private long memberShare(Sale sale, long totalMicros) {
-        long limit = isListed.test(sale.consumer()) ? limits.memberMicros().applyAsLong(sale.consumer()) : 0;
-        long spare = Math.max(0, limit - memberRiskMicros(sale.consumer()));
-        return Math.min(totalMicros, sale.memberMicros() + spare);
+        return Math.min(totalMicros, sale.memberMicros() + memberSpareMicros(sale.consumer()));
     }
 
     private Sale charge(Hash id, Sale sale, long totalMicros, long nowMillis) {

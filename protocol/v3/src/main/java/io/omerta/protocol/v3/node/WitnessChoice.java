@@ -7,6 +7,7 @@ import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
@@ -42,6 +43,14 @@ public final class WitnessChoice {
                 .findFirst()
                 .orElse(0);
         return List.copyOf(all.subList(0, Math.max(size, present.size())));
+    }
+
+    /** The successor becomes the first. The former steward takes its place if it had one, so that the number stays. */
+    public static List<PeerId> handedOver(List<PeerId> present, PeerId successor) {
+        List<PeerId> next = new ArrayList<>(present);
+        next.replaceAll(witness -> witness.equals(successor) ? present.get(0) : witness);
+        next.set(0, successor);
+        return List.copyOf(next);
     }
 
     /** The witnesses that have owed a testimony for 14 days. In an idle network nobody owes one. */

@@ -1,0 +1,163 @@
+package io.omerta.protocol.peer;
+
+import io.omerta.protocol.envelope.Mail;
+import io.omerta.protocol.host.Input;
+import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.money.PeerLedger;
+import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.session.NativeLibrary;
+import io.omerta.protocol.session.Programs;
+import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v3.exchange.MessageCodec;
+import io.omerta.protocol.v3.exchange.Place;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/**
+ * What the ledger of protocol v3 needs of a peer beyond {@link LedgerHost}: the owner's commands, and the rule that payer and payee
+ * exchange their statements before an entry is signed. That makes forks rare, and shows a provider the money behind a lock.
+ */
+public final class ProtocolV3 implements ProtocolVersion {
+    /** After so long a payment or rental goes on without the exchange. A fork that follows convicts nobody. */
+    static final long WAIT_MILLIS = 3_000;
+
+    /** Further inputs do not wait. */
+    private static final int WAITING_MAX = 256;
+
+    private static final long TIMER = -7;
+    private static final String LOCK = ShippedTransactions.MONEY_LOCK.id();
+
+    private record Waiting(PeerId peer, long sinceMillis, Consumer<PeerTurn> action) {}
+
+    private final V3Ledger ledger;
+    private final PeerParts parts;
+
+    /** The oldest first. */
+    private final List<Waiting> waiting = new ArrayList<>(0);
+
+    private ProtocolV3(V3Ledger ledger, PeerParts parts) {
+        this.ledger = ledger;
+        this.parts = parts;
+    }
+
+    /** Empty for the ledger of another version. */
+    static Optional<ProtocolV3> of(PeerLedger ledger, PeerParts parts) {
+        return ledger instanceof V3Ledger v3 ? Optional.of(new ProtocolV3(v3, parts)) : Optional.empty();
+    }
+
+    /** The ledger of a peer with all that only v3 has; empty if the peer runs another. */
+    public static Optional<V3Ledger> ledger(Peer peer) {
+        return peer.money().filter(V3Ledger.class::isInstance).map(V3Ledger.class::cast);
+    }
+
+    /** The frame that pushes any bytes as statements, for an attacker in a simulation that runs no peer. */
+    public static Parcel telling(PeerId sender, List<ByteString> statements) {
+        return Frame.Kind.MONEY.frame(
+                new Parcel.Bytes(MessageCodec.encodeNews(new Place(0, sender, 0), false, statements)));
+    }
+
+    @Override
+    public NativeLibrary natives(NativeLibrary ofEarlierVersions) {
+        return ofEarlierVersions;
+    }
+
+    /** Transactions 00 and 01 are those of version 2, and lead to its 02. */
+    @Override
+    public Programs transactions(Programs programs) {
+        return programs.withSuccessor(ShippedTransactions.CLOSING.id(), ShippedTransactions.CLOSING_V3.id());
+    }
+
+    @Override
+    public boolean takes(Input input, PeerTurn turn) {
+        if (input instanceof Input.Command command) {
+            return takesCommand(command, turn);
+        }
+        if (input instanceof Input.MessageReceived message) {
+            return ledger.node().isReconciling() && takesRequest(message, turn);
+        }
+        if (input instanceof Input.TimerFired fired && fired.timer() == TIMER) {
+            // By the timer, not by the clock, which may have been set back.
+            release(each -> each.sinceMillis() == waiting.get(0).sinceMillis(), turn);
+            return true;
+        }
+        return false;
+    }
+
+    private boolean takesCommand(Input.Command input, PeerTurn turn) {
+        LedgerCommand command = LedgerCommand.of(input);
+        if (command instanceof LedgerCommand.Pay pay) {
+            ledger.reconcile(pay.payee());
+            await(pay.payee(), later -> ledger.obey(pay), turn);
+        } else if (command != null) {
+            ledger.obey(command);
+        } else if (SessionCommand.of(input) instanceof SessionCommand.Trigger trigger
+                && trigger.session().transaction().equals(LOCK)
+                && trigger.arguments().size() > 1
+                && trigger.arguments().get(1) instanceof PeerId provider) {
+            ledger.reconcile(provider);
+            await(provider, later -> later.command(trigger), turn);
+        } else {
+            return false;
+        }
+        return true;
+    }
+
+    /** A consumer knows only that it has all of the provider's statements. The provider may still be fetching the consumer's. */
+    private boolean takesRequest(Input.MessageReceived message, PeerTurn turn) {
+        Frame frame = Frame.of(parts.sessionSetup.programs().received(message.parcel()));
+        Mail mail = frame == null || frame.kind() != Frame.Kind.SESSION ? null : Mail.in(frame.content());
+        PeerId from = parts.setup.addresses().peer(message.from()).orElse(null);
+        if (frame == null
+                || mail == null
+                || from == null
+                || !mail.transaction().equals(LOCK)
+                || !mail.message().equals("LOCK_REQUEST")
+                || !ledger.node().isReconcilingWith(from)) {
+            return false;
+        }
+        Input request = new Input.MessageReceived(message.from(), frame.content());
+        await(from, later -> parts.sessions.on(later.nowNanos, request, later.ofSessions()), turn);
+        return true;
+    }
+
+    private void await(PeerId peer, Consumer<PeerTurn> action, PeerTurn turn) {
+        if (waiting.size() == WAITING_MAX || !ledger.node().isReconcilingWith(peer)) {
+            action.accept(turn);
+            return;
+        }
+        waiting.add(new Waiting(peer, turn.nowMillis(), action));
+        if (waiting.size() == 1) {
+            turn.startTimer(TIMER, WAIT_MILLIS);
+        }
+    }
+
+    @Override
+    public void afterInput(PeerTurn turn) {
+        if (!waiting.isEmpty()) {
+            release(each -> !ledger.node().isReconcilingWith(each.peer()), turn);
+        }
+    }
+
+    private void release(Predicate<Waiting> isOver, PeerTurn turn) {
+        List<Waiting> over = waiting.stream().filter(isOver).toList();
+        if (over.isEmpty()) {
+            return;
+        }
+        waiting.removeAll(over);
+        if (waiting.isEmpty()) {
+            turn.cancelTimer(TIMER);
+        } else {
+            long waitedMillis = Math.max(0, turn.nowMillis() - waiting.get(0).sinceMillis());
+            turn.startTimer(TIMER, Math.max(0, WAIT_MILLIS - waitedMillis));
+        }
+        over.forEach(each -> each.action().accept(turn));
+        turn.settle();
+    }
+}

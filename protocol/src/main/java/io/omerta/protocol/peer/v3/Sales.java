@@ -1,0 +1,101 @@
+package io.omerta.protocol.peer.v3;
+
+import io.omerta.protocol.money.Allowance;
+import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.Decline;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyObserver;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Price;
+import io.omerta.protocol.money.ProviderView;
+import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.node.Service;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Optional;
+
+/** Asks the node whether to serve, and gives its answer in the words of transactions 00 and 01. */
+record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, MoneyObserver observer, InputTime clock)
+        implements ProviderView {
+    @Override
+    public long hourlyMicros() {
+        return setup.rateMicros();
+    }
+
+    @Override
+    public Beginning wouldBegin(MoneyLock draft) {
+        return beginning(node.wouldServe(draft, unpaidMicros(draft), clock.millis()), draft);
+    }
+
+    /** A running VM pauses only for {@link Beginning#NEVER}, so that is what any wait means once it has started. */
+    @Override
+    public Beginning begins(Hash lock) {
+        Deals.Deal deal = deals.of(lock);
+        if (deal == null) {
+            return Beginning.NEVER;
+        }
+        Service service = node.serve(lock, deal.totalMicros() + unpaidMicros(deal.lock()), clock.millis());
+        if (service instanceof Service.LimitReached limit) {
+            setup.observer().limitReached(lock, limit.missingWitnesses());
+        }
+        Beginning beginning = beginning(service, deal.lock());
+        return deal.isServed() && beginning != Beginning.AT_ONCE ? Beginning.NEVER : beginning;
+    }
+
+    /** {@link #begins} has charged the limits already. */
+    @Override
+    public boolean bookRisk(Hash lock) {
+        Deals.Deal deal = deals.of(lock);
+        if (deal != null) {
+            deals.serve(deal);
+        }
+        return deal != null;
+    }
+
+    @Override
+    public long aheadSeconds(PeerId consumer, long rateMicros) {
+        long unpaid = Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, rateMicros, MoneyTerms.AMOUNT_MAX);
+        return node.memberSpareMicros(consumer) >= unpaid
+                ? 0
+                : Allowance.aheadSeconds(trust.belief(), consumer, rateMicros, clock.seconds());
+    }
+
+    /** Nobody's signature lets a provider begin sooner. */
+    @Override
+    public List<PeerId> trustedBesides(PeerId consumer) {
+        return List.of();
+    }
+
+    /** The most that a VM runs beyond its newest receipt. */
+    private static long unpaidMicros(MoneyLock lock) {
+        return Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, lock.rateMicros(), lock.amountMicros());
+    }
+
+    private Beginning beginning(Service service, MoneyLock lock) {
+        if (service instanceof Service.Serve) {
+            return Beginning.AT_ONCE;
+        }
+        if (service instanceof Service.Wait) {
+            return Beginning.SOON;
+        }
+        if (service instanceof Service.Refuse refusal) {
+            decline(refusal, lock.id()).ifPresent(reason -> observer.declined(lock.account(), reason));
+            return Beginning.NEVER;
+        }
+        observer.declined(lock.account(), Decline.NO_TRUST_LEFT);
+        return Beginning.LATER;
+    }
+
+    private Optional<Decline> decline(Service.Refuse refusal, Hash lock) {
+        boolean hasLostItsSlot =
+                node.archive().holds(lock) && !node.history().ledger().isOnChain(lock);
+        return switch (refusal) {
+            case UNKNOWN_LOCK -> Optional.of(Decline.NO_PREVIOUS_LOCK);
+            case DOES_NOT_COUNT -> Optional.of(hasLostItsSlot ? Decline.CONFLICT : Decline.NO_MONEY);
+            case SHORT_GRACE -> Optional.of(Decline.SHORT_GRACE);
+            case EXCLUDED -> Optional.of(Decline.CONVICTED);
+            case HAS_OUTCOME, ENDED -> Optional.empty();
+        };
+    }
+}
