@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import IO, Self
 
 from omerta import _options
-from omerta._connection import Connection, Json, OmertaError, ask
+from omerta._connection import Connection, Json, OmertaError, ask, log
 
 _INPUT_MIB_MAX = 4
 _CAPTURED_MIB_MAX = 256
@@ -69,6 +69,8 @@ class VM:
         streams = {"out": stdout or captured[0], "err": stderr or captured[1]}
 
         def write(event: Json) -> None:
+            if "notice" in event:
+                log.warning("%s", event["notice"]["text"])
             for key in streams.keys() & event:
                 streams[key].write(base64.b64decode(event[key]))
                 streams[key].flush()
@@ -109,6 +111,11 @@ class VM:
     def extend(self, minutes: float) -> bool:
         """Add time at no higher price. Return False if the provider has yet to accept."""
         return not self._ask("extend", seconds=_options.seconds("minutes", minutes, 60))["renewing"]
+
+    def notice(self) -> Json | None:
+        """Return the provider's notice that this running VM ends, with `reason`, `seconds`, `until` and `text`."""
+        machines = ask(self._socket, "list")["machines"]
+        return next((each.get("notice") for each in machines if each["id"] == self.id), None)
 
     def keep(self) -> None:
         """Let the VM outlive this object and this program, until its time is over or it is released."""

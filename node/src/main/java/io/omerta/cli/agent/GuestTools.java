@@ -1,6 +1,9 @@
 package io.omerta.cli.agent;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.GuestFiles;
@@ -146,7 +149,7 @@ final class GuestTools {
     private String run(ToolArguments arguments) throws IOException, InterruptedException {
         String id = running(arguments);
         if (!arguments.flag(BackgroundCalls.ARGUMENT)) {
-            return work.run(id, arguments.text("command"), arguments.text("input"), arguments.number("seconds", 600));
+            return withNotice(id, work.run(id, arguments.text("command"), arguments.text("input"), arguments.number("seconds", 600)));
         }
         String name = GuestCommand.newName();
         new GuestCommand(machines, id, name)
@@ -157,6 +160,19 @@ final class GuestTools {
         return BackgroundCalls.started(id + "-" + name);
     }
 
+    /** An agent reads no log, so it learns of a notice with a command's answer. */
+    private String withNotice(String id, String answer) throws IOException {
+        String notice;
+        try {
+            notice = rentals.notice(id);
+        } catch (IOException | RentException | ToolException unknown) {
+            return answer; // which is worth more than the notice
+        }
+        return notice.isEmpty()
+                ? answer
+                : new JsonMapper().readValue(answer, ObjectNode.class).put("notice", notice).toPrettyString();
+    }
+
     private GuestCommand command(Matcher handle) throws IOException {
         return new GuestCommand(machines, rentals.running(handle.group(1)), handle.group(2));
     }
@@ -164,7 +180,7 @@ final class GuestTools {
     private String output(ToolArguments arguments) throws Exception {
         Matcher handle = COMMAND_HANDLE.matcher(arguments.text("handle"));
         return handle.matches()
-                ? work.output(handle.group(1), command(handle), arguments)
+                ? withNotice(handle.group(1), work.output(handle.group(1), command(handle), arguments))
                 : background.await(arguments.text("handle"), arguments.number("wait_seconds", 0));
     }
 

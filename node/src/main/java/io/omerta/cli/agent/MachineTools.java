@@ -287,11 +287,18 @@ public final class MachineTools {
 
     /** The same, if it can be used still. */
     String running(String id) throws IOException {
-        String state = entry(mine(id)).path("state").asText();
-        if (!state.equals("running")) {
-            throw new ToolException("VM " + id + " was released or has ended; rent another one");
+        JsonNode machine = entry(mine(id));
+        if (!machine.path("state").asText().equals("running")) {
+            String problem = machine.path("problem").asText();
+            throw new ToolException("VM " + id + " was released or has ended; rent another one"
+                    + (problem.isEmpty() ? "" : " (" + problem + ")"));
         }
         return id;
+    }
+
+    /** What its provider has said about the end of a running VM, or an empty text. */
+    String notice(String id) throws IOException {
+        return entry(id).at("/notice/text").asText();
     }
 
     private String forward(ToolArguments arguments) throws IOException {

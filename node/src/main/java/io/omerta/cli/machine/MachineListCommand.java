@@ -73,6 +73,7 @@ final class MachineListCommand implements Callable<Integer> {
                     .println("127.0.0.1:" + port.getKey() + " leads to port " + port.getValue() + " of "
                             + machine.path("id").asText()));
             RenewalNotice.of(machine).ifPresent(terminal.out()::println);
+            MachineSilence.notice(machine).ifPresent(terminal.out()::println);
             MachineSilence.of(machine).ifPresent(terminal.out()::println);
             if (!machine.path("problem").asText().isEmpty()) {
                 terminal.out()

@@ -21,6 +21,9 @@ final class MachineRequestCommand implements Callable<Integer> {
     @Mixin
     private MachineWishOptions wish;
 
+    @Mixin
+    private MachineWaitOption wait;
+
     @Option(names = "--json", description = "Print JSON for programs to read.")
     private boolean json;
 
@@ -30,7 +33,7 @@ final class MachineRequestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return desk.borrow(wish.command(desk.folder(), terminal.err()::println), terminal.err()::println, rented -> {
+        return desk.borrow(wait.addTo(wish.command(desk.folder(), terminal.err()::println)), terminal.err()::println, rented -> {
             print(rented);
             desk.keep(rented); // last, so that none is kept of which nobody has heard
             return CliExit.HELD.code();

@@ -35,6 +35,9 @@ final class MachineRunCommand implements Callable<Integer> {
     @Mixin
     private MachineWishOptions wish;
 
+    @Mixin
+    private MachineWaitOption wait;
+
     @Option(
             names = "--entrypoint",
             paramLabel = "PROGRAM",
@@ -54,7 +57,7 @@ final class MachineRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        ObjectNode request = wish.command(desk.folder(), terminal.err()::println);
+        ObjectNode request = wait.addTo(wish.command(desk.folder(), terminal.err()::println));
         String image = request.path("image").asText();
         String line = ContainerImages.start(desk.folder(), image)
                 .line(command.isEmpty() ? null : RemoteCommand.line(spec, command), entrypoint)

@@ -3,11 +3,12 @@ package io.omerta.cli.machine;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
-/** Tells whoever waits for a machine that it has fallen silent, and that it is back: its connections just stand still. Also warns once when a renewal fails. */
+/** Tells whoever waits for a machine that it has fallen silent, and that it is back: its connections just stand still. Also tells once of a failed renewal, and of each notice. */
 final class MachineSilence {
     private final String id;
     private boolean told;
     private boolean warned;
+    private String noticedUntil = "";
 
     MachineSilence(String id) {
         this.id = id;
@@ -30,11 +31,21 @@ final class MachineSilence {
                 : Optional.empty();
     }
 
+    /** Its provider's notice, if an entry of the list has one. */
+    static Optional<String> notice(JsonNode machine) {
+        return Optional.of(machine.at("/notice/text").asText()).filter(text -> !text.isEmpty());
+    }
+
     /** What has changed since the last list. */
     Optional<String> news(JsonNode machines) {
         for (JsonNode machine : machines) {
             if (machine.path("id").asText().equals(id)
                     && machine.path("state").asText().equals("running")) {
+                String until = machine.at("/notice/until").asText();
+                if (!until.equals(noticedUntil)) {
+                    noticedUntil = until;
+                    return notice(machine).or(() -> Optional.of("the VM " + id + " goes on: nobody waits any more"));
+                }
                 Optional<String> silence = of(machine);
                 if (silence.isPresent() != told) {
                     told = silence.isPresent();

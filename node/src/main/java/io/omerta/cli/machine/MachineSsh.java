@@ -38,7 +38,7 @@ public record MachineSsh(Path socket, String id, String key) {
     /** The end of a session may be heard of a moment after that of its connections. */
     private static final long NEWS_MILLIS = 500;
 
-    private static final long LOOK_SECONDS = 5;
+    private static final long LOOK_SECONDS = 2;
 
     static MachineSsh to(MachineDeskOptions desk, String id) {
         JsonNode found = desk.ask(DeskClient.command("find").put("id", id));
@@ -192,6 +192,9 @@ public record MachineSsh(Path socket, String id, String key) {
     /** Why one of the machines of a list does not run any more; nothing if it does. */
     static Optional<String> ending(JsonNode machines, String id) {
         for (JsonNode machine : machines) {
+            if (machine.path("id").asText().equals(id) && machine.at("/notice/seconds").asLong(-1) == 0) {
+                return Optional.of("the VM " + id + " is gone: its notice is over");
+            }
             if (machine.path("id").asText().equals(id)
                     && !machine.path("state").asText().equals("running")) {
                 String problem = DeskClient.printable(machine.path("problem").asText());

@@ -10,6 +10,7 @@ import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeRefusedException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -18,28 +19,30 @@ import picocli.CommandLine.Mixin;
 @Command(sortOptions = false)
 public final class OfferPauseCommand implements Callable<Integer> {
     private final Terminal terminal;
-    private final boolean pauses;
+    private final @Nullable TakeBackOptions now;
 
     @Mixin
     private NodeFolderOptions node;
 
-    private OfferPauseCommand(Terminal terminal, boolean pauses) {
+    /** @param now null to resume */
+    private OfferPauseCommand(Terminal terminal, @Nullable TakeBackOptions now) {
         this.terminal = terminal;
-        this.pauses = pauses;
+        this.now = now;
     }
 
     /** The command {@code omerta node pause}. */
     public static CommandLine pause(Terminal terminal) {
+        TakeBackOptions now = new TakeBackOptions();
         return named(
-                new OfferPauseCommand(terminal, true),
+                new OfferPauseCommand(terminal, now),
                 "pause",
-                "Stop offering VMs and renewals. Running VMs go on to the end of their sessions.");
+                "Stop offering VMs and renewals. Running VMs go on to the end of their sessions, unless you add --now.").addMixin("now", now);
     }
 
     /** The command {@code omerta node resume}. */
     public static CommandLine resume(Terminal terminal) {
         return named(
-                new OfferPauseCommand(terminal, false), "resume", "Offer VMs again after a pause or during a drain.");
+                new OfferPauseCommand(terminal, null), "resume", "Offer VMs again after a pause or during a drain.");
     }
 
     private static CommandLine named(OfferPauseCommand command, String name, String description) {
@@ -51,6 +54,10 @@ public final class OfferPauseCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         node.folder().requireNode();
+        if (now != null && now.isGiven()) {
+            return now.takeBack(node.folder(), terminal).code();
+        }
+        boolean pauses = now != null;
         try {
             new OfferPause(node.folder().root()).set(pauses);
         } catch (IOException e) {

@@ -9,6 +9,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
 import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.rent.provider.Hosting;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
@@ -27,7 +28,7 @@ import picocli.CommandLine.Option;
 @Command(sortOptions = false)
 final class NodeAskCommand implements Callable<Integer> {
     private static final JsonMapper JSON = new JsonMapper();
-    private static final long PATIENCE_NANOS = 60_000_000_000L;
+    private static final long PATIENCE_NANOS = 90_000_000_000L;
     private static final long POLL_MILLIS = 50;
 
     private final NodeQuestion question;
@@ -110,6 +111,11 @@ final class NodeAskCommand implements Callable<Integer> {
             StopNotice.lines(node.folder()).forEach((json ? terminal.err() : terminal.out())::println);
         }
         JsonNode answer = answer(node.folder(), request);
+        if (answer.has("machines_ended")) {
+            terminal.err()
+                    .println("waiting up to " + Hosting.STOP_NOTICE_MILLIS_MAX / 1_000
+                            + " s while consumers save their work; machines.notice sets that time");
+        }
         if (question == NodeQuestion.STOP) {
             awaitEnd(node.folder());
         }

@@ -64,6 +64,18 @@ final class NodeMachinesCommand implements Callable<Integer> {
         } else {
             terminal.out().println("no VM is rented out");
         }
+        for (JsonNode machine : answer.path("machines")) {
+            if (machine.has("notice")) {
+                terminal.out().println(machine.at("/notice/text").asText().split(";", 2)[0]);
+            }
+        }
+        if (!answer.path("waiting").isEmpty()) {
+            List<String> waiting = answer.path("waiting")
+                    .valueStream()
+                    .map(member -> names.text(member.path("consumer").asText()))
+                    .toList();
+            terminal.out().println("waiting for a VM, in this order: " + String.join(", ", waiting));
+        }
         if (isPaused) {
             terminal.out().println("paused: no new VMs and no renewals until \"omerta node resume\"");
         }

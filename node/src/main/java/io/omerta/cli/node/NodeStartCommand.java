@@ -105,11 +105,11 @@ final class NodeStartCommand implements Callable<Integer> {
     private int run(NodeFolder folder, NodeConfig config, EventLog log) throws InterruptedException {
         try (RunningNode running =
                 RunningNode.start(new RunningNode.Start(folder, config, node.passphrase(), HostClock.system(), log))) {
-            Thread onSignal = new Thread(running::close, "stop");
+            Thread onSignal = new Thread(running::leave, "stop");
             Runtime.getRuntime().addShutdownHook(onSignal);
             Signal.handle(new Signal("HUP"), signal -> reload(running, log));
             running.awaitEnd();
-            running.close();
+            running.leave();
             Runtime.getRuntime().removeShutdownHook(onSignal);
         }
         return CliExit.HELD.code();

@@ -67,6 +67,15 @@ public final class AvailabilityWatch {
         return sensors;
     }
 
+    /** Whether a rule forbids running VMs now, or the hours end within some time. The offer closes earlier. */
+    public boolean forbids(ZonedDateTime now, long withinSeconds) {
+        return !sensed.isEmpty()
+                || rules.get()
+                        .hours()
+                        .filter(hours -> hours.secondsLeft(now) <= withinSeconds)
+                        .isPresent();
+    }
+
     public Availability at(ZonedDateTime now) {
         DailyHours hours = rules.get().hours().orElse(null);
         long left = hours == null ? Long.MAX_VALUE : hours.secondsLeft(now);

@@ -51,6 +51,7 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
      * @param end the trigger that ends a session
      * @param died the reason for that when the machine is gone
      * @param over the same when its time is over
+     * @param left the same when the provider takes the machine back
      * @param unmade the same when the machine could not be made; empty if the session must find that out by waiting
      */
     private record Form(
@@ -62,6 +63,7 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
             String end,
             String died,
             String over,
+            String left,
             String unmade) {}
 
     private static final List<Form> FORMS = List.of(
@@ -74,6 +76,7 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
                     "cancel_session",
                     "VM_DIED",
                     "TIMEOUT",
+                    "VM_DIED",
                     ""),
             new Form(
                     ShippedTransactions.METERING.id(),
@@ -84,6 +87,7 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
                     "stop",
                     "MACHINE_DIED",
                     "TIME_IS_OVER",
+                    "PROVIDER_LEAVES",
                     "NO_MACHINE"));
 
     /** Where a session is. */
@@ -329,17 +333,33 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
         if (commands == null) {
             return;
         }
-        places.forEach((session, place) -> {
-            if (place.form().transaction().equals(ShippedTransactions.METERING.id())) {
-                awaited.putIfAbsent(session, new CompletableFuture<>());
+        expectStop();
+        awaited.forEach((session, closing) -> {
+            if (!closing.isDone()) {
                 commands.accept(new SessionCommand.Trigger(
                         new SessionKey(ShippedTransactions.CLOSING.id(), session, PROVIDER), "rest", List.of()));
-                commands.accept(ending(session, place.form(), "PROVIDER_LEAVES"));
+                tell(session, form -> ending(session, form, form.left()));
             }
         });
         CompletableFuture.allOf(awaited.values().toArray(CompletableFuture<?>[]::new))
                 .completeOnTimeout(null, CLOSING_SECONDS, TimeUnit.SECONDS)
                 .join();
+    }
+
+    /** Lets {@link #rest} also see to the closings of the sessions that end between now and then. */
+    public void expectStop() {
+        places.forEach((session, place) -> {
+            if (place.form().transaction().equals(ShippedTransactions.METERING.id())) {
+                awaited.putIfAbsent(session, new CompletableFuture<>());
+            }
+        });
+    }
+
+    /** Ends a VM's session, and removes the VM without waiting for that: the peer may be busy, or its disk full. */
+    public void reclaim(Hash machine) {
+        Hash session = renewed.current(machine);
+        tell(session, form -> ending(session, form, form.left()));
+        keeper.drop(machine);
     }
 
     /** Creates a VM for which no session pays. It runs until {@link #takeBack}. */

@@ -222,6 +222,41 @@ public record ConfigKey<T>(
             "Whether this node offers its VMs to itself, free. --share turns it on.",
             true,
             Quantity::truth);
+    public static final ConfigKey<Boolean> MACHINES_OWNER_FIRST = new ConfigKey<>(
+            "machines.owner_first",
+            "true or false",
+            "false",
+            "With own_use: whether another member's VM gets notice when this node needs the place, and own use goes on during a pause.",
+            true,
+            Quantity::truth);
+    public static final ConfigKey<Long> MACHINES_NOTICE = new ConfigKey<>(
+            "machines.notice",
+            "0 to 1 h",
+            "25 s",
+            "Time for a consumer to save its work when a VM is taken back; at most 45 s when the node stops.",
+            true,
+            Offering::notice);
+    public static final ConfigKey<Long> MACHINES_TURNS = new ConfigKey<>(
+            "machines.turns",
+            "off or a duration",
+            "off",
+            "How long a VM runs before it is asked to make room for a member that waits.",
+            true,
+            Offering::turn);
+    public static final ConfigKey<Long> MACHINES_TURN_NOTICE = new ConfigKey<>(
+            "machines.turn_notice",
+            "duration",
+            "12 h",
+            "How long such a VM may go on, to finish its task.",
+            true,
+            Offering::upToAYear);
+    public static final ConfigKey<Long> MACHINES_INPUT_CACHE = new ConfigKey<>(
+            "machines.input_cache",
+            "none or a size",
+            "none",
+            "Disk space for the inputs that consumers ask this node to keep between jobs.",
+            true,
+            Offering::quota);
     public static final ConfigKey<Architecture> MACHINES_ARCHITECTURE = new ConfigKey<>(
             "machines.architecture",
             "native, amd64 or arm64",
@@ -250,6 +285,13 @@ public record ConfigKey<T>(
             "VMs are offered while other programs use less of the CPU.",
             true,
             text -> Quantity.percent(text, 100));
+    public static final ConfigKey<Boolean> WHEN_END_VMS = new ConfigKey<>(
+            "machines.when.end_vms",
+            "true or false",
+            "false",
+            "Whether these rules also end other members' running VMs, after a notice.",
+            true,
+            Quantity::truth);
 
     public static final ConfigKey<List<String>> MACHINES_FREE_FOR = new ConfigKey<>(
             "machines.free_for",
@@ -392,6 +434,7 @@ public record ConfigKey<T>(
                 MACHINES_CPUS,
                 MACHINES_MEMORY,
                 MACHINES_DISK,
+                MACHINES_INPUT_CACHE,
                 MACHINES_HOURS,
                 MACHINES_PRICE,
                 MACHINES_PRICE_PER_CPU,
@@ -399,6 +442,10 @@ public record ConfigKey<T>(
                 MACHINES_PRICING,
                 MACHINES_FREE_FOR,
                 MACHINES_OWN_USE,
+                MACHINES_OWNER_FIRST,
+                MACHINES_NOTICE,
+                MACHINES_TURNS,
+                MACHINES_TURN_NOTICE,
                 MACHINES_CONSUMERS,
                 MACHINES_IMAGES,
                 MACHINES_NAMES,
@@ -408,6 +455,7 @@ public record ConfigKey<T>(
                 WHEN_HOURS,
                 WHEN_ON_BATTERY,
                 WHEN_OTHERS_CPU_BELOW,
+                WHEN_END_VMS,
                 FORGIVEN_PERCENT,
                 HTTP,
                 LOG_LEVEL,

@@ -4,6 +4,7 @@ import io.omerta.node.machine.MachineSize;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
 import java.net.InetSocketAddress;
+import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
@@ -32,6 +33,32 @@ final class Offering {
             return Integer.parseInt(text);
         }
         throw new IllegalArgumentException("it is a number from " + min + " to " + max);
+    }
+
+    static long notice(String text) {
+        long millis = Quantity.millisOrZero(text);
+        if (millis > Duration.ofHours(1).toMillis()) {
+            throw new IllegalArgumentException("a notice lasts at most 1 h");
+        }
+        return millis;
+    }
+
+    /** 0 for no turns. */
+    static long turn(String text) {
+        return text.equals("off") || text.equals("false") ? 0 : upToAYear(text);
+    }
+
+    static long upToAYear(String text) {
+        long millis = Quantity.millis(text);
+        if (millis > Duration.ofDays(365).toMillis()) {
+            throw new IllegalArgumentException("it is at most 365 d");
+        }
+        return millis;
+    }
+
+    /** 0 for none. */
+    static long quota(String text) {
+        return text.equals("none") ? 0 : Quantity.bytes(text);
     }
 
     static long memory(String text) {

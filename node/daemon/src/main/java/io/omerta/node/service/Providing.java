@@ -14,9 +14,11 @@ import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.rent.provider.RentalLog;
+import java.io.IOException;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.ZoneId;
+import java.time.ZonedDateTime;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Supplier;
@@ -33,6 +35,7 @@ final class Providing {
     private final NodeMarket market;
     private final AvailabilityWatch rules;
     private volatile boolean isDraining;
+    private volatile boolean isStopping;
     private long seconds;
     private String loggedReason = "";
     private Optional<String> loggedNames = Optional.empty();
@@ -86,14 +89,32 @@ final class Providing {
         OfferTerms terms = market.scale()
                 .map(configured::scaled)
                 .orElse(configured)
-                .during(rules.at(Instant.EPOCH.plusNanos(clock.wallNanos()).atZone(ZoneId.systemDefault())));
-        return isDraining || pause.isOn() ? terms.withdrawn() : terms;
+                .during(rules.at(localTime()));
+        return isDraining || isStopping ? terms.withdrawn() : pause.isOn() ? terms.paused() : terms;
+    }
+
+    private ZonedDateTime localTime() {
+        return Instant.EPOCH.plusNanos(clock.wallNanos()).atZone(ZoneId.systemDefault());
+    }
+
+    /** Withdraws the offer, gives the hosted VMs notice and waits until they are gone. */
+    void clear(RentalServices office) {
+        isStopping = true;
+        try {
+            office.clear(gone -> log.info(
+                    "VM taken back", "vm", gone.vm().id(), "how", gone.departure().meaning()));
+        } catch (IOException | RuntimeException e) {
+            log.warn("VMs end without notice", "why", String.valueOf(e.getMessage()));
+        }
     }
 
     /** Why a provider offers nothing now, or an empty text. */
     private String withdrawal() {
         if (!members.ownExclusion().isEmpty()) {
             return "this node is out of the network until the steward admits it";
+        }
+        if (isStopping) {
+            return "the node is stopping";
         }
         if (isDraining) {
             return "draining; the node stops after its last rental";
@@ -153,6 +174,10 @@ final class Providing {
             rentals.update(hosted);
             if (++seconds % AvailabilityWatch.SAMPLE_SECONDS == 0) {
                 rules.sample();
+            }
+            if (config.get().get(ConfigKey.WHEN_END_VMS)
+                    && rules.forbids(localTime(), config.get().get(ConfigKey.MACHINES_NOTICE) / 1_000)) {
+                office.reclaimByRule();
             }
             logChanges();
             if (wasDraining && hosted.isEmpty() && office.size() == 0 && rentals.isEmpty()) {

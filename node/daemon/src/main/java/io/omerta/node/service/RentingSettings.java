@@ -11,6 +11,8 @@ import io.omerta.node.rent.api.RentalServices;
 import io.omerta.node.rent.offer.Audience;
 import io.omerta.node.rent.offer.HourlyPrice;
 import io.omerta.node.rent.offer.OfferTerms;
+import io.omerta.node.rent.offer.Sharing;
+import io.omerta.protocol.rental.Occupancy;
 import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -84,7 +86,17 @@ final class RentingSettings {
                         .map(key -> Hash.of(HexFormat.of().parseHex(key)))
                         .toList(),
                 config.get(ConfigKey.MACHINES_RENEW),
-                Availability.ALWAYS);
+                Availability.ALWAYS).shared(sharing(config));
+    }
+
+    private static Sharing sharing(NodeConfig config) {
+        return new Sharing(
+                new Occupancy.Rules(
+                        config.get(ConfigKey.MACHINES_NOTICE),
+                        config.get(ConfigKey.MACHINES_TURNS),
+                        config.get(ConfigKey.MACHINES_TURN_NOTICE),
+                        config.get(ConfigKey.MACHINES_OWNER_FIRST)),
+                config.get(ConfigKey.MACHINES_INPUT_CACHE));
     }
 
     static Names names(NodeConfig config) {

@@ -477,6 +477,15 @@ public final class RunningNode implements AutoCloseable {
         abandon();
     }
 
+    /** Stops on purpose: as {@link #close}, after the consumers of its VMs have had notice. */
+    public synchronized void leave() {
+        if (!closed && !office.hosted().isEmpty()) {
+            log.info("giving notice", "VMs", Integer.toString(office.hosted().size()));
+            providing.clear(office);
+        }
+        close();
+    }
+
     /** Finishes what has arrived, brings everything to the disk and stops. */
     @Override
     public synchronized void close() {

@@ -92,6 +92,7 @@ final class RentingPair implements AutoCloseable {
     volatile boolean isOlderProvider;
     volatile boolean countedTwice;
     volatile long madeMillis;
+    volatile Asking consumerAnswers = (peer, question, patience) -> new CompletableFuture<>();
     volatile Rentals rentals;
     volatile ProviderService landlord;
     Payment payment;
@@ -203,7 +204,7 @@ final class RentingPair implements AutoCloseable {
                     () -> offer,
                     new QemuCheck("qemu", "7.2", true),
                     images,
-                    (peer, question, patience) -> new CompletableFuture<>(),
+                    (peer, question, patience) -> consumerAnswers.ask(peer, question, patience),
                     new Capacity(1, 1L << 30, () -> 1L << 30));
             rentals = new Rentals(new OrderedMachines(), folder.resolve("machines"), peer -> true, line -> {});
             landlord.open(rentals, session -> "", () -> new QemuMachines.Speed("", 0));

@@ -13,12 +13,16 @@ import io.omerta.node.rent.consumer.RankedOffer;
 import io.omerta.node.rent.consumer.Rental;
 import io.omerta.node.rent.consumer.Rented;
 import io.omerta.node.rent.consumer.WishReader;
+import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.rent.provider.HostedVm;
+import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.rent.provider.ProviderService;
 import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.rental.Notice;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -44,6 +48,7 @@ final class DeskCommands implements MachineDesk.Handler {
     private final Supplier<List<String>> troubles;
     private final WishReader wishes;
     private final Members members;
+    private final TakeBack takeBack;
 
     /** @param troubles says which machines cannot be removed */
     DeskCommands(
@@ -51,7 +56,9 @@ final class DeskCommands implements MachineDesk.Handler {
             @Nullable ProviderService landlord,
             Tunnels tunnels,
             Members members,
-            Supplier<List<String>> troubles) {
+            Supplier<List<String>> troubles,
+            OfferPause pause) {
+        this.takeBack = new TakeBack(landlord, pause, members);
         this.troubles = troubles;
         this.tenant = tenant;
         this.landlord = landlord;
@@ -98,6 +105,7 @@ final class DeskCommands implements MachineDesk.Handler {
                         .fetchSmall(wishes.provider(request.path("provider").asText()), client);
                 yield object();
             }
+            case "take_back" -> takeBack.answer(request, client);
             case "rented_out" -> rentedOut();
             case "provider" -> members.identify(
                     object().put(
@@ -117,7 +125,8 @@ final class DeskCommands implements MachineDesk.Handler {
     private void rent(JsonNode request, MachineDesk.Client client) throws IOException {
         boolean lent = request.path("lent").asBoolean();
         Wish wish = wishes.read(request);
-        Rented rented = lent ? tenant.borrow(wish, client) : tenant.request(wish, client);
+        long waitSeconds = request.path("wait_seconds").asLong();
+        Rented rented = lent ? tenant.borrow(wish, waitSeconds, client) : tenant.request(wish, waitSeconds, client);
         try {
             if (lent) {
                 tenant.lend(rented, client.channel()); // before the answer, which "keep" may follow at once
@@ -217,7 +226,7 @@ final class DeskCommands implements MachineDesk.Handler {
         ArrayNode machines = answer.putArray("machines");
         for (Rented rented : tenant.list()) {
             Rental rental = tenant.rental(rented);
-            Payment.Standing standing = rental.standing();
+            Payment.Standing standing = tenant.standing(rented);
             ObjectNode machine = machines.addObject()
                     .put("id", rented.id())
                     .put("provider", rented.provider().toHex())
@@ -236,6 +245,7 @@ final class DeskCommands implements MachineDesk.Handler {
             members.identify(machine, "provider");
             if (standing.stage() == Payment.Stage.RUNNING) {
                 rental.describe(machine);
+                tenant.notice(rented).ifPresent(notice -> machine.set("notice", describe(notice, rented.id(), tenant.nowMillis())));
                 tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds)
                         .put("silent_because", tenant.obstacle(rented.provider())));
             }
@@ -248,6 +258,14 @@ final class DeskCommands implements MachineDesk.Handler {
         return answer;
     }
 
+    /** A notice as the answers have it. */
+    static ObjectNode describe(Notice notice, String id, long nowMillis) {
+        return object().put("reason", notice.reason().word())
+                .put("until", Rental.time(notice.endMillis()))
+                .put("seconds", notice.secondsLeft(nowMillis))
+                .put("text", NoticeNotes.text(id, notice, nowMillis));
+    }
+
     private ObjectNode release(String id) {
         Rented rented = tenant.find(id);
         tenant.release(rented);
@@ -257,16 +275,21 @@ final class DeskCommands implements MachineDesk.Handler {
     private ObjectNode rentedOut() {
         ObjectNode answer = object();
         ArrayNode machines = answer.putArray("machines");
+        ArrayNode waiting = answer.putArray("waiting");
         if (landlord != null) {
-            landlord.hosted().forEach(vm -> machines.addObject()
+            for (HostedVm vm : landlord.hosted()) {
+                ObjectNode machine = machines.addObject()
                     .put("session", vm.session().toHex())
                     .put("consumer", vm.consumer().toHex())
                     .put("state", vm.state())
                     .put("cpus", vm.size().cpus())
                     .put("memory_bytes", vm.size().memoryBytes())
                     .put("seconds", vm.seconds())
-                    .put("running", vm.runs()));
-            machines.forEach(vm -> members.identify((ObjectNode) vm, "consumer"));
+                    .put("running", vm.runs());
+                landlord.notice(vm).ifPresent(notice -> machine.set("notice", describe(notice, vm.id(), tenant.nowMillis())));
+                members.identify(machine, "consumer");
+            }
+            landlord.waiting().forEach(member -> members.identify(waiting.addObject().put("consumer", member.toHex()), "consumer"));
         }
         ArrayNode notGone = answer.putArray("not_gone");
         troubles.get().forEach(notGone::add);

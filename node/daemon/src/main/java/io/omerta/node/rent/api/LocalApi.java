@@ -205,13 +205,15 @@ final class LocalApi implements MachineDesk.Handler {
     private JsonNode exec(JsonNode request, MachineDesk.Client client) throws Exception {
         GuestCommand command = new GuestCommand(machines, machine(request), GuestCommand.newName());
         byte[] input = Base64.getDecoder().decode(request.path("input").asText());
-        GuestCommand.Exit exit = client.whileConnected(() -> command.run(
-                text(request, "line"),
-                input,
-                request.path("seconds").asLong(),
-                events(client, "out"),
-                events(client, "err")));
-        return object().put("exit_code", exit.status()).put("timed_out", exit.timedOut());
+        try (NoticeEvents notices = new NoticeEvents(consumer, consumer.find(text(request, "id")), client)) {
+            GuestCommand.Exit exit = notices.explaining(() -> client.whileConnected(() -> command.run(
+                    text(request, "line"),
+                    input,
+                    request.path("seconds").asLong(),
+                    events(client, "out"),
+                    events(client, "err"))));
+            return object().put("exit_code", exit.status()).put("timed_out", exit.timedOut());
+        }
     }
 
     private static OutputStream events(MachineDesk.Client client, String key) {

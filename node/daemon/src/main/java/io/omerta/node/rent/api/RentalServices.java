@@ -21,6 +21,8 @@ import io.omerta.node.rent.payment.Payments;
 import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.rent.provider.Hosting;
 import io.omerta.node.rent.provider.LockAdmission;
+import io.omerta.node.rent.provider.OfferPause;
+import io.omerta.node.rent.provider.Reclaimed;
 import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.Jobs;
 import io.omerta.node.swarm.Preference;
@@ -303,7 +305,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                 mine,
                 ofOwner,
                 new SwarmCommands(mine, ofOwner, setup.members()),
-                new DeskCommands(mine, hosting.providerService(), tunnels, setup.members(), this::troubles),
+                new DeskCommands(mine, hosting.providerService(), tunnels, setup.members(), this::troubles, new OfferPause(setup.folder())),
                 new LocalApi.Readiness(() -> notReady(peer), () -> acts || (isTrading && setup.kind() == Kind.QEMU))));
     }
 
@@ -421,6 +423,16 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                                 .encode());
             }
         }
+    }
+
+    /** See {@link Hosting#reclaimByRule}. */
+    public void reclaimByRule() {
+        hosting.reclaimByRule();
+    }
+
+    /** See {@link Hosting#clear}. */
+    public void clear(Reclaimed.Departures departures) throws IOException {
+        hosting.clear(departures);
     }
 
     /** To be called when the node is told to stop, while it can still speak. */

@@ -166,7 +166,7 @@ public final class ConsumerService implements AutoCloseable {
         return key;
     }
 
-    long nowMillis() {
+    public long nowMillis() {
         return ports.nowMillis().getAsLong();
     }
 
@@ -220,7 +220,12 @@ public final class ConsumerService implements AutoCloseable {
      * @throws RentException if there is none to be had, with the reason
      */
     public Rented request(Wish wish, ProgressListener say) throws IOException {
-        Rented rented = borrow(wish, say);
+        return request(wish, 0, say);
+    }
+
+    /** @param waitSeconds how long to wait while all suitable VMs are taken */
+    public Rented request(Wish wish, long waitSeconds, ProgressListener say) throws IOException {
+        Rented rented = borrow(wish, waitSeconds, say);
         try {
             keep(rented);
         } catch (IOException e) {
@@ -247,9 +252,9 @@ public final class ConsumerService implements AutoCloseable {
     }
 
     /** As {@link #request}, but the machine is not kept yet. */
-    public Rented borrow(Wish wish, ProgressListener say) throws IOException {
+    public Rented borrow(Wish wish, long waitSeconds, ProgressListener say) throws IOException {
         EgressRules.of(wish.allow()); // what cannot be meant is said before anything is done
-        Rented rented = new RentingSteps(this, ports, wish, image(wish), say).take();
+        Rented rented = new RentingSteps(this, ports, wish, image(wish), say).take(waitSeconds);
         Tenancy tenancy = tenancies.get(rented.session());
         if (tenancy != null) {
             tenancy.hasBooted = true;
@@ -403,11 +408,6 @@ public final class ConsumerService implements AutoCloseable {
         return notices.of(rented);
     }
 
-    /** The same as a sentence. */
-    public Optional<String> noticeText(Rented rented) {
-        return notices.of(rented).map(notice -> notices.text(rented, notice));
-    }
-
     HeardNotices notices() {
         return notices;
     }
@@ -460,7 +460,8 @@ public final class ConsumerService implements AutoCloseable {
         Rented rented = find(id);
         Tenancy tenancy = tenancies.get(rented.session());
         if (tenancy == null) {
-            throw new RentException("the VM " + rented.id() + " is over");
+            throw new RentException("the VM " + rented.id() + " is over"
+                    + notices.cause(rented).map(reason -> ": " + reason.meaning()).orElse(""));
         }
         return tenancy;
     }

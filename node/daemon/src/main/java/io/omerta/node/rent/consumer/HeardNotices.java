@@ -1,10 +1,11 @@
 package io.omerta.node.rent.consumer;
 
-import io.omerta.node.rent.offer.QueuePlace;
+import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.Hash;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -18,7 +19,7 @@ final class HeardNotices {
     private static final long JITTER_MILLIS = 3_000;
 
     private final Map<Hash, Notice> notices = new ConcurrentHashMap<>();
-    private final Map<Hash, Notice.Reason> ends = new ConcurrentHashMap<>();
+    private final Set<Hash> endedByTurn = ConcurrentHashMap.newKeySet();
     private final LongSupplier nowMillis;
     private final Consumer<String> log;
 
@@ -39,18 +40,13 @@ final class HeardNotices {
                 || (said.get().isUrgent() && !known.isUrgent())) {
             notices.put(rented.session(), said.get());
             if (said.get().isUrgent() && (known == null || !known.isUrgent())) {
-                log.accept(text(rented, said.get()));
+                log.accept(NoticeNotes.text(rented.id(), said.get(), nowMillis.getAsLong()));
             }
         }
     }
 
     Optional<Notice> of(Rented rented) {
         return Optional.ofNullable(notices.get(rented.session()));
-    }
-
-    String text(Rented rented, Notice notice) {
-        return "the VM " + rented.id() + " ends in " + QueuePlace.span(notice.secondsLeft(nowMillis.getAsLong()))
-                + ", because " + notice.reason().meaning();
     }
 
     /** Whether the VM's time is up for certain: a turn's notice may have been withdrawn unheard. */
@@ -62,18 +58,20 @@ final class HeardNotices {
 
     /** Why a VM that has ended has done so, if a notice explains it. A VM that fails long before its turn's end has failed. */
     Optional<Notice.Reason> cause(Rented rented) {
-        return Optional.ofNullable(ends.get(rented.session()));
+        return of(rented)
+                .filter(notice -> notice.isUrgent() || endedByTurn.contains(rented.session()))
+                .map(Notice::reason);
     }
 
     /** To be called as soon as the VM is known to have ended. */
     void ended(Rented rented) {
         of(rented)
-                .filter(notice -> notice.isUrgent() || nowMillis.getAsLong() >= notice.endMillis() - JITTER_MILLIS)
-                .ifPresent(notice -> ends.put(rented.session(), notice.reason()));
+                .filter(notice -> nowMillis.getAsLong() >= notice.endMillis() - JITTER_MILLIS)
+                .ifPresent(notice -> endedByTurn.add(rented.session()));
     }
 
     void forget(Rented rented) {
         notices.remove(rented.session());
-        ends.remove(rented.session());
+        endedByTurn.remove(rented.session());
     }
 }

@@ -8,6 +8,7 @@ import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.offer.ImageNotes;
 import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.MeteredPayment;
 import io.omerta.node.rent.payment.Payment;
@@ -67,8 +68,8 @@ public final class RentingSteps {
                 .findAny();
     }
 
-    Rented take() throws IOException {
-        List<Offer> offers = tenant.offers();
+    Rented take(long waitSeconds) throws IOException {
+        List<Offer> offers = PlaceWait.offers(tenant, wish, waitSeconds, say);
         Wish bounded = Offer.bound(wish, offers, tenant.ownPrice());
         List<RankedOffer> suiting = RankedOffer.of(offers, wish, tenant).stream()
                 .filter(ranked -> ranked.offer().suits(bounded))
@@ -165,7 +166,7 @@ public final class RentingSteps {
                 }
             } catch (RentException e) {
                 // Money may be locked by now, so nobody else is tried unasked.
-                if (!e.lacksMoney()) {
+                if (!e.lacksMoney() && tenant.notices().cause(rented).isEmpty()) {
                     tenant.providerRecords()
                             .add(ProviderRecords.id(offer.provider()), ProviderRecord.failure(tenant.nowMillis()));
                 }
@@ -394,9 +395,12 @@ public final class RentingSteps {
 
     private String trouble(Rented rented) {
         try {
-            return tenant.providers()
-                    .ask(rented.provider(), Note.about("state").with("session", rented.session()))
-                    .text("trouble");
+            Note state = tenant.providers()
+                    .ask(rented.provider(), Note.about("state").with("session", rented.session()));
+            // The end of the session may overtake the notice.
+            NoticeNotes.read(state, tenant.nowMillis())
+                    .ifPresent(notice -> tenant.notices().hear(rented, Optional.of(notice)));
+            return state.text("trouble");
         } catch (RentException silent) {
             return "";
         }

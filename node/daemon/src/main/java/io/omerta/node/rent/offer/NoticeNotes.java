@@ -27,6 +27,12 @@ public final class NoticeNotes {
                 .orElse(note);
     }
 
+    /** A notice for people. */
+    public static String text(String id, Notice notice, long nowMillis) {
+        return "the VM " + id + " ends in " + QueuePlace.span(notice.secondsLeft(nowMillis)) + ", because "
+                + notice.reason().meaning() + (notice.isUrgent() ? "" : "; release it sooner if you can");
+    }
+
     public static Optional<Notice> read(Note note, long nowMillis) {
         long seconds = Math.max(0, Math.min(SECONDS_MAX, note.number("ends_in_seconds")));
         return Optional.of(note.text("reason"))

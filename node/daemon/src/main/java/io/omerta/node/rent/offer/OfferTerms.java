@@ -28,7 +28,8 @@ public record OfferTerms(
         List<Hash> parts,
         boolean renews,
         Availability availability,
-        Optional<BalancePrice> scale) {
+        Optional<BalancePrice> scale,
+        Sharing sharing) {
     public OfferTerms {
         parts = List.copyOf(parts);
     }
@@ -43,7 +44,7 @@ public record OfferTerms(
             List<Hash> parts,
             boolean renews,
             Availability availability) {
-        this(count, size, hours, price, audience, parts, renews, availability, Optional.empty());
+        this(count, size, hours, price, audience, parts, renews, availability, Optional.empty(), Sharing.DEFAULT);
     }
 
     /** One price for all sizes, at any time. No consumers means all members. */
@@ -115,16 +116,25 @@ public record OfferTerms(
 
     /** The same without any VM or renewal. */
     public OfferTerms withdrawn() {
-        return new OfferTerms(0, size, hours, price, audience, parts, false, availability, scale);
+        return new OfferTerms(0, size, hours, price, audience, parts, false, availability, scale, sharing);
     }
 
     public OfferTerms during(Availability now) {
-        return new OfferTerms(count, size, hours, price, audience, parts, renews, now, scale);
+        return new OfferTerms(count, size, hours, price, audience, parts, renews, now, scale, sharing);
+    }
+
+    public OfferTerms shared(Sharing how) {
+        return new OfferTerms(count, size, hours, price, audience, parts, renews, availability, scale, how);
+    }
+
+    /** Nothing for others. An owner who comes first keeps its own use. */
+    public OfferTerms paused() {
+        return sharing.rules().ownerFirst() ? during(new Availability("paused", 0)) : withdrawn();
     }
 
     public OfferTerms scaled(BalancePrice by) {
         return new OfferTerms(
-                count, size, hours, price.scaled(by), audience, parts, renews, availability, Optional.of(by));
+                count, size, hours, price.scaled(by), audience, parts, renews, availability, Optional.of(by), sharing);
     }
 
     /** The price of a running VM's next session. */
@@ -136,7 +146,7 @@ public record OfferTerms(
     public OfferTerms forOwner() {
         return audience.owner()
                 ? new OfferTerms(
-                        count, size, hours, HourlyPrice.flat(0), Audience.ALL, List.of(), renews, Availability.ALWAYS)
+                        count, size, hours, HourlyPrice.flat(0), Audience.ALL, List.of(), renews, Availability.ALWAYS).shared(sharing)
                 : withdrawn();
     }
 

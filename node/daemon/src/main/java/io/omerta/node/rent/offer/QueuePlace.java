@@ -14,6 +14,9 @@ import java.util.Optional;
 public record QueuePlace(long position, boolean isOwnUse, long turnSeconds, long noticeSeconds) {
     public static final String QUESTION = "wait";
 
+    /** In the question: the consumer waits only if it comes first as the owner. */
+    public static final String ONLY_FIRST = "only_first";
+
     private static final String ANSWER = "waiting";
 
     public Note toNote() {
@@ -39,10 +42,10 @@ public record QueuePlace(long position, boolean isOwnUse, long turnSeconds, long
     public String text() {
         return isOwnUse
                 ? "waiting up to " + span(noticeSeconds)
-                        + " for another member's VM to end, since this computer's owner comes first (machines.own_use)"
+                        + " for another member's VM to end, since this computer's owner comes first (machines.owner_first)"
                 : "waiting for a turn, as number " + position + " in the provider's queue: a VM there runs for "
                         + span(turnSeconds) + ", then ends with its task or within " + span(noticeSeconds)
-                        + ". The provider's owner can end one sooner with \"omerta node pause --now --vm ID\"";
+                        + ". The provider's owner can end one sooner, with \"omerta node pause --now\" and \"resume\"";
     }
 
     /** A length of time for people, in the largest unit that leaves a number of 2 or more. */

@@ -15,8 +15,7 @@ import io.omerta.protocol.wire.Value;
 /** What a provider can offer beside its reservations, and whether a request fits that. Guarded by its {@link ProviderService}. */
 record Admission(QemuCheck check, Capacity capacity, ImageStore images, Promises promises) {
     /** Older programs read only the price of the largest VM, know no free leases, and take every offer for amd64. */
-    Note offer(PeerId from, Note question, OfferTerms offered, QemuMachines.Speed known) {
-
+    Note offer(PeerId from, Note question, OfferTerms offered, long free, QemuMachines.Speed known) {
         if (!offered.excludes(from).isEmpty()) {
             return Note.refusal(offered.excludes(from));
         }
@@ -26,14 +25,13 @@ record Admission(QemuCheck check, Capacity capacity, ImageStore images, Promises
         }
         boolean isFree = question.truth("leases") && offered.isFreeFor(from);
 
-        long free = Math.min(offered.count() - promises.taken(), capacity.places(promises.promised()));
         MachineSize largest = capacity.without(images, promises.promised()).stock(offered.size(), promises.promised());
         return Note.about("offer")
                 .with("accelerator", known.accelerator())
                 .with("architecture", check.architecture().word())
                 .with("boot_millis", known.bootMillis())
                 .with("cloud", new Value.Bool(isAmd64))
-                .with("free", Math.max(0, free))
+                .with("free", free)
                 .with("cpus", largest.cpus())
                 .with("memory", largest.memoryBytes())
                 .with("scratch", largest.scratchBytes())

@@ -11,6 +11,7 @@ import io.omerta.node.rent.offer.Asking;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.tunnel.Tunnels;
+import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -40,6 +41,9 @@ public final class Hosting implements AutoCloseable {
             Asking asking,
             BiPredicate<Hash, PeerId> connected,
             Consumer<String> warn) {}
+
+    /** With the removal of the VMs and the rest of a stop, this fits the 90 s of the systemd units. */
+    public static final long STOP_NOTICE_MILLIS_MAX = 45_000;
 
     private final Supplier<OfferTerms> offered;
     private final Consumer<String> warn;
@@ -112,6 +116,7 @@ public final class Hosting implements AutoCloseable {
         if (providerService != null && rentals != null) {
             providerService.paidOut().forEach(rentals::end);
             providerService.endLeases();
+            providerService.sharePlaces();
         }
         if (qemu != null && offered.get().size().scratchBytes() > 0) {
             qemu.stockDisk(diskDraft);
@@ -221,6 +226,25 @@ public final class Hosting implements AutoCloseable {
         OptionalLong promised =
                 providerService == null ? OptionalLong.empty() : providerService.promisedPrice(session, consumer);
         return OptionalLong.of(promised.orElse(offered.get().microsPerHour()));
+    }
+
+    /** Gives all other members' VMs notice, because a rule of the owner no longer holds. */
+    public void reclaimByRule() {
+        ProviderService mine = providerService;
+        if (mine != null) {
+            List<Reclaimed> unused =
+                    mine.reclaim(vm -> !mine.isOwner(vm.consumer()), Notice.Reason.RULE, mine.noticeMillis());
+        }
+    }
+
+    /** Gives all VMs notice that the node stops, and waits until they are gone. The offer must be withdrawn. */
+    public void clear(Reclaimed.Departures departures) throws IOException {
+        if (providerService != null && rentals != null) {
+            rentals.expectStop();
+            long noticeMillis = Math.min(STOP_NOTICE_MILLIS_MAX, providerService.noticeMillis());
+            Reclaimed.awaitGone(
+                    providerService, providerService.reclaim(vm -> true, Notice.Reason.STOP, noticeMillis), departures);
+        }
     }
 
     public void rest() {

@@ -2,6 +2,7 @@ package io.omerta.node.rent.provider;
 
 import io.omerta.node.machine.Order;
 import io.omerta.node.rent.offer.OfferTerms;
+import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.Hash;
 import java.util.concurrent.Future;
 import org.jspecify.annotations.Nullable;
@@ -38,6 +39,22 @@ final class Promise {
 
     /** A free lease has begun for it, which happens once. */
     boolean leased;
+
+    /** The notice at whose end its VM was removed. */
+    @Nullable
+    Notice notice;
+
+    volatile Departure departure = Departure.RELEASED;
+
+    /** No machine comes of it any more. The first reason holds. */
+    void fail(String why) {
+        if (trouble.isEmpty()) {
+            trouble = why;
+        }
+        if (fetch != null) {
+            fetch.cancel(true);
+        }
+    }
 
     /** Whether a machine may still come of it. */
     boolean isOpen() {

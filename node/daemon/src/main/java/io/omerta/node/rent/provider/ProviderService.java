@@ -12,14 +12,18 @@ import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.offer.Asking;
 import io.omerta.node.rent.offer.ImageNotes;
 import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.offer.PartFetch;
+import io.omerta.node.rent.offer.QueuePlace;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -28,6 +32,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.LongSupplier;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -56,6 +61,7 @@ public final class ProviderService implements AutoCloseable {
     private final PartFetch fetch;
 
     private final Promises promises = new Promises();
+    private final Places places;
 
     /** A thread for each open promise, so that a consumer that sends nothing holds up nobody else. */
     private final ExecutorService fetching = Executors.newCachedThreadPool(task -> {
@@ -80,6 +86,7 @@ public final class ProviderService implements AutoCloseable {
     public ProviderService(
             Supplier<OfferTerms> terms, QemuCheck check, ImageStore images, Asking asking, Capacity capacity) {
         this.admission = new Admission(check, capacity, images, promises);
+        this.places = new Places(promises, capacity, asking);
         this.images = images;
         this.terms = terms;
 
@@ -114,6 +121,7 @@ public final class ProviderService implements AutoCloseable {
             case "lease" -> lease(from, question);
             case "reserve" -> reserve(from, question);
             case "renew", "renewal_state" -> renewal(from, question);
+            case QueuePlace.QUESTION -> enqueue(from, question);
             case "cancel" -> cancel(from, question);
             case "state" -> state(from, question);
             case "console" -> Note.about("console").with("text", console(from, question));
@@ -126,7 +134,57 @@ public final class ProviderService implements AutoCloseable {
     }
 
     private synchronized Note offer(PeerId from, Note question) {
-        return admission.offer(from, question, termsFor(from), speed.get());
+        OfferTerms offered = termsFor(from);
+        return admission.offer(from, question, offered, places.free(from, offered, nowMillis.getAsLong()), speed.get());
+    }
+
+    private synchronized Note enqueue(PeerId from, Note question) {
+        OfferTerms offered = termsFor(from);
+        if (!offered.excludes(from).isEmpty()) {
+            return Note.refusal(offered.excludes(from));
+        }
+        return places.enqueue(from, question, offered, nowMillis.getAsLong());
+    }
+
+    /** Gives the notices that are due, and ends the VMs whose notices are over; to be called every second or so. */
+    public synchronized void sharePlaces() {
+        if (rentals != null) {
+            places.look(rentals, terms.get(), this::serves, nowMillis.getAsLong());
+        }
+    }
+
+    /** The notice that the owner has configured. */
+    public long noticeMillis() {
+        return terms.get().sharing().rules().noticeMillis();
+    }
+
+    /** Gives notice to some VMs, and cancels those that do not run yet. */
+    public synchronized List<Reclaimed> reclaim(Predicate<HostedVm> chosen, Notice.Reason reason, long noticeMillis) {
+        long now = nowMillis.getAsLong();
+        Notice notice = new Notice(reason, now + noticeMillis);
+        List<Reclaimed> all = new ArrayList<>();
+        for (HostedVm vm : places.reclaim(chosen, notice, terms.get(), now)) {
+            Promise promise = promises.get(vm.session());
+            if (promise != null) {
+                all.add(new Reclaimed(
+                        vm, promise, places.notice(vm.session()).orElse(notice).secondsLeft(now)));
+            }
+        }
+        sharePlaces();
+        return all;
+    }
+
+    public synchronized Optional<Notice> notice(HostedVm vm) {
+        return places.notice(vm.session());
+    }
+
+    /** The members that wait for a VM, the next one first. */
+    public synchronized List<PeerId> waiting() {
+        return places.waiting();
+    }
+
+    public synchronized boolean isOwner(PeerId peer) {
+        return peer.equals(owner);
     }
 
     /** Whether a peer gets an offer now. */
@@ -135,8 +193,9 @@ public final class ProviderService implements AutoCloseable {
     }
 
     /** Names this node, which uses its own VMs free. */
-    synchronized void belongTo(PeerId self) {
+    public synchronized void belongTo(PeerId self) {
         owner = self;
+        places.belongTo(self);
     }
 
     private synchronized Note reserve(PeerId from, Note question) {
@@ -179,6 +238,9 @@ public final class ProviderService implements AutoCloseable {
         }
         if (promises.get(session) != null || rentals.isRenewal(session)) {
             return "there is a VM for this session already";
+        }
+        if (places.areHeldAgainst(from, offered, nowMillis.getAsLong())) {
+            return "its free VMs are held for members whose turn it is";
         }
         return admission.refusal(from, order, question, offered);
     }
@@ -254,12 +316,7 @@ public final class ProviderService implements AutoCloseable {
     }
 
     private synchronized void fail(Promise promise, String why) {
-        if (promise.trouble.isEmpty()) {
-            promise.trouble = why;
-        }
-        if (promise.fetch != null) {
-            promise.fetch.cancel(true);
-        }
+        promise.fail(why);
     }
 
     /** Frees the place of a machine that its consumer will not lock for. */
@@ -285,7 +342,9 @@ public final class ProviderService implements AutoCloseable {
                 : mine.isRunning(session)
                         ? "running"
                         : mine.present().contains(session) ? "making" : promise.ready ? "reserved" : "fetching";
-        return Note.about("state").with("state", state).with("trouble", failure).with("fetched", promise.fetchedBytes);
+        Note answer =
+                Note.about("state").with("state", state).with("trouble", failure).with("fetched", promise.fetchedBytes);
+        return NoticeNotes.write(answer, Optional.ofNullable(promise.notice), nowMillis.getAsLong());
     }
 
     private String console(PeerId from, Note question) throws IOException {

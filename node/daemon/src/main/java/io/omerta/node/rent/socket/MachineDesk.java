@@ -83,7 +83,7 @@ public final class MachineDesk implements Closeable {
         }
 
         /** Writes a stream, since a list of jobs can be larger than the heap. */
-        public void write(JsonNode message) throws IOException {
+        public synchronized void write(JsonNode message) throws IOException {
             OutputStream out = new BufferedOutputStream(new ChannelOutput(channel), 1 << 16);
             JSON.writer()
                     .without(JsonGenerator.Feature.AUTO_CLOSE_TARGET)

@@ -1,0 +1,19 @@
+package io.omerta.cli.machine;
+
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.cli.options.Quantities;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** How long a single VM is waited for. Jobs wait by themselves. */
+final class MachineWaitOption {
+    @Option(
+            names = "--wait",
+            paramLabel = "TIME",
+            description = "If all matching VMs are taken, wait so long for one, in the queue of providers that have turns.")
+    private @Nullable String time;
+
+    ObjectNode addTo(ObjectNode request) {
+        return time == null ? request : request.put("wait_seconds", Quantities.seconds("--wait", time));
+    }
+}

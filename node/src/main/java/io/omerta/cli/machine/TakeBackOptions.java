@@ -1,0 +1,91 @@
+package io.omerta.cli.machine;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.cli.options.MachineDeskOptions;
+import io.omerta.cli.options.Quantities;
+import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.rent.provider.OfferPause;
+import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.service.NodeFolder;
+import io.omerta.node.service.NodeRefusedException;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** {@code omerta node pause --now}. */
+final class TakeBackOptions {
+    private static final String PAUSED = "paused: no new VMs and no renewals until \"omerta node resume\"";
+
+    @Option(names = "--now", description = "Also end other members' VMs, after a notice in which they can save their work.")
+    private boolean now;
+
+    @Option(names = "--vm", paramLabel = "ID", description = "With --now: end only this VM.")
+    private @Nullable String vm;
+
+    @Option(
+            names = "--consumer",
+            paramLabel = "PEER",
+            description = "With --now: end only the VMs of this member, by name or id.")
+    private @Nullable String consumer;
+
+    @Option(
+            names = "--notice",
+            paramLabel = "TIME",
+            description = "With --now: the length of the notice, from 0 to 1h (default: machines.notice).")
+    private @Nullable String notice;
+
+    boolean isGiven() {
+        if (!now && (vm != null || consumer != null || notice != null)) {
+            throw new InvalidInputException("--vm, --consumer and --notice end VMs, and need --now");
+        }
+        return now;
+    }
+
+    CliExit takeBack(NodeFolder folder, Terminal terminal) {
+        ObjectNode request = DeskClient.command("take_back");
+        if (vm != null) {
+            request.put("vm", vm);
+        }
+        if (consumer != null) {
+            request.put("consumer", consumer);
+        }
+        if (notice != null) {
+            request.put("seconds", notice.equals("0") ? 0 : Quantities.seconds("--notice", notice));
+        }
+        if (vm == null && consumer == null && !servesVms(folder)) {
+            try {
+                new OfferPause(folder.root()).set(true);
+            } catch (IOException e) {
+                throw new NodeRefusedException("the offer is unchanged: " + FileTrouble.describe(e), e);
+            }
+            terminal.out().println(PAUSED + "; the node is not up, so it hosts no VM");
+            return CliExit.HELD;
+        }
+        JsonNode answer = MachineDeskOptions.ask(folder, request, terminal.out()::println);
+        JsonNode machines = answer.path("machines");
+        boolean isPaused = answer.path("paused").asBoolean();
+        terminal.out()
+                .println(
+                        isPaused
+                                ? PAUSED + (machines.isEmpty() ? "; no other member had a VM here" : "")
+                                : "the offer is still open: "
+                                        + answer.path("pause_problem").asText());
+        return isPaused && !machines.findValuesAsText("outcome").contains("not_gone")
+                ? CliExit.HELD
+                : CliExit.TRY_AGAIN;
+    }
+
+    /** A node has no VMs before it can list them. */
+    private static boolean servesVms(NodeFolder folder) {
+        try {
+            JsonNode unused = MachineDeskOptions.ask(folder, DeskClient.command("rented_out"), line -> {});
+            return true;
+        } catch (NodeRefusedException notYet) {
+            return false;
+        }
+    }
+}
