@@ -44,6 +44,17 @@ class AvailabilityWatchTest implements HostSensors {
                 () -> new AvailabilityWatch.Rules(DailyHours.parse(hours), onBattery, load), sensors);
     }
 
+    @Test
+    void runningVmsAreForbiddenOnlyOneNoticeBeforeTheHoursEndOrBySensors() {
+        AvailabilityWatch watch = watch("22:00-07:00", false, 100, () -> this);
+        assertFalse(watch.forbids(NOW.withHour(6).withMinute(59), 25));
+        assertTrue(watch.forbids(NOW.withHour(6).withMinute(59).withSecond(35), 25));
+        assertTrue(watch.forbids(NOW.withHour(12), 25));
+        onBattery = true;
+        watch.sample();
+        assertTrue(watch.forbids(NOW, 25));
+    }
+
     private static boolean isOpenAfter(AvailabilityWatch watch, int samples) {
         for (int i = 0; i < samples; i++) {
             watch.sample();
