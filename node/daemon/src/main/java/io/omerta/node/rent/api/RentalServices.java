@@ -339,6 +339,10 @@ public final class RentalServices implements ComputePort, AutoCloseable {
             if (mine != null && question.about().equals(NoticeNotes.QUESTION)) {
                 return mine.noticed(from, question).encode();
             }
+            byte[] ofInputs = mine == null ? null : mine.inputs().piece(from, question);
+            if (ofInputs != null) {
+                return ofInputs;
+            }
             byte[] part = mine != null && mine.isReservingWith(from) ? PartFetch.answer(images, question) : null;
             return part != null ? part : hosting.reply(from, question);
         } catch (IOException | RuntimeException e) {

@@ -17,6 +17,7 @@ import io.omerta.node.rent.offer.QueuePlace;
 import io.omerta.node.rent.payment.Bills;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.payment.ProviderFaults;
+import io.omerta.node.swarm.CachedInputs;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.tunnel.Tunnels;
@@ -97,6 +98,7 @@ public final class ConsumerService implements AutoCloseable {
     private final ImageChoice imageChoice;
     private final HeardNotices notices;
     private final Queueing queueing;
+    private final OfferedInputs inputs;
     private final Map<Hash, Tenancy> tenancies = new ConcurrentHashMap<>();
     private final Map<Hash, Rental> known = new ConcurrentHashMap<>();
     private final Map<Hash, PeerId> reserving = new ConcurrentHashMap<>();
@@ -133,6 +135,7 @@ public final class ConsumerService implements AutoCloseable {
         records.trustSelf(ports.self(), ports.nowMillis());
         this.notices = new HeardNotices(ports.nowMillis(), warn);
         this.queueing = new Queueing(ports.asking(), ports.nowMillis());
+        this.inputs = new OfferedInputs(new CachedInputs(folder.resolveSibling("swarms")));
         this.holders = new Holders(folder);
         this.key = SshKey.in(folder.resolve("ssh"));
         for (Rented rented : Rented.readAll(folder)) {
@@ -265,6 +268,10 @@ public final class ConsumerService implements AutoCloseable {
     /** See {@link ImageChoice#stored}. */
     public Optional<Image> image(Wish wish) throws IOException {
         return imageChoice.stored(wish);
+    }
+
+    public OfferedInputs inputs() {
+        return inputs;
     }
 
     public ImageChoice imageChoice() {

@@ -225,10 +225,11 @@ public final class RentingSteps {
     }
 
     private void reserve(Offer offer, Image image, Hash session, int number) throws IOException {
+        try (OfferedInputs.Offering inputs = tenant.inputs().offer(wish.network(), offer.provider())) {
         tenant.providers()
                 .ask(
                         offer.provider(),
-                        ImageNotes.write(Note.about("reserve"), image)
+                        inputs.addTo(ImageNotes.write(Note.about("reserve"), image))
                                 .with("session", session)
                                 .with("ssh", tenant.key().publicKey())
                                 .with("number", number)
@@ -238,7 +239,8 @@ public final class RentingSteps {
                                 .with("seconds", offer.firstSeconds(wish))
                                 .with("micros_per_hour", offer.microsFor(wish)));
         say.line(RESERVED + name(offer) + " at " + Amount.text(offer.microsFor(wish)) + " credits an hour");
-        new ImageWatch(watching(offer.provider(), session), image.bytes(), say).await();
+        inputs.await(new ImageWatch(watching(offer.provider(), session), image.bytes(), say), say);
+        }
     }
 
     private ImageWatch.Port watching(PeerId provider, Hash session) {

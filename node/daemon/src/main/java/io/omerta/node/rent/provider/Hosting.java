@@ -117,6 +117,7 @@ public final class Hosting implements AutoCloseable {
             providerService.paidOut().forEach(rentals::end);
             providerService.endLeases();
             providerService.sharePlaces();
+            providerService.fitInputs();
         }
         if (qemu != null && offered.get().size().scratchBytes() > 0) {
             qemu.stockDisk(diskDraft);

@@ -31,6 +31,8 @@ final class Promise {
     @Nullable
     Hash renewal;
 
+    InputCache.@Nullable Request inputs;
+
     long paidSeconds;
     long runningSince;
 

@@ -62,6 +62,7 @@ public final class ProviderService implements AutoCloseable {
 
     private final Promises promises = new Promises();
     private final Places places;
+    private final InputCache inputs;
 
     /** A thread for each open promise, so that a consumer that sends nothing holds up nobody else. */
     private final ExecutorService fetching = Executors.newCachedThreadPool(task -> {
@@ -76,6 +77,7 @@ public final class ProviderService implements AutoCloseable {
     private @Nullable RenewalOffers renewals;
     private LongSupplier nowMillis = System::currentTimeMillis;
     private Consoles consoles = session -> "";
+    private LongSupplier inputQuotaBytes;
     private Supplier<QemuMachines.Speed> speed = () -> new QemuMachines.Speed("", 0);
 
     /**
@@ -89,8 +91,10 @@ public final class ProviderService implements AutoCloseable {
         this.places = new Places(promises, capacity, asking);
         this.images = images;
         this.terms = terms;
+        this.inputQuotaBytes = () -> terms.get().sharing().inputCacheBytes();
 
         this.fetch = new PartFetch(images, asking, System::nanoTime);
+        this.inputs = new InputCache(images, fetch, capacity);
     }
 
     /** Gives it what it rents out; it promises nothing before. */
@@ -222,7 +226,9 @@ public final class ProviderService implements AutoCloseable {
         if (!refusal.isEmpty()) {
             return Note.refusal(refusal);
         }
-        Promise promise = new Promise(order, offered, question.number("micros_per_hour") == 0);
+        InputCache.Request request = inputs.admit(order, question, promises.promised(), inputQuotaBytes.getAsLong());
+        Promise promise = new Promise(request.order(), offered, question.number("micros_per_hour") == 0);
+        promise.inputs = request;
         promises.put(session, promise);
         try {
             promise.fetch = fetching.submit(() -> fetch(promise));
@@ -273,6 +279,16 @@ public final class ProviderService implements AutoCloseable {
         }
     }
 
+    /** Sets the space for consumers' inputs, in place of that of the terms. */
+    public synchronized void cacheInputsWithin(LongSupplier bytes) {
+        inputQuotaBytes = bytes;
+    }
+
+    /** Drops the inputs that a lowered quota no longer allows; to be called every second or so. */
+    public synchronized void fitInputs() {
+        inputs.fit(promises.promised(), inputQuotaBytes.getAsLong());
+    }
+
     /** Sets the clock by which free leases end. */
     public synchronized void goBy(LongSupplier clockMillis) {
         nowMillis = clockMillis;
@@ -301,14 +317,18 @@ public final class ProviderService implements AutoCloseable {
 
     private void fetch(Promise promise) {
         try {
-            fetch.all(promise.order.consumer(), promise.order.image(), bytes -> {
+            PartFetch.Progress progress = bytes -> {
                 if (!promise.trouble.isEmpty()) {
                     throw new IOException(promise.trouble);
                 }
                 promise.fetchedBytes = bytes;
                 promise.until = System.nanoTime() + Promise.LIFE_NANOS; // a large image takes its time
-            });
+            };
+            fetch.all(promise.order.consumer(), promise.order.image(), progress);
             CloudDisk.requireUsable(images, promise.order.image(), promise.order.size());
+            if (promise.inputs != null) {
+                promise.inputs.fetch(progress);
+            }
             promise.ready = true;
         } catch (IOException e) {
             fail(promise, FileTrouble.reason(e));
@@ -344,7 +364,7 @@ public final class ProviderService implements AutoCloseable {
                         : mine.present().contains(session) ? "making" : promise.ready ? "reserved" : "fetching";
         Note answer =
                 Note.about("state").with("state", state).with("trouble", failure).with("fetched", promise.fetchedBytes);
-        return NoticeNotes.write(answer, Optional.ofNullable(promise.notice), nowMillis.getAsLong());
+        return NoticeNotes.write(promise.inputs == null ? answer : promise.inputs.describe(answer), Optional.ofNullable(promise.notice), nowMillis.getAsLong());
     }
 
     private String console(PeerId from, Note question) throws IOException {
