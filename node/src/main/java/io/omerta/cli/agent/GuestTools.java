@@ -149,7 +149,9 @@ final class GuestTools {
     private String run(ToolArguments arguments) throws IOException, InterruptedException {
         String id = running(arguments);
         if (!arguments.flag(BackgroundCalls.ARGUMENT)) {
-            return withNotice(id, work.run(id, arguments.text("command"), arguments.text("input"), arguments.number("seconds", 600)));
+            return withNotice(
+                    id,
+                    work.run(id, arguments.text("command"), arguments.text("input"), arguments.number("seconds", 600)));
         }
         String name = GuestCommand.newName();
         new GuestCommand(machines, id, name)
@@ -170,7 +172,10 @@ final class GuestTools {
         }
         return notice.isEmpty()
                 ? answer
-                : new JsonMapper().readValue(answer, ObjectNode.class).put("notice", notice).toPrettyString();
+                : new JsonMapper()
+                        .readValue(answer, ObjectNode.class)
+                        .put("notice", notice)
+                        .toPrettyString();
     }
 
     private GuestCommand command(Matcher handle) throws IOException {

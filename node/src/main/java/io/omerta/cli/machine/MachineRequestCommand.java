@@ -33,11 +33,12 @@ final class MachineRequestCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        return desk.borrow(wait.addTo(wish.command(desk.folder(), terminal.err()::println)), terminal.err()::println, rented -> {
-            print(rented);
-            desk.keep(rented); // last, so that none is kept of which nobody has heard
-            return CliExit.HELD.code();
-        });
+        return desk.borrow(
+                wait.addTo(wish.command(desk.folder(), terminal.err()::println)), terminal.err()::println, rented -> {
+                    print(rented);
+                    desk.keep(rented); // last, so that none is kept of which nobody has heard
+                    return CliExit.HELD.code();
+                });
     }
 
     private void print(JsonNode rented) {

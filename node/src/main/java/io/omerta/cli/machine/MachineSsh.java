@@ -192,7 +192,8 @@ public record MachineSsh(Path socket, String id, String key) {
     /** Why one of the machines of a list does not run any more; nothing if it does. */
     static Optional<String> ending(JsonNode machines, String id) {
         for (JsonNode machine : machines) {
-            if (machine.path("id").asText().equals(id) && machine.at("/notice/seconds").asLong(-1) == 0) {
+            if (machine.path("id").asText().equals(id)
+                    && machine.at("/notice/seconds").asLong(-1) == 0) {
                 return Optional.of("the VM " + id + " is gone: its notice is over");
             }
             if (machine.path("id").asText().equals(id)

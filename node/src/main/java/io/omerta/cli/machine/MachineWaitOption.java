@@ -10,7 +10,8 @@ final class MachineWaitOption {
     @Option(
             names = "--wait",
             paramLabel = "TIME",
-            description = "If all matching VMs are taken, wait so long for one, in the queue of providers that have turns.")
+            description =
+                    "If all matching VMs are taken, wait so long for one, in the queue of providers that have turns.")
     private @Nullable String time;
 
     ObjectNode addTo(ObjectNode request) {

@@ -34,9 +34,10 @@ public final class OfferPauseCommand implements Callable<Integer> {
     public static CommandLine pause(Terminal terminal) {
         TakeBackOptions now = new TakeBackOptions();
         return named(
-                new OfferPauseCommand(terminal, now),
-                "pause",
-                "Stop offering VMs and renewals. Running VMs go on to the end of their sessions, unless you add --now.").addMixin("now", now);
+                        new OfferPauseCommand(terminal, now),
+                        "pause",
+                        "Stop offering VMs and renewals. Running VMs go on to the end of their sessions, unless you add --now.")
+                .addMixin("now", now);
     }
 
     /** The command {@code omerta node resume}. */

@@ -20,7 +20,9 @@ import picocli.CommandLine.Option;
 final class TakeBackOptions {
     private static final String PAUSED = "paused: no new VMs and no renewals until \"omerta node resume\"";
 
-    @Option(names = "--now", description = "Also end other members' VMs, after a notice in which they can save their work.")
+    @Option(
+            names = "--now",
+            description = "Also end other members' VMs, after a notice in which they can save their work.")
     private boolean now;
 
     @Option(names = "--vm", paramLabel = "ID", description = "With --now: end only this VM.")

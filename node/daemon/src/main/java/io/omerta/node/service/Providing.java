@@ -86,10 +86,8 @@ final class Providing {
 
     private OfferTerms offered() {
         OfferTerms configured = RentingSettings.offered(config.get(), names::holderOf);
-        OfferTerms terms = market.scale()
-                .map(configured::scaled)
-                .orElse(configured)
-                .during(rules.at(localTime()));
+        OfferTerms terms =
+                market.scale().map(configured::scaled).orElse(configured).during(rules.at(localTime()));
         return isDraining || isStopping ? terms.withdrawn() : pause.isOn() ? terms.paused() : terms;
     }
 
@@ -102,7 +100,11 @@ final class Providing {
         isStopping = true;
         try {
             office.clear(gone -> log.info(
-                    "VM taken back", "vm", gone.vm().id(), "how", gone.departure().meaning()));
+                    "VM taken back",
+                    "vm",
+                    gone.vm().id(),
+                    "how",
+                    gone.departure().meaning()));
         } catch (IOException | RuntimeException e) {
             log.warn("VMs end without notice", "why", String.valueOf(e.getMessage()));
         }

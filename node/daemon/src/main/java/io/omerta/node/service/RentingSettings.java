@@ -68,25 +68,26 @@ final class RentingSettings {
         UnaryOperator<List<String>> resolved = peers ->
                 peers.stream().map(peer -> ids.apply(peer).orElse(peer)).toList();
         return new OfferTerms(
-                unbounded ? Integer.MAX_VALUE : config.get(ConfigKey.MACHINES_COUNT),
-                new MachineSize(
-                        config.get(ConfigKey.MACHINES_CPUS),
-                        config.get(ConfigKey.MACHINES_MEMORY),
-                        config.get(ConfigKey.MACHINES_DISK)),
-                config.get(ConfigKey.MACHINES_HOURS),
-                new HourlyPrice(
-                        config.get(ConfigKey.MACHINES_PRICE),
-                        config.get(ConfigKey.MACHINES_PRICE_PER_CPU),
-                        config.get(ConfigKey.MACHINES_PRICE_PER_GIB)),
-                new Audience(
-                        config.get(ConfigKey.MACHINES_CONSUMERS).map(resolved),
-                        resolved.apply(config.get(ConfigKey.MACHINES_FREE_FOR)),
-                        config.get(ConfigKey.MACHINES_OWN_USE)),
-                config.get(ConfigKey.MACHINES_IMAGES).stream()
-                        .map(key -> Hash.of(HexFormat.of().parseHex(key)))
-                        .toList(),
-                config.get(ConfigKey.MACHINES_RENEW),
-                Availability.ALWAYS).shared(sharing(config));
+                        unbounded ? Integer.MAX_VALUE : config.get(ConfigKey.MACHINES_COUNT),
+                        new MachineSize(
+                                config.get(ConfigKey.MACHINES_CPUS),
+                                config.get(ConfigKey.MACHINES_MEMORY),
+                                config.get(ConfigKey.MACHINES_DISK)),
+                        config.get(ConfigKey.MACHINES_HOURS),
+                        new HourlyPrice(
+                                config.get(ConfigKey.MACHINES_PRICE),
+                                config.get(ConfigKey.MACHINES_PRICE_PER_CPU),
+                                config.get(ConfigKey.MACHINES_PRICE_PER_GIB)),
+                        new Audience(
+                                config.get(ConfigKey.MACHINES_CONSUMERS).map(resolved),
+                                resolved.apply(config.get(ConfigKey.MACHINES_FREE_FOR)),
+                                config.get(ConfigKey.MACHINES_OWN_USE)),
+                        config.get(ConfigKey.MACHINES_IMAGES).stream()
+                                .map(key -> Hash.of(HexFormat.of().parseHex(key)))
+                                .toList(),
+                        config.get(ConfigKey.MACHINES_RENEW),
+                        Availability.ALWAYS)
+                .shared(sharing(config));
     }
 
     private static Sharing sharing(NodeConfig config) {

@@ -245,7 +245,8 @@ final class DeskCommands implements MachineDesk.Handler {
             members.identify(machine, "provider");
             if (standing.stage() == Payment.Stage.RUNNING) {
                 rental.describe(machine);
-                tenant.notice(rented).ifPresent(notice -> machine.set("notice", describe(notice, rented.id(), tenant.nowMillis())));
+                tenant.notice(rented)
+                        .ifPresent(notice -> machine.set("notice", describe(notice, rented.id(), tenant.nowMillis())));
                 tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds)
                         .put("silent_because", tenant.obstacle(rented.provider())));
             }
@@ -279,17 +280,20 @@ final class DeskCommands implements MachineDesk.Handler {
         if (landlord != null) {
             for (HostedVm vm : landlord.hosted()) {
                 ObjectNode machine = machines.addObject()
-                    .put("session", vm.session().toHex())
-                    .put("consumer", vm.consumer().toHex())
-                    .put("state", vm.state())
-                    .put("cpus", vm.size().cpus())
-                    .put("memory_bytes", vm.size().memoryBytes())
-                    .put("seconds", vm.seconds())
-                    .put("running", vm.runs());
-                landlord.notice(vm).ifPresent(notice -> machine.set("notice", describe(notice, vm.id(), tenant.nowMillis())));
+                        .put("session", vm.session().toHex())
+                        .put("consumer", vm.consumer().toHex())
+                        .put("state", vm.state())
+                        .put("cpus", vm.size().cpus())
+                        .put("memory_bytes", vm.size().memoryBytes())
+                        .put("seconds", vm.seconds())
+                        .put("running", vm.runs());
+                landlord.notice(vm)
+                        .ifPresent(notice -> machine.set("notice", describe(notice, vm.id(), tenant.nowMillis())));
                 members.identify(machine, "consumer");
             }
-            landlord.waiting().forEach(member -> members.identify(waiting.addObject().put("consumer", member.toHex()), "consumer"));
+            landlord.waiting()
+                    .forEach(member ->
+                            members.identify(waiting.addObject().put("consumer", member.toHex()), "consumer"));
         }
         ArrayNode notGone = answer.putArray("not_gone");
         troubles.get().forEach(notGone::add);

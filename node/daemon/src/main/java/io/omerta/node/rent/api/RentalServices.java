@@ -305,7 +305,13 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                 mine,
                 ofOwner,
                 new SwarmCommands(mine, ofOwner, setup.members()),
-                new DeskCommands(mine, hosting.providerService(), tunnels, setup.members(), this::troubles, new OfferPause(setup.folder())),
+                new DeskCommands(
+                        mine,
+                        hosting.providerService(),
+                        tunnels,
+                        setup.members(),
+                        this::troubles,
+                        new OfferPause(setup.folder())),
                 new LocalApi.Readiness(() -> notReady(peer), () -> acts || (isTrading && setup.kind() == Kind.QEMU))));
     }
 

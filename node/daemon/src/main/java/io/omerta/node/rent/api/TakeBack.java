@@ -39,8 +39,7 @@ public final class TakeBack {
     /** The notice goes on if whoever asked has gone. */
     public ObjectNode answer(JsonNode request, ProgressListener say) throws IOException {
         JsonNode seconds = request.path("seconds");
-        if (!seconds.isMissingNode()
-                && !(seconds.isInt() && seconds.asInt() >= 0 && seconds.asInt() <= SECONDS_MAX)) {
+        if (!seconds.isMissingNode() && !(seconds.isInt() && seconds.asInt() >= 0 && seconds.asInt() <= SECONDS_MAX)) {
             throw new RentException("a notice lasts from 0 to " + SECONDS_MAX + " seconds, not " + seconds);
         }
         Predicate<HostedVm> chosen = chosen(request);
@@ -77,7 +76,8 @@ public final class TakeBack {
         });
         for (Reclaimed stuck : left) {
             ObjectNode unused = describe(machines, stuck.vm(), "not_gone");
-            say.line(name(stuck.vm()) + " is not gone yet; the node keeps trying, and \"omerta node machines\" says why");
+            say.line(name(stuck.vm())
+                    + " is not gone yet; the node keeps trying, and \"omerta node machines\" says why");
         }
     }
 

@@ -468,7 +468,9 @@ public final class ConsumerService implements AutoCloseable {
         Tenancy tenancy = tenancies.get(rented.session());
         if (tenancy == null) {
             throw new RentException("the VM " + rented.id() + " is over"
-                    + notices.cause(rented).map(reason -> ": " + reason.meaning()).orElse(""));
+                    + notices.cause(rented)
+                            .map(reason -> ": " + reason.meaning())
+                            .orElse(""));
         }
         return tenancy;
     }

@@ -226,20 +226,20 @@ public final class RentingSteps {
 
     private void reserve(Offer offer, Image image, Hash session, int number) throws IOException {
         try (OfferedInputs.Offering inputs = tenant.inputs().offer(wish.network(), offer.provider())) {
-        tenant.providers()
-                .ask(
-                        offer.provider(),
-                        inputs.addTo(ImageNotes.write(Note.about("reserve"), image))
-                                .with("session", session)
-                                .with("ssh", tenant.key().publicKey())
-                                .with("number", number)
-                                .with("cpus", wish.size().cpus())
-                                .with("memory", wish.size().memoryBytes())
-                                .with("scratch", wish.size().scratchBytes())
-                                .with("seconds", offer.firstSeconds(wish))
-                                .with("micros_per_hour", offer.microsFor(wish)));
-        say.line(RESERVED + name(offer) + " at " + Amount.text(offer.microsFor(wish)) + " credits an hour");
-        inputs.await(new ImageWatch(watching(offer.provider(), session), image.bytes(), say), say);
+            tenant.providers()
+                    .ask(
+                            offer.provider(),
+                            inputs.addTo(ImageNotes.write(Note.about("reserve"), image))
+                                    .with("session", session)
+                                    .with("ssh", tenant.key().publicKey())
+                                    .with("number", number)
+                                    .with("cpus", wish.size().cpus())
+                                    .with("memory", wish.size().memoryBytes())
+                                    .with("scratch", wish.size().scratchBytes())
+                                    .with("seconds", offer.firstSeconds(wish))
+                                    .with("micros_per_hour", offer.microsFor(wish)));
+            say.line(RESERVED + name(offer) + " at " + Amount.text(offer.microsFor(wish)) + " credits an hour");
+            inputs.await(new ImageWatch(watching(offer.provider(), session), image.bytes(), say), say);
         }
     }
 

@@ -146,7 +146,15 @@ public record OfferTerms(
     public OfferTerms forOwner() {
         return audience.owner()
                 ? new OfferTerms(
-                        count, size, hours, HourlyPrice.flat(0), Audience.ALL, List.of(), renews, Availability.ALWAYS).shared(sharing)
+                                count,
+                                size,
+                                hours,
+                                HourlyPrice.flat(0),
+                                Audience.ALL,
+                                List.of(),
+                                renews,
+                                Availability.ALWAYS)
+                        .shared(sharing)
                 : withdrawn();
     }
 

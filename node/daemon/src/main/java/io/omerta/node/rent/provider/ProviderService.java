@@ -188,7 +188,7 @@ public final class ProviderService implements AutoCloseable {
     }
 
     public synchronized boolean isOwner(PeerId peer) {
-        return peer.equals(owner);
+        return Objects.equals(peer, owner);
     }
 
     /** Whether a peer gets an offer now. */
@@ -362,9 +362,14 @@ public final class ProviderService implements AutoCloseable {
                 : mine.isRunning(session)
                         ? "running"
                         : mine.present().contains(session) ? "making" : promise.ready ? "reserved" : "fetching";
-        Note answer =
-                Note.about("state").with("state", state).with("trouble", failure).with("fetched", promise.fetchedBytes);
-        return NoticeNotes.write(promise.inputs == null ? answer : promise.inputs.describe(answer), Optional.ofNullable(promise.notice), nowMillis.getAsLong());
+        Note answer = Note.about("state")
+                .with("state", state)
+                .with("trouble", failure)
+                .with("fetched", promise.fetchedBytes);
+        return NoticeNotes.write(
+                promise.inputs == null ? answer : promise.inputs.describe(answer),
+                Optional.ofNullable(promise.notice),
+                nowMillis.getAsLong());
     }
 
     private String console(PeerId from, Note question) throws IOException {

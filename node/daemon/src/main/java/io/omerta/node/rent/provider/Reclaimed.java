@@ -30,7 +30,8 @@ public final class Reclaimed {
     }
 
     /** Returns when these VMs are gone, or soon after the end of their notices. */
-    public static void awaitGone(ProviderService provider, List<Reclaimed> vms, Departures departures) throws IOException {
+    public static void awaitGone(ProviderService provider, List<Reclaimed> vms, Departures departures)
+            throws IOException {
         long seconds = vms.stream().mapToLong(Reclaimed::seconds).max().orElse(0) + REMOVAL_SECONDS;
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(seconds);
         List<Reclaimed> left = new ArrayList<>(vms);
@@ -42,7 +43,8 @@ public final class Reclaimed {
                 return;
             }
             provider.sharePlaces();
-            List<Hash> hosted = provider.hosted().stream().map(HostedVm::session).toList();
+            List<Hash> hosted =
+                    provider.hosted().stream().map(HostedVm::session).toList();
             for (Reclaimed each : List.copyOf(left)) {
                 if (!hosted.contains(each.vm().session())) {
                     left.remove(each);
