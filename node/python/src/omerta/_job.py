@@ -82,6 +82,7 @@ class ProviderSummary:
     credits: Decimal
     provider_id: str = ""
     provider_name: str = ""
+    notices: int = 0
 
 
 @dataclass(frozen=True)
@@ -134,6 +135,7 @@ class Job:
                 each["median_seconds"],
                 Decimal(each["credits"]),
                 *provider_names(each),
+                notices=each.get("notices", 0),
             )
             for each in view["providers"]
         ]

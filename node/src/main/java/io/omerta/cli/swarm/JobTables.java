@@ -28,6 +28,7 @@ final class JobTables {
                 .map(each -> "provider " + names.annotate(each.path("provider").asText()) + ": "
                         + count(each.path("tasks"), "task") + ", " + count(each.path("failures"), "failure")
                         + (each.path("wrong").asInt() == 0 ? "" : ", " + count(each.path("wrong"), "wrong result"))
+                        + (each.path("notices").asInt() == 0 ? "" : ", " + count(each.path("notices"), "notice"))
                         + (each.path("tasks").asInt() == 0
                                 ? ""
                                 : ", median " + each.path("median_seconds").asText() + " s")

@@ -14,6 +14,9 @@ final class Attempt {
     /** Whether its VM has been asked to give it back, which is done only once. */
     boolean isRecalled;
 
+    /** Whether this scheduler has sent {@link JobAction.Interrupt}. */
+    boolean isInterrupted;
+
     Attempt(Task task, int number, Vm vm, long order, JobAction.Checkpoint checkpoint) {
         this.task = task;
         this.number = number;
@@ -23,7 +26,7 @@ final class Attempt {
     }
 
     TaskState.Run state() {
-        return new TaskState.Run(number, vm.id, vm.provider.id, order, checkpoint, hasAdvanced);
+        return new TaskState.Run(number, vm.id, vm.provider.id, order, checkpoint, hasAdvanced, vm.isClosing);
     }
 
     JobAction.Start start() {

@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
 
 /** Which providers a job can count on. It waits only so long for one that is full, too dear or offline. */
 final class Availability {
@@ -46,8 +47,11 @@ final class Availability {
             } else if (!offers.isEmpty()) { // otherwise this node is more likely the one that is offline
                 provider.absentSinceMillis = Math.min(provider.absentSinceMillis, board.nowMillis);
             }
-            boolean isAvailable =
-                    provider.load() > 0 || (offer != null && offer.free() > 0 && offer.micros() <= freeMicros);
+            boolean isAvailable = provider.load() > 0
+                    || (offer != null
+                            && offer.free() > 0
+                            && offer.micros() <= freeMicros
+                            && !offer.record().isPaused(board.nowMillis));
             provider.unavailableSinceMillis =
                     isAvailable ? Provider.NEVER : Math.min(provider.unavailableSinceMillis, board.nowMillis);
         }
@@ -64,21 +68,22 @@ final class Availability {
 
     /** Whether a task should go to such a provider rather than to a worse one that is ready. */
     boolean anySoon(Predicate<Provider> suits) {
-        return any(suits, ABSENT_TICKS, BUSY_TICKS);
+        return any(suits, provider -> ABSENT_TICKS, BUSY_TICKS);
     }
 
     /** Whether a task should wait for such a provider rather than fail. */
     boolean anyUsable(Predicate<Provider> suits) {
+        boolean isQueued = board.settings.has(JobSettings.Option.QUEUE);
         return board.nowMillis < reconnectingUntilMillis
-                || any(suits, board.settings.has(JobSettings.Option.QUEUE) ? DAY_TICKS : ABSENT_TICKS, DAY_TICKS);
+                || any(suits, provider -> isQueued || provider.hasGivenNotice ? DAY_TICKS : ABSENT_TICKS, DAY_TICKS);
     }
 
-    private boolean any(Predicate<Provider> suits, long absentTicks, long busyTicks) {
+    private boolean any(Predicate<Provider> suits, ToLongFunction<Provider> absentTicks, long busyTicks) {
         for (Provider provider : board.providers.values()) {
             boolean isExpected = provider.hasOffered
                     && provider.refusalsInARow < REFUSALS_MAX
                     && provider.offer.micros() <= board.settings.microsMax()
-                    && provider.absentSinceMillis > board.nowMillis - board.ticks(absentTicks)
+                    && provider.absentSinceMillis > board.nowMillis - board.ticks(absentTicks.applyAsLong(provider))
                     && provider.unavailableSinceMillis > board.nowMillis - board.ticks(busyTicks);
             if ((provider.vms > 0 || isExpected) && !provider.isOutvoted && suits.test(provider)) {
                 return true;

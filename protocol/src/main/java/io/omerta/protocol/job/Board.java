@@ -59,6 +59,7 @@ final class Board {
                     vm.isGone = true;
                     vm.isSilent = true;
                 }
+                vm.isClosing |= run.isClosing();
                 Attempt attempt = new Attempt(task, run.attempt(), vm, run.order(), run.checkpoint());
                 attempt.hasAdvanced = run.hasAdvanced();
                 running.add(attempt);
@@ -77,8 +78,7 @@ final class Board {
     }
 
     Vm add(String id, String provider) {
-        Vm vm = new Vm(id, provider(provider));
-        vm.sinceMillis = nowMillis;
+        Vm vm = new Vm(id, provider(provider), nowMillis);
         vm.provider.vms++;
         vms.put(id, vm);
         return vm;
@@ -269,6 +269,13 @@ final class Board {
 
     void rate(Provider provider, ProviderRecord change) {
         act(new JobAction.Rate(provider.id, change));
+    }
+
+    /** Lets the work of a VM that ends without a notice pay for what earlier notices have wasted. */
+    void rateWork(Vm vm) {
+        if (vm.keptMillis() > 0 && vm.provider.offer.record().waste().millis() > 0) {
+            rate(vm.provider, ProviderRecord.of(false, Waste.ofWork(vm.keptMillis())));
+        }
     }
 
     /** Ends a step. States are saved before anything follows from them. */

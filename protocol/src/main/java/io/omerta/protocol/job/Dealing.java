@@ -19,6 +19,7 @@ final class Dealing {
         for (Constraint constraint : board.constraints()) {
             List<Vm> takers = board.vms.values().stream()
                     .filter(vm -> !vm.isSilent
+                            && !vm.isLeaving()
                             && vm.recalled.isEmpty()
                             && !rerouting.avoids(vm)
                             && rerouting.allows(constraint, vm.provider))
@@ -31,16 +32,16 @@ final class Dealing {
         }
     }
 
-    /** Empties the queues of failing VMs. They are not simply released, because they may hold results. */
-    void drainFailing() {
+    /** Empties the queues of VMs that fail or must make way. They are not simply released, because they may hold results. */
+    void drain() {
         for (Vm vm : board.vms.values()) {
-            boolean isFailing = !vm.isGone && rerouting.avoids(vm);
-            if (isFailing && !vm.isDraining) {
+            boolean isUnwanted = !vm.isGone && !vm.isClosing && (vm.isLeaving() || rerouting.avoids(vm));
+            if (isUnwanted && !vm.isDraining) {
                 vm.queue.values().stream()
                         .filter(attempt -> !attempt.isRecalled)
                         .forEach(this::recall);
             }
-            vm.isDraining = isFailing;
+            vm.isDraining = isUnwanted;
         }
     }
 

@@ -22,6 +22,7 @@ final class Extensions {
         for (Vm vm : board.vms.values()) {
             if (!vm.isIdle()
                     && !vm.isExtending
+                    && !vm.isClosing
                     && board.nowMillis >= vm.extendAtMillis
                     && vm.endMillis - board.nowMillis < leadMillis) {
                 extend(vm);

@@ -39,6 +39,15 @@ public sealed interface JobAction {
     /** Kill an attempt whose result is no longer needed. There is no answer. */
     record Stop(String vm, int task, int attempt) implements JobAction {}
 
+    /**
+     * Send an attempt SIGTERM, kill it after the grace, and fetch its checkpoint; its VM begins no other. Answer with
+     * {@link JobEvent.Interrupted} whatever its exit status, or with {@link JobEvent.Ended} if it ended before the signal.
+     */
+    record Interrupt(String vm, int task, int attempt, long graceMillis) implements JobAction {}
+
+    /** For the job's report: a VM has ended after a notice. */
+    record GaveBack(String provider) implements JobAction {}
+
     /** Take an attempt out of a VM's queue unless it has begun. Answer with {@link JobEvent.Withdrawn}. */
     record Withdraw(String vm, int task, int attempt) implements JobAction {}
 

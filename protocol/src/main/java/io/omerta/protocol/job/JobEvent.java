@@ -1,9 +1,22 @@
 package io.omerta.protocol.job;
 
+import io.omerta.protocol.rental.Notice;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** What a host tells the {@link Scheduler}. Events about a released VM or a stopped attempt are ignored. */
 public sealed interface JobEvent {
+    /** The event for a change in what a VM's provider has said; null if its notice was withdrawn. */
+    static JobEvent ofNotice(String vm, @Nullable Notice notice) {
+        return notice == null
+                ? new NoticeWithdrawn(vm)
+                : new Noticed(
+                        vm,
+                        notice.endMillis(),
+                        notice.isUrgent(),
+                        notice.reason().meaning());
+    }
+
     /** The first event, with the job's VMs that still run. */
     record Opened(List<Rented> vms) implements JobEvent {}
 
@@ -49,6 +62,23 @@ public sealed interface JobEvent {
 
     /** A VM cannot be used any more. */
     record Lost(String vm, String why) implements JobEvent {}
+
+    /**
+     * A provider wants a VM back. Replaces an earlier notice. A host that knows of one reports it before {@link Lost}.
+     *
+     * @param isUrgent false if the running task may finish, as when another member waits for its turn
+     */
+    record Noticed(String vm, long endMillis, boolean isUrgent, String why) implements JobEvent {}
+
+    /** The provider no longer wants the VM back. */
+    record NoticeWithdrawn(String vm) implements JobEvent {}
+
+    /**
+     * Answers {@link JobAction.Interrupt}, after any {@link Checkpointed}: the attempt is over, and has no result.
+     *
+     * @param problem what went wrong with the signal or the checkpoint; may be empty
+     */
+    record Interrupted(String vm, int task, int attempt, boolean hasBegun, String problem) implements JobEvent {}
 
     /** The host has stored a checkpoint that differs from the task's previous one. */
     record Checkpointed(String vm, int task, int attempt) implements JobEvent {}

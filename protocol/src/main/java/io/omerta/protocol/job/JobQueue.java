@@ -31,7 +31,7 @@ public final class JobQueue {
         SEEKING,
         /** Only a new offer can help it, so its scheduler can be dropped. */
         DORMANT,
-        /** It has no VM, and its last rental was refused. */
+        /** It has no VM, and its last rental was refused or a provider is paused. */
         REFUSED,
         /** It has no VM, and waits for a pause or a deadline to pass. */
         STALLED,
@@ -73,6 +73,14 @@ public final class JobQueue {
             long memoryBytes) {
         public Entry with(List<VmOffer> latest) {
             return new Entry(stage, demand, latest, microsMax, useless, reserving, memoryBytes);
+        }
+
+        /** For a job whose verdict is {@link Verdict#TAKEN}: the providers at which it waits for its turn. */
+        public List<String> awaited(long nowMillis) {
+            return affordable().stream()
+                    .filter(offer -> !offer.record().isPaused(nowMillis))
+                    .map(VmOffer::provider)
+                    .toList();
         }
 
         private boolean isLoaded() {

@@ -30,6 +30,7 @@ final class Losses {
             vm.provider.losses++;
             board.rate(vm.provider, ProviderRecord.failure(board.nowMillis));
         }
+        board.rateWork(vm);
         List<Attempt> attempts = board.release(vm);
         if (!attempts.isEmpty()) {
             charge(attempts.get(0), hasRunOut); // the others only waited there
@@ -77,10 +78,14 @@ final class Losses {
     private boolean isSpared(Attempt attempt) {
         Constraint constraint = board.constraint(attempt.task);
         return board.settings.has(JobSettings.Option.SPARE_TRIES)
-                && (board.settings.microsMax() < Long.MAX_VALUE || isFree(attempt.vm.provider))
+                && isCostBounded(attempt.vm.provider)
                 && (attempt.hasAdvanced
                         || availability.anyUsable(
                                 other -> constraint.losses(other) == 0 && rerouting.suits(constraint, other)));
+    }
+
+    boolean isCostBounded(Provider provider) {
+        return board.settings.microsMax() < Long.MAX_VALUE || isFree(provider);
     }
 
     private boolean isFree(Provider provider) {

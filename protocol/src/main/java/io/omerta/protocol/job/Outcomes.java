@@ -24,6 +24,7 @@ final class Outcomes {
         boolean failedSetupBefore = provider.failsSetup;
         board.remove(attempt);
         attempt.vm.tasksEnded++;
+        attempt.vm.keptUntilMillis = board.nowMillis;
         rerouting.ended(attempt.vm, end.kind());
         if (rerouting.avoidsSetupAt(provider)) {
             task.begun--;

@@ -17,6 +17,7 @@ final class Placement {
     private final Renting renting;
     private final Extensions extensions;
     private final Dealing dealing;
+    private final Notices notices;
     private final boolean isDetached;
 
     Placement(
@@ -25,20 +26,22 @@ final class Placement {
             Stragglers stragglers,
             Renting renting,
             Extensions extensions,
-            Dealing dealing) {
+            Dealing dealing,
+            Notices notices) {
         this.board = board;
         this.rerouting = rerouting;
         this.stragglers = stragglers;
         this.renting = renting;
         this.extensions = extensions;
         this.dealing = dealing;
+        this.notices = notices;
         this.isDetached = board.settings.has(JobSettings.Option.DETACH);
     }
 
     void place() {
         idle().forEach(this::employ);
         if (isDetached) {
-            dealing.drainFailing();
+            dealing.drain();
             if (renting.isSettled()) {
                 dealing.deal();
             }
@@ -53,7 +56,9 @@ final class Placement {
     }
 
     private void employ(Vm vm) {
-        if (rerouting.avoids(vm)) {
+        if (vm.isLeaving() && vm.tasksEnded > 0) { // a new VM does one task, or turns could use up all time with boots
+            notices.ended(vm);
+        } else if (rerouting.avoids(vm)) {
             retire(
                     vm,
                     vm.provider.failsSetup
@@ -82,7 +87,9 @@ final class Placement {
 
     /** For a VM that has got none of the waiting tasks. */
     private void useSpare(Vm vm) {
-        if (vm.isSilent) {
+        if (vm.isLeaving()) {
+            release(vm);
+        } else if (vm.isSilent) {
             if (board.waiting() == 0) {
                 release(vm);
             }
@@ -119,9 +126,10 @@ final class Placement {
     }
 
     void release(Vm vm) {
-        if (vm.tasksEnded > 0 && vm.failuresInARow == 0 && !vm.provider.failsSetup && !vm.isSilent) {
+        if (vm.hasServed()) {
             board.rate(vm.provider, ProviderRecord.COMPLETED);
         }
+        board.rateWork(vm);
         board.release(vm);
     }
 }

@@ -19,8 +19,11 @@ final class Provider {
     boolean hasOffered;
     long absentSinceMillis = NEVER;
 
-    /** Since when it has been absent, full or too dear. */
+    /** Since when it has been absent, full, paused or too dear. */
     long unavailableSinceMillis = NEVER;
+
+    /** It has taken a VM back with a notice, so its owner is likely to offer it again. */
+    boolean hasGivenNotice;
 
     int vms;
     int refusalsInARow;

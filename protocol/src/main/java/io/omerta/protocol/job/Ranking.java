@@ -17,7 +17,7 @@ public final class Ranking<T> {
         BROKE_OFF,
         NOT_ADMITTED,
         NOT_ADMITTED_BROKE_OFF,
-        /** It failed within the last 15 minutes. */
+        /** It failed within the last 15 minutes, or is {@link ProviderRecord#isPaused paused}. */
         JUST_FAILED,
         /** It has returned a wrong result. */
         ON_PROBATION

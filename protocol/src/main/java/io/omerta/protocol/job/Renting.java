@@ -1,5 +1,6 @@
 package io.omerta.protocol.job;
 
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -110,7 +111,9 @@ final class Renting {
         boolean isPausing =
                 board.providers.values().stream().anyMatch(provider -> provider.backoffUntilMillis > board.nowMillis);
         if (isPausing || (availability.hasAsked() && unservedSinceMillis == Provider.NEVER)) {
-            return wasRefused ? JobQueue.Stage.REFUSED : JobQueue.Stage.STALLED;
+            return wasRefused || availability.offering().stream().anyMatch(this::isPaused)
+                    ? JobQueue.Stage.REFUSED
+                    : JobQueue.Stage.STALLED;
         }
         boolean hasLearnt = board.providers.values().stream().anyMatch(Provider::isTried);
         return !hasDeadline && unservedSinceMillis <= answeredMillis - (hasLearnt ? board.ticks(DORMANT_TICKS) : 0)
@@ -137,8 +140,29 @@ final class Renting {
         return availability.offering().stream()
                 .filter(provider -> provider.offer.free() > provider.renting.size()
                         && provider.offer.micros() <= microsMax
-                        && provider.backoffUntilMillis <= board.nowMillis
-                        && rerouting.allows(constraint, provider));
+                        && isWelcome(constraint, provider));
+    }
+
+    private boolean isWelcome(Constraint constraint, Provider provider) {
+        return provider.backoffUntilMillis <= board.nowMillis
+                && !isPaused(provider)
+                && rerouting.allows(constraint, provider);
+    }
+
+    private boolean isPaused(Provider provider) {
+        return provider.offer.record().isPaused(board.nowMillis);
+    }
+
+    /** The full providers at which the job would rent a VM now. */
+    List<String> awaited() {
+        long freeMicros = board.freeMicros();
+        List<Constraint> constraints = wantsMore() ? board.constraints() : List.of();
+        return availability.offering().stream()
+                .filter(provider -> provider.offer.free() == 0
+                        && provider.offer.micros() <= freeMicros
+                        && constraints.stream().anyMatch(constraint -> isWelcome(constraint, provider)))
+                .map(provider -> provider.id)
+                .toList();
     }
 
     private Comparator<Provider> preference(Ranking<VmOffer> ranking) {
@@ -174,10 +198,22 @@ final class Renting {
             return "waiting for money: " + lackOfMoney;
         } else if (free.isEmpty()) {
             return "all suitable VMs are taken";
+        } else if (free.stream().allMatch(this::isPaused)) {
+            return whyPaused(Collections.min(
+                    free,
+                    Comparator.comparingLong(each -> each.offer.record().waste().pausedUntilMillis())));
         }
         return free.stream().anyMatch(provider -> rerouting.allows(constraint, provider))
                 ? "a provider whose VM was lost is asked again in a while"
                 : "waiting for another provider: those with a free VM have failed, or have already run these tasks";
+    }
+
+    private static String whyPaused(Provider provider) {
+        Waste waste = provider.offer.record().waste();
+        return provider.name() + " has ended " + waste.notices()
+                + " VMs before their work could be kept, so it is not asked until "
+                + Instant.ofEpochSecond(waste.pausedUntilMillis() / 1_000)
+                + "; a --checkpoint or shorter tasks avoid that, and you can clear its record in rented/providers";
     }
 
     /** A queued job that has spent nothing waits for a cheaper offer. */

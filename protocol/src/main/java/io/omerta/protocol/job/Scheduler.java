@@ -12,8 +12,8 @@ import java.util.TreeMap;
  * Makes all decisions of one batch job. The same settings, saved states, events and times give the same actions. For one thread.
  *
  * <p>This class passes events to the rules: {@link Renting} and {@link Extensions} spend money, {@link Placement} and {@link Dealing}
- * give out tasks, {@link Rerouting}, {@link Losses} and {@link Stragglers} cope with bad providers, and {@link Outcomes} and
- * {@link Verification} judge results.
+ * give out tasks, {@link Rerouting}, {@link Losses} and {@link Stragglers} cope with bad providers, {@link Notices} gives VMs
+ * back, and {@link Outcomes} and {@link Verification} judge results.
  */
 public final class Scheduler {
     private final Board board;
@@ -22,6 +22,7 @@ public final class Scheduler {
     private final Stragglers stragglers;
     private final Outcomes outcomes;
     private final Losses losses;
+    private final Notices notices;
     private final Renting renting;
     private final Extensions extensions;
     private final Dealing dealing;
@@ -40,10 +41,11 @@ public final class Scheduler {
         this.stragglers = new Stragglers(board, rerouting);
         this.outcomes = new Outcomes(board, rerouting, new Verification(board), stragglers);
         this.losses = new Losses(board, availability, rerouting, outcomes);
+        this.notices = new Notices(board, outcomes, losses);
         this.renting = new Renting(board, availability, rerouting, stragglers);
         this.extensions = new Extensions(board);
         this.dealing = new Dealing(board, rerouting);
-        this.placement = new Placement(board, rerouting, stragglers, renting, extensions, dealing);
+        this.placement = new Placement(board, rerouting, stragglers, renting, extensions, dealing, notices);
     }
 
     /**
@@ -101,10 +103,14 @@ public final class Scheduler {
         } else if (event instanceof JobEvent.Silent silent) {
             vm(silent.vm()).ifPresent(vm -> vm.isSilent = silent.isSilent());
         } else if (event instanceof JobEvent.Lost lost) {
-            vm(lost.vm()).ifPresent(vm -> {
-                renting.backOff(vm.provider);
-                losses.lost(vm, lost.why());
-            });
+            vm(lost.vm()).ifPresent(vm -> lose(vm, lost.why()));
+        } else if (event instanceof JobEvent.Noticed notice) {
+            vm(notice.vm()).ifPresent(vm -> notices.noticed(vm, notice));
+        } else if (event instanceof JobEvent.NoticeWithdrawn withdrawal) {
+            vm(withdrawal.vm()).ifPresent(notices::withdrawn);
+        } else if (event instanceof JobEvent.Interrupted answer) {
+            attempt(answer.vm(), answer.task(), answer.attempt())
+                    .ifPresent(attempt -> notices.interrupted(attempt, answer));
         } else if (event instanceof JobEvent.Checkpointed step) {
             attempt(step.vm(), step.task(), step.attempt()).ifPresent(this::checkpointed);
         } else if (event instanceof JobEvent.Ended end) {
@@ -118,6 +124,17 @@ public final class Scheduler {
                 outcomes.review(attempt.task);
             });
         }
+    }
+
+    private void lose(Vm vm, String why) {
+        if (vm.isClosing) {
+            notices.ended(vm);
+            return;
+        }
+        if (!vm.isGone) {
+            renting.backOff(vm.provider);
+        }
+        losses.lost(vm, why);
     }
 
     private Optional<Vm> vm(String id) {
@@ -144,7 +161,7 @@ public final class Scheduler {
         availability.offered(offers);
         for (Vm vm : List.copyOf(board.vms.values())) {
             if (vm.isGone) { // only now is it known whether the loss costs a try
-                losses.lost(vm, "it is over");
+                lose(vm, "it is over");
             }
         }
         placement.place();
@@ -162,6 +179,7 @@ public final class Scheduler {
     }
 
     private void checkpointed(Attempt attempt) {
+        attempt.vm.keptUntilMillis = board.nowMillis;
         if (!attempt.hasAdvanced) {
             attempt.hasAdvanced = true;
             if (!attempt.task.checkpointBy.contains(attempt.vm.provider.id)) {
@@ -181,6 +199,7 @@ public final class Scheduler {
     }
 
     private void advance() {
+        notices.advance();
         if (outcomes.isExhausted()) {
             end();
         } else if (renting.isOutOfMoney()) {
@@ -240,6 +259,16 @@ public final class Scheduler {
                 .filter(renting::isUseless)
                 .map(provider -> provider.id)
                 .toList();
+    }
+
+    /** The providers without a free VM that the host should tell, at least every 30 seconds, that the job waits for its turn. */
+    public List<String> awaited() {
+        return isOver ? List.of() : renting.awaited();
+    }
+
+    /** Whether the end of a VM now would count as a loss: the job still has it, and no notice explains it. */
+    public boolean isLoss(String vm) {
+        return vm(vm).filter(known -> !known.isClosing).isPresent();
     }
 
     /** A VM for each task that is running or queued on one. */

@@ -29,6 +29,7 @@ public record TaskState(
      *
      * @param order rises with each attempt of the job, and so gives the order of a VM's queue
      * @param hasAdvanced whether it has saved a new checkpoint
+     * @param isClosing whether a notice is about to end its VM
      */
     public record Run(
             int attempt,
@@ -36,7 +37,18 @@ public record TaskState(
             String provider,
             long order,
             JobAction.Checkpoint checkpoint,
-            boolean hasAdvanced) {}
+            boolean hasAdvanced,
+            boolean isClosing) {
+        public Run(
+                int attempt,
+                String vm,
+                String provider,
+                long order,
+                JobAction.Checkpoint checkpoint,
+                boolean hasAdvanced) {
+            this(attempt, vm, provider, order, checkpoint, hasAdvanced, false);
+        }
+    }
 
     /** The state for a retry of the job: a task that has not succeeded waits again, with all its tries. */
     public TaskState retried() {

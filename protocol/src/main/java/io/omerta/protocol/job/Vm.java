@@ -4,6 +4,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import org.jspecify.annotations.Nullable;
 
 /** A VM that a job has. */
 final class Vm {
@@ -24,6 +25,17 @@ final class Vm {
     /** It ended while the consumer was down. */
     boolean isGone;
 
+    JobEvent.@Nullable Noticed notice;
+
+    /** Its notice is so near that no task may go on. */
+    boolean isClosing;
+
+    /** Since when the job has had it, as far as this scheduler knows. */
+    final long rentedMillis;
+
+    /** When it last brought a result or a new checkpoint. */
+    long keptUntilMillis;
+
     boolean isDraining;
     int tasksEnded;
     int failuresInARow;
@@ -37,9 +49,26 @@ final class Vm {
     /** When the extension past its present end was first tried. */
     long firstAskedMillis = Long.MAX_VALUE;
 
-    Vm(String id, Provider provider) {
+    Vm(String id, Provider provider, long nowMillis) {
         this.id = id;
         this.provider = provider;
+        this.rentedMillis = nowMillis;
+        this.keptUntilMillis = nowMillis;
+        this.sinceMillis = nowMillis;
+    }
+
+    boolean isLeaving() {
+        return notice != null || isClosing;
+    }
+
+    /** The time whose work the job has. */
+    long keptMillis() {
+        return Math.max(0, keptUntilMillis - rentedMillis);
+    }
+
+    /** Whether it counts as a completed rental. */
+    boolean hasServed() {
+        return tasksEnded > 0 && failuresInARow == 0 && !provider.failsSetup && !isSilent;
     }
 
     boolean isIdle() {

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.job.JobSettings.Option;
+import io.omerta.protocol.rental.Notice;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -33,7 +34,22 @@ final class FakeHost {
     /** The providers at which each task's command has begun. */
     final Map<Integer, List<String>> begunAt = new TreeMap<>();
 
+    String name = "";
     long tickMillis = 15_000;
+    int tries = JobSettings.DEFAULT_TRIES;
+
+    /** How long it takes from a signal until the checkpoint has arrived. */
+    long savingMillis = 5_000;
+
+    /** False for a consumer that takes the end of a notice for a crash. */
+    boolean hearsNotices = true;
+
+    boolean keepsRecords = true;
+    boolean releasesVms = true;
+
+    /** The work of all attempts that were interrupted or have ended. */
+    long workedMillis;
+
     int tasks = 12;
     int vmsMax = 20;
     long microsMax = 1_000_000_000;
@@ -55,14 +71,20 @@ final class FakeHost {
 
     private final SplittableRandom random;
     private final long seed;
-    private final PriorityQueue<Timer> timers =
-            new PriorityQueue<>(Comparator.comparingLong(Timer::at).thenComparingLong(Timer::order));
+    private final World world;
     private final Map<String, Guest> guests = new LinkedHashMap<>();
     private final Map<Integer, Progress> checkpoints = new TreeMap<>();
     private final Set<Integer> published = new TreeSet<>();
     private Scheduler scheduler;
     private long paidMicros;
-    private long serial;
+
+    /** The members that share a clock. */
+    private static final class World {
+        final PriorityQueue<Timer> timers =
+                new PriorityQueue<>(Comparator.comparingLong(Timer::at).thenComparingLong(Timer::order));
+        final List<FakeHost> hosts = new ArrayList<>();
+        long serial;
+    }
 
     private record Timer(long at, long order, Runnable action) {}
 
@@ -76,9 +98,34 @@ final class FakeHost {
         boolean isUp;
         long since;
         long seconds;
+        Notice notice;
+        Progress from;
+        long begunAt;
+
+        /** The attempt that was signalled; it does not run, and neither does any other. */
+        JobAction.Start signalled;
+
+        Progress saved;
     }
 
     FakeHost(long seed) {
+        this(seed, new World());
+    }
+
+    /** Another member, whose job is submitted at a time and runs with this one's. */
+    FakeHost member(String memberName, long atMillis) {
+        FakeHost other = new FakeHost(seed + world.hosts.size(), world);
+        other.name = memberName;
+        after(atMillis, () -> {
+            other.open();
+            other.tick();
+        });
+        return other;
+    }
+
+    private FakeHost(long seed, World world) {
+        this.world = world;
+        world.hosts.add(this);
         this.seed = seed;
         this.random = new SplittableRandom(seed);
     }
@@ -88,20 +135,37 @@ final class FakeHost {
     }
 
     void after(long millis, Runnable action) {
-        timers.add(new Timer(now + millis, serial++, action));
+        world.timers.add(new Timer(now + millis, world.serial++, action));
     }
 
-    /** Runs until the job is over and no VM is left. */
+    /** Runs until the jobs of all members are over and no VM is left. */
     void run() {
         open();
         tick();
-        while (scheduler == null || !scheduler.status().isOver() || !guests.isEmpty()) {
-            Timer next = timers.remove();
-            now = next.at;
-            assertTrue(now < END_MILLIS, () -> "stuck with the VMs " + guests.keySet() + " at " + scheduler.status());
+        while (!world.hosts.stream().allMatch(host -> host.isOver() && host.guests.isEmpty())) {
+            Timer next = world.timers.remove();
+            world.hosts.forEach(host -> host.now = next.at);
+            assertTrue(now < END_MILLIS, () -> "stuck with the VMs " + guests.keySet() + " at " + status());
             next.action.run();
         }
-        timers.clear();
+        world.timers.clear();
+    }
+
+    /** Null while the consumer is down. */
+    JobStatus status() {
+        return scheduler == null ? null : scheduler.status();
+    }
+
+    JobQueue.Stage stage() {
+        return scheduler.stage();
+    }
+
+    boolean isOver() {
+        return scheduler != null && scheduler.status().isOver();
+    }
+
+    int vms() {
+        return guests.size();
     }
 
     void retry() {
@@ -134,21 +198,16 @@ final class FakeHost {
     private void open() {
         scheduler = new Scheduler(
                 new JobSettings(
-                        tasks,
-                        vmsMax,
-                        JobSettings.DEFAULT_TRIES,
-                        microsMax,
-                        vmSeconds,
-                        verify,
-                        seed,
-                        JobSettings.TICK_MILLIS,
-                        options),
+                        tasks, vmsMax, tries, microsMax, vmSeconds, verify, seed, JobSettings.TICK_MILLIS, options),
                 saved.values());
         List.copyOf(guests.values()).stream().filter(guest -> !guest.isUp).forEach(this::delete);
         tell(new JobEvent.Opened(guests.values().stream()
                 .map(guest -> new JobEvent.Rented(guest.id, guest.provider.id))
                 .toList()));
         List.copyOf(guests.values()).forEach(this::tellTerm);
+        List.copyOf(guests.values()).stream()
+                .filter(guest -> guest.notice != null)
+                .forEach(this::tellNotice);
     }
 
     void crash(long downMillis) {
@@ -158,6 +217,9 @@ final class FakeHost {
     }
 
     private void tick() {
+        providers.values().stream()
+                .filter(provider -> provider.places != null)
+                .forEach(provider -> provider.places.decide(this));
         tell(new JobEvent.Tick(spentMicros()));
         after(tickMillis, this::tick);
     }
@@ -199,7 +261,10 @@ final class FakeHost {
         if (action instanceof JobAction.Save save) {
             saved.put(save.state().task(), save.state());
         } else if (action instanceof JobAction.AskOffers) {
-            answer(100, () -> tell(new JobEvent.Offers(offers())));
+            answer(100, () -> {
+                tell(new JobEvent.Offers(offers()));
+                waitForTurns();
+            });
         } else if (action instanceof JobAction.Rent rent) {
             rent(provider(rent.provider()));
         } else if (action instanceof JobAction.Extend extend) {
@@ -209,12 +274,14 @@ final class FakeHost {
                 tell(new JobEvent.Extended(guest.id, ""));
             }));
         } else if (action instanceof JobAction.Release release) {
-            guest(release.vm()).ifPresent(this::delete);
+            guest(release.vm()).filter(guest -> releasesVms).ifPresent(this::delete);
         } else if (action instanceof JobAction.Start start) {
             assertTrue(saved.get(start.task()).attempts() >= start.attempt(), "saved before it starts");
             guest(start.vm()).ifPresent(guest -> start(guest, start));
         } else if (action instanceof JobAction.Stop stop) {
             guest(stop.vm()).ifPresent(guest -> remove(guest, stop.task()));
+        } else if (action instanceof JobAction.Interrupt order) {
+            guest(order.vm()).ifPresent(guest -> interrupt(guest, order));
         } else if (action instanceof JobAction.Withdraw ask) {
             answer(500, () -> guest(ask.vm()).ifPresent(guest -> {
                 boolean waits = guest.queue.stream()
@@ -229,12 +296,72 @@ final class FakeHost {
             assertTrue(published.add(finish.task()), "published once");
             assertEquals(finish.result(), saved.get(finish.task()).end());
         } else if (action instanceof JobAction.Rate rate) {
-            provider(rate.provider()).record = provider(rate.provider()).record.plus(rate.change());
+            FakeProvider provider = provider(rate.provider());
+            provider.record = keepsRecords ? provider.record.plus(rate.change()) : provider.record;
         } else if (action instanceof JobAction.Say say) {
             lines.add(say.line());
-        } else {
+        } else if (action instanceof JobAction.OutOfMoney) {
             isOutOfMoney = true;
         }
+    }
+
+    private void waitForTurns() {
+        for (String id : scheduler == null ? List.<String>of() : scheduler.awaited()) {
+            FakePlaces places = provider(id).places;
+            if (places != null) {
+                places.occupancy.waits(name, now, places.rules);
+            }
+        }
+    }
+
+    /** @param notice null if it is withdrawn */
+    void notice(String vm, Notice notice) {
+        guest(vm).ifPresent(guest -> {
+            guest.notice = notice;
+            tellNotice(guest);
+        });
+    }
+
+    private void tellNotice(Guest guest) {
+        if (hearsNotices) {
+            tell(JobEvent.ofNotice(guest.id, guest.notice));
+        }
+    }
+
+    /** The provider ends a VM, which may not have booted yet. */
+    void takeBack(String vm, Notice notice) {
+        notice(vm, notice);
+        guest(vm).ifPresent(this::lose);
+    }
+
+    /** A VM remembers the signal, so that it is repeated without harm after a crash. */
+    private void interrupt(Guest guest, JobAction.Interrupt order) {
+        if (guest.ends.containsKey(order.task() + "." + order.attempt())) {
+            return;
+        }
+        JobAction.Start head = guest.queue.peek();
+        if (head != null && head.task() == order.task() && head.attempt() == order.attempt()) {
+            long doneMillis = guest.provider.idles || guest.provider.failsSetup
+                    ? 0
+                    : (long) ((now - guest.begunAt) / guest.provider.slowdown);
+            workedMillis += doneMillis;
+            guest.signalled = head;
+            boolean saves = checkpointMillis > 0
+                    && head.checkpoint() != JobAction.Checkpoint.READ_ONLY
+                    && (doneMillis > 0 || guest.provider.fakesCheckpoints);
+            guest.saved = saves ? new Progress(guest.from.millis + doneMillis, guest.from.digest) : null;
+        }
+        guest.queue.clear();
+        boolean hasBegun = guest.signalled != null && guest.signalled.task() == order.task();
+        answer(savingMillis, () -> {
+            if (hasBegun && guest.saved != null && guests.containsKey(guest.id) && isFollowed(guest.signalled)) {
+                checkpoints.put(order.task(), guest.saved);
+                tell(new JobEvent.Checkpointed(guest.id, order.task(), order.attempt()));
+            }
+            if (guests.containsKey(guest.id)) {
+                tell(new JobEvent.Interrupted(guest.id, order.task(), order.attempt(), hasBegun, ""));
+            }
+        });
     }
 
     private Optional<Guest> guest(String id) {
@@ -248,7 +375,8 @@ final class FakeHost {
             for (Guest guest : guests.values()) {
                 free -= guest.provider.equals(provider) ? 1 : 0;
             }
-            if (now >= provider.offersFromMillis) {
+            free = provider.places == null ? free : provider.places.free(this);
+            if (now >= provider.offersFromMillis && (provider.places == null || provider.places.offers())) {
                 offers.add(new VmOffer(
                         provider.id,
                         provider.id,
@@ -262,14 +390,21 @@ final class FakeHost {
     }
 
     private void rent(FakeProvider provider) {
+        if (provider.places != null && provider.places.free(this) == 0) {
+            answer(100, () -> tell(new JobEvent.NotRented(provider.id, false, "it is taken")));
+            return;
+        }
         Guest guest = new Guest();
-        guest.id = provider.id + "-" + ++provider.rentals;
+        guest.id = name + provider.id + "-" + ++provider.rentals;
         guest.provider = provider;
         guest.seconds = vmSeconds;
         guests.put(guest.id, guest);
         assertTrue(guests.size() <= vmsMax, "no more VMs than allowed");
+        if (provider.places != null) {
+            provider.places.take(guest.id, this);
+        }
         answer(provider.bootMillis, () -> {
-            if (provider.failsBoot) {
+            if (provider.failsBoot || !guests.containsKey(guest.id)) {
                 delete(guest);
                 tell(new JobEvent.NotRented(provider.id, false, "it did not boot"));
                 return;
@@ -278,6 +413,15 @@ final class FakeHost {
             guest.since = now;
             if (provider.lifeMillis > 0) {
                 after(provider.lifeMillis, () -> lose(guest));
+            }
+            if (provider.places != null) {
+                provider.places.occupancy.runs(guest.id, now);
+            }
+            if (provider.noticeAfterMillis > 0) {
+                after(provider.noticeAfterMillis, () -> {
+                    provider.places.occupancy.reclaim(guest.id, Notice.Reason.OWNER, now + 25_000);
+                    provider.places.decide(this);
+                });
             }
             expire(guest);
             tell(new JobEvent.Rented(guest.id, provider.id));
@@ -305,7 +449,12 @@ final class FakeHost {
 
     private void delete(Guest guest) {
         if (guests.remove(guest.id) != null && guest.isUp) {
-            paidMicros += (now - guest.since) / 1_000 * guest.provider.microsPerSecond;
+            long micros = (now - guest.since) / 1_000 * guest.provider.microsPerSecond;
+            paidMicros += micros;
+            guest.provider.paidMicros += micros;
+        }
+        if (guest.provider.places != null) {
+            guest.provider.places.gone(guest.id);
         }
         guest.queue.clear();
     }
@@ -314,8 +463,9 @@ final class FakeHost {
         JobEvent.Ended end = guest.ends.get(start.task() + "." + start.attempt());
         if (end != null) {
             answer(0, () -> tell(end));
-        } else if (guest.queue.stream()
-                .noneMatch(known -> known.task() == start.task() && known.attempt() == start.attempt())) {
+        } else if (guest.signalled == null
+                && guest.queue.stream()
+                        .noneMatch(known -> known.task() == start.task() && known.attempt() == start.attempt())) {
             if (start.checkpoint() == JobAction.Checkpoint.DISCARD) {
                 checkpoints.remove(start.task());
             }
@@ -336,6 +486,11 @@ final class FakeHost {
 
     private void begin(Guest guest, JobAction.Start start) {
         FakeProvider provider = guest.provider;
+        guest.begunAt = now;
+        guest.from = checkpoints.getOrDefault(start.task(), new Progress(0, ""));
+        if (provider.idles) {
+            return;
+        }
         if (provider.failsSetup) {
             end(guest, start, TaskResult.Kind.SETUP_FAILED, 1_000, "");
             return;
@@ -378,6 +533,7 @@ final class FakeHost {
                         millis,
                         digest,
                         "");
+                workedMillis += (long) (millis / guest.provider.slowdown);
                 guest.ends.put(start.task() + "." + start.attempt(), end);
                 remove(guest, start.task());
                 tell(end);

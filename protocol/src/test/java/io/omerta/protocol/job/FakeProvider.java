@@ -18,6 +18,19 @@ final class FakeProvider {
     /** 0 if its VMs last. */
     long lifeMillis;
 
+    /** Null unless it gives notices or has other consumers; then it takes the place of {@link #slots}. */
+    FakePlaces places;
+
+    /** So long after its boot it gives each VM notice; 0 for never. */
+    long noticeAfterMillis;
+
+    /** Its tasks make no progress. */
+    boolean idles;
+
+    /** It answers a signal with a changed checkpoint, but without progress. */
+    boolean fakesCheckpoints;
+
+    long paidMicros;
     long offersFromMillis;
     long fullUntilMillis;
     ProviderRecord record = ProviderRecord.NONE;

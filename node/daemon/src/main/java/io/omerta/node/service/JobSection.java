@@ -33,6 +33,7 @@ final class JobSection {
                                 "tasks",
                                 "failures",
                                 "wrong",
+                                "notices",
                                 "median_seconds",
                                 "credits")));
             }
@@ -40,7 +41,15 @@ final class JobSection {
         return page.heading("Batch jobs")
                 .table(List.of("Job", "State", "Tasks", "Running", "Waiting", "Credits", "Note"), jobs, "None.")
                 .table(
-                        List.of("Job", "Provider", "Tasks", "Failures", "Wrong results", "Median seconds", "Credits"),
+                        List.of(
+                                "Job",
+                                "Provider",
+                                "Tasks",
+                                "Failures",
+                                "Wrong results",
+                                "Notices",
+                                "Median seconds",
+                                "Credits"),
                         providers,
                         "");
     }

@@ -25,7 +25,9 @@ final class AttemptRun {
         SETUP,
         TASK_TIME,
         MEMORY,
-        DISK
+        DISK,
+        /** It was interrupted, and has neither an exit code nor files. */
+        NOTICE
     }
 
     /**
@@ -50,6 +52,8 @@ final class AttemptRun {
     private boolean isSaved;
     private double seconds;
     private @Nullable Symptoms end;
+    private Optional<TaskScript.Signal> signal = Optional.empty();
+    private volatile boolean isInterrupted;
 
     /** @param isFresh whether it saves no checkpoint and no unfinished outputs */
     AttemptRun(TaskFiles files, Fleet.Machine machine, Attempt attempt, boolean isFresh, Consumer<String> say) {
@@ -70,9 +74,12 @@ final class AttemptRun {
             ask();
         }
         if (end != null) {
-            return Optional.of(collect(end));
+            return Optional.of(signal.isPresent() ? rescue(end, signal.get()) : collect(end));
         }
         wasRunning = true;
+        if (isInterrupted) {
+            return Optional.empty(); // its end comes within the grace, and nothing may delay the last checkpoint
+        }
         looks = hasNewLogs || isNearItsEnd ? LOOKS : Math.min(looks + LOOKS, SILENT_LOOKS);
         if (hasNewLogs) {
             files.fetchLogs(machine, attempt);
@@ -96,7 +103,10 @@ final class AttemptRun {
                     if (TaskScript.isRunning(output)) {
                         hasNewLogs = files.hasNewLogs(attempt, output);
                     } else {
-                        int exitCode = TaskScript.keep(output, attempt.task(), files.createFolder(attempt));
+                        signal = TaskScript.signal(output);
+                        int exitCode = signal.isPresent()
+                                ? -1
+                                : TaskScript.keep(output, attempt.task(), files.createFolder(attempt));
                         reported.add(new Symptoms(
                                 exitCode, List.of(TaskFiles.line(output).split(" ", -1))));
                         seconds = TaskScript.seconds(output).orElse((System.nanoTime() - beganNanos) / 1e9);
@@ -127,6 +137,33 @@ final class AttemptRun {
 
     private String fetchCheckpoint(boolean isRunning) throws IOException {
         return files.fetchCheckpoint(machine, attempt, isRunning, () -> hasCheckpointAdvanced = true);
+    }
+
+    /** For any thread: the attempt is being signalled. */
+    void expectSignal() {
+        isInterrupted = true;
+    }
+
+    /** Fetches the checkpoint of an interrupted attempt, and then its last logs. A full disk here must not keep the VM. */
+    private Result rescue(Symptoms symptoms, TaskScript.Signal taken) throws IOException {
+        String checkpoint;
+        try {
+            checkpoint = isFresh ? "" : fetchCheckpoint(false);
+        } catch (TaskScript.KeepingException e) {
+            checkpoint = "its last checkpoint cannot be stored: " + e.getMessage();
+        }
+        try {
+            files.fetchLogs(machine, attempt);
+        } catch (IOException e) {
+            // The VM may be gone by now.
+        }
+        String problem = Stream.of(
+                        taken == TaskScript.Signal.IGNORED ? "it did not exit on SIGTERM in time and was killed" : "",
+                        symptoms.problem(),
+                        checkpoint)
+                .filter(each -> !each.isEmpty())
+                .collect(Collectors.joining("; "));
+        return new Result(-1, seconds, problem, Cause.NOTICE);
     }
 
     private Result collect(Symptoms symptoms) throws IOException {

@@ -1,5 +1,6 @@
 package io.omerta.node.swarm;
 
+import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -86,6 +87,11 @@ public interface Fleet {
             return Optional.empty();
         }
 
+        /** Its provider's latest notice, on the clock of {@link Fleet#nowMillis}; also after its end. */
+        default Optional<Notice> notice() {
+            return Optional.empty();
+        }
+
         /** Adds time to the rental; completes with the reason for a failure, or an empty text. */
         default CompletableFuture<String> extend(long seconds) {
             return CompletableFuture.completedFuture("this VM cannot be renewed");
@@ -128,6 +134,15 @@ public interface Fleet {
     /** The same, unless the price has risen beyond what the job has reckoned with. For a fleet whose prices change. */
     default Machine rent(PeerId provider, long microsMax, Consumer<String> say) throws IOException {
         return rent(provider, say);
+    }
+
+    /**
+     * Tells a full provider that the job waits for a VM, without blocking; to be repeated while it does.
+     *
+     * @return what the provider has last answered, for people; empty if it keeps no queue
+     */
+    default String waitAt(PeerId provider) {
+        return "";
     }
 
     /** Whether a line from {@link #rent} says that the provider has set the machine aside. */

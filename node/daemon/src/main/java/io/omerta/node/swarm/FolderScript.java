@@ -184,6 +184,19 @@ final class FolderScript {
                         .formatted(attempt.name());
     }
 
+    /**
+     * Defines {@code omerta_signal} (attempt, signal), and {@code omerta_lives} (attempt), which is true while any of its processes
+     * runs: the shell around a command dies of a signal at once, while the command still saves its state.
+     */
+    String signalling() {
+        return root
+                + """
+    omerta_group() { read omerta_gid 2>/dev/null <"$omerta_work/$1.group" && [ "$omerta_gid" -gt 1 ]; }
+    omerta_lives() { omerta_group "$1" && grep -qsE "\\) [^Z] [0-9]+ $omerta_gid " /proc/[0-9]*/stat; }
+    omerta_signal() { mkdir -p "$omerta_work"; true >"$omerta_work/$1.cancelled"; omerta_group "$1" && kill "-$2" "-$omerta_gid"; }
+    """;
+    }
+
     /** Exits with status 0 if the VM has a folder. */
     String has(String name) {
         return root + "[ -d \"$omerta_work/" + name + "\" ]";

@@ -125,7 +125,7 @@ public final class Job implements AutoCloseable {
         this.shared = new Worker.Shared(
                 fleet,
                 new TaskScript(order),
-                new TaskFiles(order, store.files()),
+                new TaskFiles(order, store.files(), this::tell),
                 new AttemptResults(store.files()),
                 new Silences(fleet, this::tell),
                 tickMillis);
@@ -276,6 +276,10 @@ public final class Job implements AutoCloseable {
             at(start.vm(), worker -> worker.start(new Attempt(start.task(), start.attempt()), start.checkpoint()));
         } else if (action instanceof JobAction.Stop stop) {
             at(stop.vm(), worker -> worker.stop(new Attempt(stop.task(), stop.attempt())));
+        } else if (action instanceof JobAction.Interrupt order) {
+            at(order.vm(), worker -> worker.interrupt(new Attempt(order.task(), order.attempt()), order.graceMillis()));
+        } else if (action instanceof JobAction.GaveBack back) {
+            store.book().count(ProviderTally.Entry.notice(back.provider()));
         } else if (action instanceof JobAction.Withdraw back) {
             at(back.vm(), worker -> worker.withdraw(new Attempt(back.task(), back.attempt())));
         } else if (action instanceof JobAction.Finish finish) {
@@ -328,7 +332,8 @@ public final class Job implements AutoCloseable {
     }
 
     synchronized void lost(Worker worker, String why) {
-        if (worker.isBusy()) {
+        worker.watch().changes().forEach(this::report); // it may have ended by a notice
+        if (worker.isBusy() && scheduler.isLoss(worker.machine().id())) {
             store.book().count(ProviderTally.Entry.lost(worker.provider()));
         }
         report(new JobEvent.Lost(worker.machine().id(), why));
@@ -418,6 +423,11 @@ public final class Job implements AutoCloseable {
         return scheduler.useless();
     }
 
+    /** See {@link Scheduler#awaited}. */
+    synchronized List<String> awaited() {
+        return closed ? List.of() : scheduler.awaited();
+    }
+
     /** See {@link JobMarket#reserving}. */
     List<String> reserving() {
         return market.reserving();
@@ -486,7 +496,8 @@ public final class Job implements AutoCloseable {
                         diskProblem,
                         shared.files().uploads(),
                         status.held() == 0 ? "" : "results held until the last check: " + status.held(),
-                        status.vms() == 0 && status.renting() > 0 ? market.step() : status.waitingFor())
+                        status.vms() == 0 && status.renting() > 0 ? market.step() : status.waitingFor(),
+                        status.waitingFor().isEmpty() ? "" : market.turns())
                 .filter(part -> !part.isEmpty())
                 .collect(Collectors.joining("; "));
     }

@@ -7,6 +7,7 @@ import io.omerta.protocol.job.VmOffer;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,9 +16,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Collectors;
 
 /** Asks for offers and rents VMs for a job. Each call blocks, and reports its outcome to the job. For use by several threads. */
 final class JobMarket {
+    private static final int ANSWERS_MAX = 3;
+
     private final Job job;
     private final Fleet fleet;
     private final ProviderRecords records;
@@ -25,6 +29,7 @@ final class JobMarket {
     private final Queue<JobAction.Rent> unreserved = new ConcurrentLinkedQueue<>();
     private volatile List<String> offering = List.of();
     private volatile String step = "";
+    private volatile String turns = "";
 
     JobMarket(Job job, Fleet fleet, ProviderRecords records) {
         this.job = job;
@@ -47,6 +52,25 @@ final class JobMarket {
                 .all(ThreadLocalRandom.current()::nextInt);
         offering = offers.stream().map(VmOffer::provider).toList();
         job.report(new JobEvent.Offers(offers, order, failedMembers));
+        turns = waitAt(fleet, job.awaited(), places);
+    }
+
+    /** Waits for a turn at some of the places, and returns what the first few that keep a queue have answered. */
+    static String waitAt(Fleet fleet, List<String> providers, List<Fleet.Place> places) {
+        List<String> answers = new ArrayList<>();
+        for (Fleet.Place place : places) {
+            String id = ProviderRecords.id(place.provider());
+            String answer = providers.contains(id) ? fleet.waitAt(place.provider()) : "";
+            if (!answer.isEmpty()) {
+                answers.add(id + ": " + answer);
+            }
+        }
+        return answers.stream().sorted().limit(ANSWERS_MAX).collect(Collectors.joining("; "));
+    }
+
+    /** What the providers at which the job waits have answered, or an empty text. */
+    String turns() {
+        return turns;
     }
 
     /** To be called as soon as a rental is decided, before {@link #rent}. */
@@ -75,6 +99,9 @@ final class JobMarket {
                 }
                 if (fleet.saysReserved(line)) {
                     reserved.run();
+                }
+                if (line.startsWith(CachedInputs.NEWS)) {
+                    job.tell(provider + ": " + line);
                 }
                 step = provider + ": " + line;
             });

@@ -13,7 +13,7 @@ import java.util.Objects;
 
 /** Drives the {@link JobQueue}: asks for offers once for all stored jobs, starts some, and tells the others why they wait. */
 final class JobStarter {
-    private record Offers(List<VmOffer> all, String whyNone) {}
+    private record Offers(List<Fleet.Place> places, List<VmOffer> all, String whyNone) {}
 
     private JobStarter() {}
 
@@ -38,6 +38,7 @@ final class JobStarter {
             entries.set(i, entries.get(i).with(offers.all()));
         }
         List<Verdict> verdicts = JobQueue.decide(entries);
+        Map<List<Object>, String> turns = new HashMap<>(); // a thousand equal jobs ask once
         for (int i = 0; i < jobs.size(); i++) {
             KeptJob job = jobs.get(i);
             Entry entry = entries.get(i);
@@ -45,6 +46,13 @@ final class JobStarter {
                 start(job);
             } else if (entry.offers().isEmpty() && entry.stage() != JobQueue.Stage.RUNNING) {
                 job.waitFor(Objects.requireNonNull(byDemand.get(entry.demand())).whyNone());
+            } else if (verdicts.get(i) == Verdict.TAKEN) {
+                List<Fleet.Place> places =
+                        Objects.requireNonNull(byDemand.get(entry.demand())).places();
+                job.waitFor(why(Verdict.TAKEN)
+                        + turns.computeIfAbsent(
+                                List.of(entry.demand(), entry.microsMax(), entry.useless()),
+                                unused -> waitForTurn(job.fleet(), entry, places)));
             } else {
                 job.waitFor(why(verdicts.get(i)));
             }
@@ -54,13 +62,20 @@ final class JobStarter {
                         || entries.stream().anyMatch(entry -> entry.stage() == JobQueue.Stage.SEEKING));
     }
 
+    private static String waitForTurn(Fleet fleet, Entry entry, List<Fleet.Place> places) {
+        String answers = JobMarket.waitAt(fleet, entry.awaited(fleet.nowMillis()), places);
+        return answers.isEmpty() ? "" : "; " + answers;
+    }
+
     private static Offers offers(Fleets.Survey survey, KeptJob job, KeptJob.Shared shared) {
         try {
             Fleets.Supply supply = survey.of(job.brief());
             return new Offers(
-                    supply.places().stream().map(shared.records()::offer).toList(), supply.whyNone());
+                    supply.places(),
+                    supply.places().stream().map(shared.records()::offer).toList(),
+                    supply.whyNone());
         } catch (IOException | RuntimeException e) {
-            return new Offers(List.of(), "the offers cannot be read: " + e.getMessage());
+            return new Offers(List.of(), List.of(), "the offers cannot be read: " + e.getMessage());
         }
     }
 

@@ -150,7 +150,7 @@ public final class KeptJob {
         return fleet().cost();
     }
 
-    private Fleet fleet() {
+    Fleet fleet() {
         return shared.fleets().of(brief());
     }
 
@@ -359,7 +359,6 @@ public final class KeptJob {
                 }
                 int resuming = JobRetry.store(order(), next, inputs, folder);
                 retries++;
-                delivery.reset();
                 lines = new JobLines(folder);
                 useless = List.of();
                 changedInputs = JobRetry.named(changed);

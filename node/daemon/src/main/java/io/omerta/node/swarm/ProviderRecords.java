@@ -9,6 +9,7 @@ import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.job.VmOffer;
+import io.omerta.protocol.job.Waste;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -60,7 +61,12 @@ public final class ProviderRecords {
                         json.path("failures").asLong(),
                         json.path("wrong_results").asLong(),
                         json.path("failed_at_millis").asLong(),
-                        json.path("time_percent").asLong()));
+                        json.path("time_percent").asLong(),
+                        new Waste(
+                                json.path("wasteful_notices").asLong(),
+                                json.path("wasted_millis").asLong(),
+                                json.path("noticed_at_millis").asLong(),
+                                json.path("last_wasted_millis").asLong())));
         String member = json.path("member").asText();
         if (member.matches("[0-9a-f]{64}")) {
             members.put(provider, PeerId.ofHex(member));
@@ -127,7 +133,7 @@ public final class ProviderRecords {
     }
 
     public synchronized void add(String provider, ProviderRecord change) {
-        records.merge(provider, change, ProviderRecord::plus);
+        records.put(provider, of(provider).plus(change));
         ObjectNode json = JSON.createObjectNode();
         records.forEach((id, each) -> json.putObject(id)
                 .put("member", members.containsKey(id) ? members.get(id).toHex() : "")
@@ -135,7 +141,11 @@ public final class ProviderRecords {
                 .put("failures", each.failures())
                 .put("wrong_results", each.wrongResults())
                 .put("failed_at_millis", each.failedAtMillis())
-                .put("time_percent", each.timePercent()));
+                .put("time_percent", each.timePercent())
+                .put("wasteful_notices", each.waste().notices())
+                .put("wasted_millis", each.waste().millis())
+                .put("noticed_at_millis", each.waste().latestAtMillis())
+                .put("last_wasted_millis", each.waste().latestMillis()));
         try {
             DurableFile.write(file, json.toPrettyString());
         } catch (IOException e) {

@@ -8,5 +8,10 @@ package io.omerta.node.swarm;
  * @param failures attempts that failed, in their setup too, or were lost with their VM
  * @param wrong results that were outvoted on a task that proved deterministic
  * @param medianMillis of the attempts that ran to an end
+ * @param notices VMs that were given back on its request
  */
-public record ProviderSummary(String provider, int tasks, long failures, long wrong, long medianMillis) {}
+public record ProviderSummary(String provider, int tasks, long failures, long wrong, long medianMillis, long notices) {
+    public ProviderSummary(String provider, int tasks, long failures, long wrong, long medianMillis) {
+        this(provider, tasks, failures, wrong, medianMillis, 0);
+    }
+}

@@ -11,17 +11,21 @@ import java.util.TreeMap;
 /** Adds up what each provider did for a job, for its owner to read. No decision depends on it. */
 final class ProviderTally {
     /** @param millis the running time of an attempt that ran to an end; otherwise -1 */
-    record Entry(String provider, long millis, long failures, long wrong) {
+    record Entry(String provider, long millis, long failures, long wrong, long notices) {
         static Entry rented(String provider) {
-            return new Entry(provider, -1, 0, 0);
+            return new Entry(provider, -1, 0, 0, 0);
+        }
+
+        static Entry notice(String provider) {
+            return new Entry(provider, -1, 0, 0, 1);
         }
 
         static Entry lost(String provider) {
-            return new Entry(provider, -1, 1, 0);
+            return new Entry(provider, -1, 1, 0, 0);
         }
 
         static Entry outvoted(String provider, long results) {
-            return new Entry(provider, -1, 0, results);
+            return new Entry(provider, -1, 0, results, 0);
         }
 
         static Entry of(String provider, JobEvent.Ended end) {
@@ -29,6 +33,7 @@ final class ProviderTally {
                     provider,
                     end.kind() == TaskResult.Kind.SETUP_FAILED ? -1 : end.millis(),
                     end.kind() == TaskResult.Kind.SUCCEEDED ? 0 : 1,
+                    0,
                     0);
         }
     }
@@ -37,6 +42,7 @@ final class ProviderTally {
         final List<Long> millis = new ArrayList<>();
         long failures;
         long wrong;
+        long notices;
 
         ProviderSummary summary(String provider) {
             Collections.sort(millis);
@@ -46,7 +52,8 @@ final class ProviderTally {
                     count,
                     failures,
                     wrong,
-                    count == 0 ? 0 : (millis.get((count - 1) / 2) + millis.get(count / 2)) / 2);
+                    count == 0 ? 0 : (millis.get((count - 1) / 2) + millis.get(count / 2)) / 2,
+                    notices);
         }
     }
 
@@ -56,6 +63,7 @@ final class ProviderTally {
         Sums sums = providers.computeIfAbsent(entry.provider(), provider -> new Sums());
         sums.failures += entry.failures();
         sums.wrong += entry.wrong();
+        sums.notices += entry.notices();
         if (entry.millis() >= 0) {
             sums.millis.add(entry.millis());
         }

@@ -41,7 +41,7 @@ record Symptoms(int exitCode, List<String> words) {
                     + "; raise --disk, or --memory for logs and files outside the task's folder";
             case MEMORY -> "the VM ran out of memory; raise --memory";
             case TASK_TIME -> "it was killed at its time limit; raise --task-time";
-            case NONE, SETUP -> "";
+            case NONE, SETUP, NOTICE -> "";
         };
     }
 }

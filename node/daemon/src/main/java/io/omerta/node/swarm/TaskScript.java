@@ -11,7 +11,9 @@ import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalDouble;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -21,6 +23,9 @@ import java.util.regex.Pattern;
  * a broken connection or a restart of this node, is not run again. It goes on when nobody listens.
  */
 final class TaskScript {
+    /** See {@link #interrupt}. */
+    static final int UNBEGUN = 3;
+
     private static final int HEADER_BYTES_MAX = 100;
 
     private static final String MARK = "omerta";
@@ -30,6 +35,13 @@ final class TaskScript {
 
     /** Starts the answer about an attempt that has not ended. The sizes of its logs follow. */
     private static final String RUNNING = "...\n";
+
+    /** How an attempt has taken {@link #interrupt}. */
+    enum Signal {
+        OBEYED,
+        /** It was killed after the grace. */
+        IGNORED
+    }
 
     private final FolderScript folders;
     private final JobOrder order;
@@ -66,6 +78,7 @@ final class TaskScript {
      */
     private String definition() {
         return folders.definition()
+                + folders.signalling()
                 + """
                 [ ! -d EARLIER ] || [ -e FOLDER ] || ln -s EARLIER FOLDER
                 mkdir -p -m 700 FOLDER
@@ -85,6 +98,7 @@ final class TaskScript {
                     return 1
                 }
                 run() {
+                    [ -z "${OMERTA_QUEUE:-}" ] || [ ! -f FOLDER/closing ] || exit
                     if ! mkdir "FOLDER/$1" 2>/dev/null; then
                         until [ -f "FOLDER/$1/code" ]; do sleep 1; done
                         return
@@ -101,6 +115,10 @@ final class TaskScript {
                     read omerta_began omerta_idle </proc/uptime
                     (cd "${OMERTA_WORKDIR:-$HOME}"; exec setsid sh -c "$omerta_start" sh "$1" "$2") </dev/null >"FOLDER/$1/to-out" 2>"FOLDER/$1/to-err" 9>&-
                     omerta_code=$?
+                    if [ -f "FOLDER/$1/signalled" ]; then
+                        omerta_code=143
+                        while omerta_lives "$1"; do sleep 0.2 2>/dev/null || sleep 1; done
+                    fi
                     read omerta_ended omerta_idle </proc/uptime
                     written $omerta_out && written $omerta_err || omerta_symptoms=cut
                     [ -p "FOLDER/$1/to-err" ] || omerta_code=lost
@@ -190,10 +208,16 @@ final class TaskScript {
                 fi
                 sleep 0.2 2>/dev/null || sleep 1
                 done
+                if [ -f OWN/ignored ]; then echo IGNORED
+                elif [ -f OWN/signalled ]; then echo SIGNALLED
+                else
                 set -- $(cat OWN/code) $(wc -c <OWN/out) $(wc -c <OWN/err)
                 echo MARK "$@"
                 head -c "$2" OWN/out; head -c "$3" OWN/err
+                fi
                 """
+                        .replace("IGNORED", Signal.IGNORED.name())
+                        .replace("SIGNALLED", Signal.OBEYED.name())
                         .replace("OWN", own)
                         .replace("MARK", MARK);
     }
@@ -204,6 +228,22 @@ final class TaskScript {
         String start = new String(output.readNBytes(RUNNING.length()), StandardCharsets.UTF_8);
         output.reset();
         return start.equals(RUNNING);
+    }
+
+    /**
+     * Reads the answer to {@link #result} if it is that the attempt was interrupted, and otherwise nothing. That answer has no logs,
+     * since the time is needed for the checkpoint.
+     */
+    static Optional<Signal> signal(BufferedInputStream output) throws IOException {
+        for (Signal signal : Signal.values()) {
+            byte[] line = (signal.name() + "\n").getBytes(StandardCharsets.UTF_8);
+            output.mark(line.length);
+            if (Arrays.equals(line, output.readNBytes(line.length))) {
+                return Optional.of(signal);
+            }
+            output.reset();
+        }
+        return Optional.empty();
     }
 
     /** Whether the answer about a running attempt shows other log sizes than these. */
@@ -255,6 +295,32 @@ final class TaskScript {
         String isOver = "[ -f " + folder + "/" + attempt.name() + "/code ]";
         return withdraw(attempt) + isOver + " || {\n" + folders.kill(attempt) + "}\nn=0; until " + isOver
                 + "; do [ $((n += 1)) -le 50 ] || exit 1; sleep 0.2; done\n";
+    }
+
+    /**
+     * Stops the VM's queue, sends an attempt SIGTERM unless it has ended, and kills it after the grace. It is marked first: a task
+     * that saves its state and exits with 0 has no result. Exits with {@link #UNBEGUN} if it has not begun and now never will.
+     */
+    String interrupt(Attempt attempt, long graceMillis) {
+        return folders.signalling()
+                + """
+                mkdir -p -m 700 FOLDER; true >FOLDER/closing
+                [ -d OWN ] || { mkdir -p FOLDER/withdrawn && true >FOLDER/withdrawn/code && ln -sn withdrawn OWN 2>/dev/null; }
+                [ ! -L OWN ] || exit UNBEGUN
+                [ ! -f OWN/code ] || exit 0
+                true >OWN/signalled || exit 1
+                omerta_signal NAME TERM
+                now() { read omerta_now omerta_idle </proc/uptime; omerta_now=${omerta_now%.*}${omerta_now#*.}; }
+                now; omerta_until=$((omerta_now + GRACE))
+                while [ ! -f OWN/code ] && now && [ $omerta_now -lt $omerta_until ]; do sleep 0.2 2>/dev/null || sleep 1; done
+                ! omerta_lives NAME || { true >OWN/ignored; omerta_signal NAME KILL; }
+                exit 0
+                """
+                        .replace("OWN", folder + "/" + attempt.name())
+                        .replace("FOLDER", folder)
+                        .replace("NAME", attempt.name())
+                        .replace("UNBEGUN", "" + UNBEGUN)
+                        .replace("GRACE", "" + graceMillis / 10);
     }
 
     /** Frees what the results of an attempt take. */

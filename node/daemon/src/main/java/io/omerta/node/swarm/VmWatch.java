@@ -1,8 +1,10 @@
 package io.omerta.node.swarm;
 
 import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.rental.Notice;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +14,7 @@ final class VmWatch {
     private final Silences silences;
     private volatile Fleet.Term term = new Fleet.Term(Long.MAX_VALUE, 0);
     private boolean wasSilent;
+    private Optional<Notice> notice = Optional.empty();
     private @Nullable CompletableFuture<String> extension;
 
     VmWatch(Fleet.Machine machine, Silences silences) {
@@ -35,6 +38,11 @@ final class VmWatch {
         if (isSilent != wasSilent) {
             wasSilent = isSilent;
             events.add(new JobEvent.Silent(machine.id(), isSilent));
+        }
+        Optional<Notice> latest = machine.notice();
+        if (!latest.equals(notice)) {
+            notice = latest;
+            events.add(JobEvent.ofNotice(machine.id(), latest.orElse(null)));
         }
         String problem = extension == null ? null : extension.getNow(null); // first, so that the term includes it
         Fleet.Term now = machine.term().orElse(term);

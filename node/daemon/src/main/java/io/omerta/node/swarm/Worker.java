@@ -44,6 +44,7 @@ final class Worker {
     private final Map<Attempt, JobAction.Checkpoint> queue = new LinkedHashMap<>();
     private final Set<Attempt> withdrawing = new HashSet<>();
     private @Nullable Attempt current;
+    private @Nullable AttemptRun following;
 
     /** How many attempts were started here, and how many of them the VM's own queue has. */
     private long started;
@@ -91,10 +92,22 @@ final class Worker {
         }
     }
 
+    /** The thread that follows the attempt sees its end, and fetches its checkpoint. */
+    synchronized void interrupt(Attempt attempt, long graceMillis) {
+        if (following != null && attempt.equals(current)) {
+            following.expectSignal();
+        }
+        edits.execute(() -> {
+            if (exitCode(shared.script().interrupt(attempt, graceMillis)) == TaskScript.UNBEGUN) {
+                job.report(new JobEvent.Interrupted(machine.id(), attempt.task(), attempt.number(), false, ""));
+            }
+        });
+    }
+
     synchronized void withdraw(Attempt attempt) {
         boolean mayBeUnbegun = queue.containsKey(attempt) && !attempt.equals(current) && withdrawing.add(attempt);
         edits.execute(() -> {
-            boolean isWithdrawn = mayBeUnbegun && isWithdrawn(attempt);
+            boolean isWithdrawn = mayBeUnbegun && exitCode(shared.script().withdraw(attempt)) == 0;
             job.report(new JobEvent.Withdrawn(machine.id(), attempt.task(), attempt.number(), isWithdrawn));
             synchronized (this) {
                 withdrawing.remove(attempt);
@@ -106,17 +119,17 @@ final class Worker {
         });
     }
 
-    /** Asks until the VM answers: a command whose connection broke may have had its effect. */
-    private boolean isWithdrawn(Attempt attempt) {
+    /** Asks until the VM answers: a command whose connection broke may have had its effect. Gives -1 if it never does. */
+    private int exitCode(String script) {
         int failures = 0;
         do {
             try {
-                return machine.run(shared.script().withdraw(attempt), output -> {}) == 0;
+                return machine.run(script, output -> {});
             } catch (IOException e) {
                 failures += machine.isSilent() ? 0 : 1;
             }
         } while (!closed && failures < Job.FAILURES_MAX && job.pause(AGAIN_MILLIS));
-        return false;
+        return -1;
     }
 
     /** Sends the VM its queue and the files for it, so that it works without this node. To be called until {@link #isHandedOver}. */
@@ -200,6 +213,9 @@ final class Worker {
     /** Follows an attempt until it ends or is stopped; returns why the VM cannot be used any more, or an empty text. */
     private String follow(Attempt attempt) throws InterruptedException {
         AttemptRun run = new AttemptRun(shared.files(), machine, attempt, isCopy(attempt), job::tell);
+        synchronized (this) {
+            following = run;
+        }
         int failures = 0;
         while (has(attempt)) {
             String why = shared.silences().trouble(machine);
@@ -208,7 +224,18 @@ final class Worker {
             }
             try {
                 Optional<AttemptRun.Result> result = poll(attempt, run);
-                if (result.isPresent()) {
+                if (result.isPresent() && result.get().cause() == AttemptRun.Cause.NOTICE) {
+                    job.report(new JobEvent.Interrupted(
+                            machine.id(),
+                            attempt.task(),
+                            attempt.number(),
+                            true,
+                            result.get().problem()));
+                    synchronized (this) {
+                        queue.clear(); // the release may have to wait for the disk
+                    }
+                    return "";
+                } else if (result.isPresent()) {
                     end(attempt, run, result.get());
                     return "";
                 }

@@ -1,5 +1,6 @@
 package io.omerta.node.swarm;
 
+import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.InputStream;
@@ -28,6 +29,11 @@ final class ShellFleet implements Fleet {
         final int count;
         final long micros;
         boolean dead;
+        boolean paused;
+
+        /** Whether its VMs are held for another member. */
+        boolean held;
+
         int rented;
 
         Provider(int count, long micros) {
@@ -54,6 +60,9 @@ final class ShellFleet implements Fleet {
     /** What happens at the last moment before a machine is given a command. */
     volatile Runnable beforeCommand = () -> {};
 
+    /** The same, with the command. */
+    volatile Consumer<String> beforeLine = line -> {};
+
     /** What happens before a machine is there, with who is told how far it is. */
     volatile Consumer<Consumer<String>> whileRenting = say -> {};
 
@@ -71,6 +80,9 @@ final class ShellFleet implements Fleet {
     final Queue<Long> extensions = new ConcurrentLinkedQueue<>();
     final Queue<String> uploads = new ConcurrentLinkedQueue<>();
     volatile boolean lacksMoney;
+
+    /** The providers that were told that a job waits. */
+    final Set<PeerId> awaited = ConcurrentHashMap.newKeySet();
 
     private final Path folder;
     private final Map<PeerId, Provider> providers = new LinkedHashMap<>();
@@ -108,6 +120,32 @@ final class ShellFleet implements Fleet {
         machines.stream().filter(machine -> machine.provider.equals(provider)).forEach(ShellMachine::die);
     }
 
+    /** Gives the provider's VMs notice. It offers none until {@link #resume}, or none that is free if the notice is for a turn. */
+    synchronized void giveNotice(int provider, Notice.Reason reason, long millis) {
+        Notice notice = new Notice(reason, nowMillis() + millis);
+        providers.get(peer(provider)).paused = notice.isUrgent();
+        providers.get(peer(provider)).held = true;
+        machines.stream()
+                .filter(machine -> machine.provider.equals(peer(provider)))
+                .forEach(machine -> machine.notice = notice);
+    }
+
+    /** Ends the VMs that have a notice. */
+    synchronized void endNotices() {
+        machines.stream().filter(machine -> machine.notice != null).forEach(ShellMachine::die);
+    }
+
+    synchronized void resume(int provider) {
+        providers.get(peer(provider)).paused = false;
+        providers.get(peer(provider)).held = false;
+    }
+
+    @Override
+    public String waitAt(PeerId provider) {
+        awaited.add(provider);
+        return "this node is next";
+    }
+
     /** Lets the machines that were rented be found again, as after a restart of the node. */
     synchronized void reconnect() {
         machines.forEach(machine -> machine.interrupted = false);
@@ -124,9 +162,14 @@ final class ShellFleet implements Fleet {
     @Override
     public synchronized List<Place> places() {
         return providers.entrySet().stream()
-                .filter(entry -> !entry.getValue().dead && !isCutOff && !silent.contains(entry.getKey()))
+                .filter(entry -> !entry.getValue().dead
+                        && !entry.getValue().paused
+                        && !isCutOff
+                        && !silent.contains(entry.getKey()))
                 .map(entry -> new Place(
-                        entry.getKey(), entry.getValue().count - entry.getValue().rented, entry.getValue().micros))
+                        entry.getKey(),
+                        entry.getValue().held ? 0 : entry.getValue().count - entry.getValue().rented,
+                        entry.getValue().micros))
                 .toList();
     }
 
@@ -141,7 +184,7 @@ final class ShellFleet implements Fleet {
 
     private synchronized Machine rent(PeerId provider) throws IOException {
         Provider from = providers.get(provider);
-        if (from == null || from.dead || from.rented == from.count) {
+        if (from == null || from.dead || from.held || from.rented == from.count) {
             throw new IOException("it has none");
         }
         from.rented++;
@@ -181,6 +224,11 @@ final class ShellFleet implements Fleet {
             }
 
             @Override
+            public String waitAt(PeerId provider) {
+                return ShellFleet.this.waitAt(provider);
+            }
+
+            @Override
             public List<Machine> present() {
                 return ShellFleet.this.present().stream().filter(own::contains).toList();
             }
@@ -203,6 +251,7 @@ final class ShellFleet implements Fleet {
         final Path own;
         final Set<Process> running = ConcurrentHashMap.newKeySet();
         volatile boolean dead;
+        volatile Notice notice;
         volatile boolean released;
         volatile boolean interrupted;
 
@@ -242,6 +291,11 @@ final class ShellFleet implements Fleet {
         }
 
         @Override
+        public Optional<Notice> notice() {
+            return Optional.ofNullable(notice);
+        }
+
+        @Override
         public Optional<Term> term() {
             return endMillis == 0 ? Optional.empty() : Optional.of(new Term(endMillis, MICROS));
         }
@@ -257,6 +311,7 @@ final class ShellFleet implements Fleet {
 
         private int execute(String line, InputStream input, Reader reader) throws IOException {
             beforeCommand.run();
+            beforeLine.accept(line);
             if (dead || released || interrupted || isSilent()) {
                 unanswered.add(id);
                 throw new IOException("nobody answers");

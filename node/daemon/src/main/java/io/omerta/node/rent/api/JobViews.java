@@ -100,6 +100,7 @@ final class JobViews {
                         .put("tasks", each.tasks())
                         .put("failures", each.failures())
                         .put("wrong", each.wrong())
+                        .put("notices", each.notices())
                         .put("median_seconds", each.medianMillis() / 1e3)
                         .put("credits", Amount.text(cost.byProvider().getOrDefault(each.provider(), 0L))));
         view.lines().stream().map(members::annotate).forEach(answer.putArray("lines")::add);

@@ -6,6 +6,7 @@ import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.offer.Offer;
+import io.omerta.node.rent.offer.QueuePlace;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.shell.MachineLine;
 import io.omerta.node.swarm.Downloading;
@@ -14,6 +15,7 @@ import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.Repriced;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.PeerId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -130,6 +132,11 @@ public final class JobFleet implements Fleet {
     }
 
     @Override
+    public String waitAt(PeerId provider) {
+        return tenant.waitAt(provider).map(QueuePlace::text).orElse("");
+    }
+
+    @Override
     public boolean saysReserved(String line) {
         return line.startsWith(RentingSteps.RESERVED);
     }
@@ -236,6 +243,11 @@ public final class JobFleet implements Fleet {
             return rental.endMillis().stream()
                     .mapToObj(end -> new Term(end, rental.current().microsPerHourMax()))
                     .findAny();
+        }
+
+        @Override
+        public Optional<Notice> notice() {
+            return tenant.notice(rented);
         }
 
         @Override

@@ -130,7 +130,9 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
                     made,
                     offer.isAdmitted(),
                     isOwn,
-                    reason(tier, place, standing(order, offer.isAdmitted(), isOwn)),
+                    offer.record().isPaused(tenant.nowMillis())
+                            ? "its notices have wasted too much work"
+                            : reason(tier, place, standing(order, offer.isAdmitted(), isOwn)),
                     ""));
             before = offer;
         }
