@@ -16,7 +16,11 @@ import org.jspecify.annotations.Nullable;
 /** What a node's own chain says that it has locked, earned and spent. Reads the archive once, and afterwards only new blocks. */
 public final class PaymentHistory {
     /** Each lock counts once in a sum. */
-    public record Totals(List<Struct> locks, long earnedMicros, long spentMicros) {}
+    public record Totals(List<Struct> locks, long earnedMicros, Map<Hash, Long> spentMicrosByLock) {
+        public long spentMicros() {
+            return sum(spentMicrosByLock);
+        }
+    }
 
     private final List<Struct> locks = new ArrayList<>();
     private final Map<Hash, Long> earned = new TreeMap<>();
@@ -35,7 +39,7 @@ public final class PaymentHistory {
             chain.history().forEach(this::add);
         }
         read = ChainArchive.warning(chain).isEmpty() ? chain : null;
-        return new Totals(List.copyOf(locks), sum(earned), sum(spent));
+        return new Totals(List.copyOf(locks), sum(earned), new TreeMap<>(spent));
     }
 
     private void add(Block block) {

@@ -8,11 +8,13 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.peer.PaymentHistory;
 import io.omerta.node.peer.StartCheck;
 import io.omerta.node.wallet.Amount;
+import io.omerta.node.wallet.DealAmounts;
 import io.omerta.node.wallet.WalletText;
 import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.PeerLedger;
+import io.omerta.protocol.money.Settled;
 import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.V2Reserve;
@@ -66,6 +68,7 @@ final class NodeMoney {
         Wallet wallet = look(PeerLedger::wallet);
         PaymentHistory.Totals totals = node.peer().payments().of(node.look(peer -> peer.chain()));
         Wallet.Charges charges = look(money -> money.charges(totals.locks()));
+        DealAmounts amounts = new DealAmounts(signed(), look(money -> paid(money, wallet)));
         ObjectNode answer = JSON.createObjectNode();
         long reserve = reserveMicros(wallet);
         answer.put("free_credits", Amount.text(wallet.freeMicros() - reserve));
@@ -77,7 +80,7 @@ final class NodeMoney {
         answer.put("incoming_credits", Amount.text(wallet.incomingMicros()));
         ofV2.addDisputedSums(answer);
         answer.put("earned_credits", Amount.text(totals.earnedMicros()));
-        answer.put("spent_credits", Amount.text(totals.spentMicros()));
+        answer.put("spent_credits", Amount.text(amounts.spentMicros(totals.spentMicrosByLock(), wallet.deals())));
         answer.put("fees_paid_credits", Amount.text(charges.feesMicros()));
         node.peer().archiveWarning().ifPresent(text -> answer.put("history", text));
         answer.put("risked_on_strangers_at_most", Amount.text(wallet.allowanceMicros()));
@@ -92,11 +95,9 @@ final class NodeMoney {
                     "version_1",
                     "what was earned and spent in protocol v1 is not in here; \"omerta node money --carry-over\" adds it");
         }
-        Map<Hash, Long> running = running();
         ArrayNode payments = answer.putArray("payments");
         listed(wallet).forEach(deal -> {
-            long claimed = Math.max(
-                    deal.claimedMicros(), running.getOrDefault(deal.lock().id(), 0L));
+            long claimed = amounts.micros(deal);
             payments.addObject()
                     .put("since", WalletText.since(deal))
                     .put("peer", node.names().text(deal.other()))
@@ -114,6 +115,15 @@ final class NodeMoney {
                 .put("connected", node.isConnected(peer.peer()))
                 .put("why", WalletText.why(peer)));
         return answer;
+    }
+
+    private static Map<Hash, Long> paid(PeerLedger money, Wallet wallet) {
+        Settled counted = money.counted();
+        Map<Hash, Long> paid = new TreeMap<>();
+        wallet.deals()
+                .forEach(deal -> paid.put(
+                        deal.lock().id(), counted.paidMicros(deal.lock().id())));
+        return paid;
     }
 
     /** The newest payments, and older ones that still tie up money. */
@@ -181,8 +191,8 @@ final class NodeMoney {
         });
     }
 
-    /** What this node has signed in sessions that go on, by lock. */
-    private Map<Hash, Long> running() {
+    /** What this node has signed in the sessions that it remembers, by lock. */
+    private Map<Hash, Long> signed() {
         TreeMap<Hash, Long> signed = new TreeMap<>();
         node.peer().book().machines().forEach((key, machine) -> {
             if (key.transaction().equals(ShippedTransactions.METERING.id())

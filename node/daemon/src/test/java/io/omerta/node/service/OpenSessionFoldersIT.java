@@ -107,6 +107,15 @@ class OpenSessionFoldersIT {
                 TestNodes.await(
                         () -> state(consumer, ShippedTransactions.CLOSING).equals("PAID"));
                 assertEquals(wallet(provider, "earned"), wallet(consumer, "spent"));
+                assertEquals(
+                        Amount.micros(wallet(consumer, "spent")),
+                        new NodeMoney(consumer)
+                                .wallet()
+                                .path("payments")
+                                .valueStream()
+                                .mapToLong(row -> Amount.micros(
+                                        row.path("credits").asText().replace("-", "")))
+                                .sum());
                 // 40 s were signed for; the last receipt may add some of the time since.
                 long rentMicros = Amount.micros(wallet(provider, "earned")) - 7_500_000;
                 assertTrue(rentMicros >= 40_000 && rentMicros <= 120_000, "rent " + rentMicros);

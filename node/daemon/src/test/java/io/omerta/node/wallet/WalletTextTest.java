@@ -13,7 +13,10 @@ import java.nio.charset.StandardCharsets;
 import java.time.Instant;
 import java.time.ZoneOffset;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class WalletTextTest {
     private static MoneyLock lock(long rateMicros) {
@@ -39,6 +42,19 @@ class WalletTextTest {
         assertEquals("not taken yet", WalletText.state(gift, true, ZoneOffset.UTC));
         assertEquals(
                 "+0.5", WalletText.credits(new Wallet.Deal(lock(3_600_000), true, Wallet.Step.OPEN, 0, 0), 500_000));
+    }
+
+    /** The consumer has signed 900, the provider has closed for 600 if at all, and the ledger has confirmed 400. */
+    @ParameterizedTest
+    @CsvSource({"OPEN, 0, 900, 0", "CLOSED, 600, 600, 600", "COUNTS, 600, 600, 600", "LAPSED, 0, 400, 400"})
+    void aSettledRowShowsWhatWasPaidAndCountsOnceInSpent(Wallet.Step step, long claimed, long row, long spent) {
+        Wallet.Deal deal = new Wallet.Deal(lock(3_600_000), false, step, claimed, 0);
+        Hash lock = deal.lock().id();
+        DealAmounts amounts = new DealAmounts(Map.of(lock, 900L), Map.of(lock, 400L));
+
+        assertEquals(row, amounts.micros(deal));
+        assertEquals(spent, amounts.spentMicros(Map.of(), List.of(deal)));
+        assertEquals(spent, amounts.spentMicros(Map.of(lock, claimed), List.of(deal)));
     }
 
     @Test
