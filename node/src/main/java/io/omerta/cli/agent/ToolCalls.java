@@ -27,6 +27,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import reactor.core.Disposable;
@@ -94,7 +95,7 @@ final class ToolCalls implements McpAsyncToolRepository {
                     Disposable heartbeat = Flux.interval(Duration.ofSeconds(HEARTBEAT_SECONDS))
                             .subscribe(beat ->
                                     say.accept(tool.name() + " has run for " + (beat + 1) * HEARTBEAT_SECONDS + " s"));
-                    CallToolResult result = call(tool, arguments, say);
+                    CallToolResult result = call(tool, arguments, withoutRepeats(say));
                     heartbeat.dispose();
                     answer.success(result);
                 });
@@ -106,6 +107,16 @@ final class ToolCalls implements McpAsyncToolRepository {
                 answer.success(result(AT_ONCE_MAX + " calls are under way; wait for one, and call again", true));
             }
         });
+    }
+
+    /** The node repeats what it waits for; the heartbeat already shows that a call goes on. */
+    private static Consumer<String> withoutRepeats(Consumer<String> say) {
+        AtomicReference<String> last = new AtomicReference<>("");
+        return line -> {
+            if (!line.equals(last.getAndSet(line))) {
+                say.accept(line);
+            }
+        };
     }
 
     private static CallToolResult call(AgentTool tool, ToolArguments arguments, Consumer<String> say) {

@@ -14,6 +14,7 @@ import java.io.Writer;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
@@ -45,7 +46,10 @@ class AgentServerTest {
         OutputStream out = Channels.newOutputStream(toHost.sink());
         List<AgentTool> tools = List.of(
                 new AgentTool("wait", "Waits.", true, new ToolInput(), this::await),
-                new AgentTool("greet", "Greets.", true, new ToolInput(), (arguments, say) -> "hello"));
+                new AgentTool("greet", "Greets.", true, new ToolInput(), (arguments, say) -> {
+                    List.of("waiting", "waiting", "boots", "waiting").forEach(say);
+                    return "hello";
+                }));
         server = new Thread(new AgentServer("1", "Be brief.", tools, in, out)::serve);
         server.start();
     }
@@ -101,6 +105,23 @@ class AgentServerTest {
         assertEquals("hello", answer().at("/result/content/0/text").asText());
         send(2, "tools/call", meta.formatted("2031-01-01"));
         assertEquals("2026-07-28", answer().at("/error/data/supported/0").asText());
+    }
+
+    @Test
+    void aRepeatedLineOfProgressIsSentOnce() throws IOException {
+        send(
+                1,
+                "tools/call",
+                "\"_meta\": {\"io.modelcontextprotocol/protocolVersion\": \"2026-07-28\", \"progressToken\": 7,"
+                        + " \"io.modelcontextprotocol/clientCapabilities\": {}}, \"name\": \"greet\"");
+
+        List<String> said = new ArrayList<>();
+        for (JsonNode message = answer(); !message.has("id"); message = answer()) {
+            said.add(message.at("/params/message").asText());
+        }
+
+        said.removeIf(line -> line.startsWith("greet has run for"));
+        assertEquals(List.of("waiting", "boots", "waiting"), said);
     }
 
     @Test
