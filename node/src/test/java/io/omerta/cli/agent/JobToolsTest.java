@@ -46,6 +46,20 @@ class JobToolsTest {
     }
 
     @Test
+    void inputsAreCachedOnlyOnRequest() throws Exception {
+        try (StandInDesk node = StandInDesk.open(folder.resolve("desk"));
+                RentedMachines machines = new RentedMachines(folder.resolve("desk"))) {
+            tools = new MachineTools(machines, folder.resolve("spent.json"), 10 * Credits.MICROS, List.of("none"));
+            call("swarm_run", Map.of("command", "true", "sum", "1", "queue", true));
+            call("swarm_retry", Map.of("job", "job1", "sum", "1", "queue", true, "cache_inputs", true));
+
+            assertEquals(
+                    "false", node.last("job_submit").at("/plan/cache_inputs").toString());
+            assertEquals("true", node.last("job_retry").at("/plan/cache_inputs").toString());
+        }
+    }
+
+    @Test
     void aQueuedJobReturnsAtOnceAndItsRetrySendsOnlyChangesWithinTheLimit() throws Exception {
         try (StandInDesk node = StandInDesk.open(folder.resolve("desk"));
                 RentedMachines machines = new RentedMachines(folder.resolve("desk"))) {

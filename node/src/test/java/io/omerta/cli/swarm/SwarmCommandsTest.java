@@ -181,6 +181,39 @@ class SwarmCommandsTest {
     }
 
     @Test
+    void inputsAreCachedOnlyIfAFlagOrTheJobFileAsks() throws IOException {
+        write("work", "");
+        write("plain.yaml", "{run: ./work, count: 2, in: work, out: got}");
+        write("cached.yaml", "{run: ./work, count: 2, in: work, out: got, cache_inputs: true}");
+        for (String line : List.of(
+                "run -f ~/plain.yaml",
+                "run -f ~/cached.yaml",
+                "retry abc --cache-inputs --out ~/got",
+                "retry abc --cache-inputs=false --out ~/got")) {
+            run("swarm " + line);
+        }
+        assertEquals(
+                List.of("false", "true", "true", "false"),
+                requests.stream()
+                        .filter(request -> request.has("plan"))
+                        .map(request -> request.at("/plan/cache_inputs").asText())
+                        .toList());
+    }
+
+    @Test
+    void theNewInputsOfARetryLeaveOutTheJobsResults() throws IOException {
+        write("study/work", "");
+        write("study/first/0.out", "");
+        write("study/job.yaml", "{in: ., out: ../got}");
+        ((ObjectNode) answer.path("done"))
+                .putArray("result_folders")
+                .add(folder.resolve("study/first").toString())
+                .add(folder.resolve("deleted").toString());
+        run("swarm retry abc -f ~/study/job.yaml");
+        assertTrue(said.err().contains("inputs: 2 files"), said.err());
+    }
+
+    @Test
     void aPolicyUsesACommandThatOlderNodesRefuse() {
         run("swarm run --count 2 --out ~/got --queue --verify 25% --repeat slow,failed -- true");
         assertEquals("job_submit", requests.get(0).path("command").asText());

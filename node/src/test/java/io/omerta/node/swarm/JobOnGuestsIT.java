@@ -18,14 +18,23 @@ import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
+import java.net.ServerSocket;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.security.MessageDigest;
 import java.util.HashSet;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -162,6 +171,72 @@ class JobOnGuestsIT {
                         .map(each -> each.path("provider").asText())
                         .toList());
         Replay.assertSameActions(Path.of(job.path("results").asText()).getParent());
+    }
+
+    /** The second job has a scratch disk, which must keep its place beside that of the inputs. The third finds the entry damaged. */
+    @Test
+    void aSecondJobWithTheSameInputSendsUnderOnePercentOfIt() throws Exception {
+        found(3);
+        int port;
+        try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
+            port = free.getLocalPort();
+        }
+        configure(0, "http: off", "http: \"127.0.0.1:" + port + "\"");
+        configure(1, "machines: {", "machines: {input_cache: 64 MiB, disk: 256 MiB, ");
+        byte[] input = new byte[48 << 20];
+        new Random(1).nextBytes(input);
+        Files.write(Files.createDirectories(folder.resolve("data")).resolve("a"), input);
+        String sum = HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(input));
+        start(0);
+        start(1);
+        await(() -> ask("offers").path("offers").size() == 1);
+
+        assertTrue(bytesSentByJob(port, "", sum, "sent to the provider's cache") > input.length);
+        assertTrue(bytesSentByJob(port, ", disk: 192MiB", sum, "found in the provider's cache") < input.length / 100);
+        for (List<Path> entries : new ImageStore(nodes.get(1).images()).inputs().values()) {
+            try (FileChannel entry = FileChannel.open(entries.get(0), StandardOpenOption.WRITE)) {
+                entry.write(ByteBuffer.allocate(100), 1 << 20);
+            }
+        }
+        assertTrue(bytesSentByJob(port, "", sum, "damaged, so they were sent again") > input.length);
+    }
+
+    private void configure(int node, String old, String text) throws IOException {
+        Path file = nodes.get(node).config();
+        Files.writeString(file, Files.readString(file).replace(old, text));
+    }
+
+    /** All UDP payload of the consumer while a job checks its input. */
+    private long bytesSentByJob(int port, String keys, String sum, String line) throws Exception {
+        Path file = Files.writeString(
+                folder.resolve("job.yaml"),
+                """
+                {run: '[ ! -d /scratch ] || grep -q /scratch /proc/mounts && md5sum <data/a', count: 1, in: data,
+                 cache_inputs: true, memory: 512MiB, allow: none, time: 15min%s}
+                """
+                        .formatted(keys));
+        long before = bytesSent(port);
+        Transcript said = Transcript.ofFiles();
+        int exit = Omerta.run(
+                said.terminal(), "swarm", "run", "--data", nodes.get(0).root().toString(), "-f", file.toString());
+        long bytes = bytesSent(port) - before;
+        System.out.println(said.err() + bytes + " bytes sent");
+        assertEquals(0, exit, said::err);
+        assertEquals(sum + "  -\n", said.out());
+        assertTrue(said.err().contains(line), said::err);
+        return bytes;
+    }
+
+    private static long bytesSent(int port) throws IOException {
+        try (InputStream page =
+                URI.create("http://127.0.0.1:" + port + "/metrics").toURL().openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("omerta_datagram_bytes_sent_total "))
+                    .mapToLong(line -> (long) Double.parseDouble(line.substring(line.indexOf(' '))))
+                    .findAny()
+                    .orElseThrow();
+        }
     }
 
     private boolean writesBase(String vm, int base) {

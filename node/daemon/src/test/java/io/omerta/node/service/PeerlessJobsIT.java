@@ -102,6 +102,18 @@ class PeerlessJobsIT {
     }
 
     @Test
+    void anUnknownNameIsToldFromAMemberThatIsOffline() throws Exception {
+        try (RunningNode unused = startNew()) {
+            String unknown = refusal("job_submit", JOB.replace("lab", "nobody"));
+            assertTrue(unknown.startsWith("this node knows no member called \"nobody\"; "), unknown);
+            String likeAnId = refusal("job_submit", JOB.replace("lab", "ada"));
+            assertTrue(likeAnId.contains("no member called \"ada\", and nobody with an id"), likeAnId);
+            String offline = refusal("job_submit", JOB.replace("'queue': true", ""));
+            assertTrue(offline.startsWith("the member \"lab\" cannot be reached"), offline);
+        }
+    }
+
+    @Test
     void aHeldJobEndsWithItsConnectionButNotWithTheNode() throws Exception {
         String job;
         RunningNode first = startNew();

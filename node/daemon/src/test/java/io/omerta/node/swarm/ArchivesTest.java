@@ -10,6 +10,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.Stream;
@@ -57,6 +58,24 @@ class ArchivesTest {
         assertTrue(said.contains(why), said);
         assertEquals(List.of(archive, out), JobFolder.content(folder));
         assertEquals(List.of(), JobFolder.content(out));
+    }
+
+    @Test
+    void theSameInputsGiveTheSameBytesWheneverTheyArePacked() throws IOException {
+        Path data = Files.createDirectories(folder.resolve("data"));
+        FileTime written = FileTime.fromMillis(1_700_000_000_000L);
+        Files.setLastModifiedTime(Files.writeString(data.resolve("n".repeat(120)), "1"), written);
+        Files.createSymbolicLink(data.resolve("link"), Path.of("n".repeat(120)));
+        InputArchive.write(folder.resolve("1.tar"), folder, List.of("data"), List.of("*.log"), List.of());
+        Files.writeString(data.resolve("a.log"), "");
+        InputArchive.write(folder.resolve("2.tar"), folder, List.of("data"), List.of("*.log"), List.of());
+
+        assertEquals(-1, Files.mismatch(folder.resolve("1.tar"), folder.resolve("2.tar")));
+        try (var tar = InputArchive.open(folder.resolve("2.tar"))) {
+            for (var entry = tar.getNextEntry(); entry != null; entry = tar.getNextEntry()) {
+                assertEquals(written, entry.getLastModifiedTime(), entry.getName());
+            }
+        }
     }
 
     @Test

@@ -310,6 +310,55 @@ class JobsIT {
     }
 
     @Test
+    void theResultsOfARetryAreDeliveredAlthoughTheNodeStopsRightAfterStoringIt() throws Exception {
+        Files.createDirectory(folder.resolve("got"));
+        fleet.add(1, 1);
+        KeptJob first = begin("crash", "cat ~/fixed", ",'out':'~/got'");
+        await(() -> first.state() == Job.State.DONE && !first.isDelivering() && first.isIdle());
+        JobOrder order = first.order();
+        jobs.close();
+        Files.writeString(folder.resolve("fixed"), "second");
+
+        JobRetry.store(order, order, null, folder.resolve("jobs/crash"));
+        start();
+
+        KeptJob job = jobs.all().get(0);
+        await(() -> job.state() == Job.State.DONE && !job.isDelivering());
+        assertEquals("second", Files.readString(folder.resolve("got/0.out")));
+    }
+
+    @Test
+    void aRetryNamesAddedFilesAndUnseenInputsButNoResults() throws Exception {
+        Path base = Files.createDirectories(folder.resolve("my study/got")).getParent();
+        Path hidden = Files.createDirectories(folder.resolve("home"));
+        Files.writeString(base.resolve("work"), "");
+        Files.writeString(hidden.resolve("data"), "");
+        Path archive = folder.resolve("in.tar");
+        InputArchive.write(archive, base, List.of(".", "../home/data"), List.of(), List.of());
+        KeptJob job = jobs.begin(
+                order(
+                        "in",
+                        "true",
+                        ",'result_folders':['~/my study/got'],'sources':{'local':'~/my study','paths':['.','../home/data']}"),
+                archive);
+        job.end();
+        for (String name : List.of("got/0.out", "job-in/0/a", "lib/new")) {
+            Files.createDirectories(base.resolve(name).getParent());
+            Files.writeString(base.resolve(name), "");
+        }
+        assertTrue(base.resolve("work").toFile().setExecutable(true));
+        JobFolder.delete(hidden);
+
+        jobs.retry(job, Long.MAX_VALUE);
+
+        assertEquals(
+                List.of("work", "lib/new (added)", "../home/data (not compared, since the node cannot read all of it)"),
+                job.changedInputs());
+        String warning = job.view(0, 0).lines().get(0);
+        assertTrue(warning.endsWith("cd '" + base + "' && omerta swarm retry in --in . --in ../home/data"), warning);
+    }
+
+    @Test
     void aRetryNamesChangedInputsBeforeItRents() throws Exception {
         Path base = Files.createDirectories(folder.resolve("project/src")).getParent();
         for (String name : List.of("project/src/same", "project/src/edited", "project/src/gone", "outside")) {

@@ -1,0 +1,67 @@
+package io.omerta.cli.swarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.rent.socket.MachineDesk;
+import java.io.IOException;
+import java.nio.ByteBuffer;
+import java.nio.channels.ClosedByInterruptException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Path;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(120)
+class JobHoldIT {
+    @TempDir
+    private Path folder;
+
+    private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
+
+    /** A node that holds every job. Closing it interrupts the read, so only a client's leaving counts as a release. */
+    private MachineDesk startNode() throws IOException {
+        MachineDesk desk = MachineDesk.open(folder.resolve("desk"));
+        desk.serves((request, client) -> {
+            try (SocketChannel channel = client.channel()) {
+                client.done(
+                        MachineDesk.JSON.createObjectNode().put("id", "3f2a").put("held", true));
+                heard.add((request.path("command").asText() + " "
+                                + request.path("id").asText())
+                        .strip());
+                int unused = channel.read(ByteBuffer.allocate(1));
+            } catch (ClosedByInterruptException stopping) {
+                return null;
+            } catch (IOException reset) {
+                // The client has left before it read the answer.
+            }
+            heard.add("released");
+            return null;
+        });
+        return desk;
+    }
+
+    @Test
+    void aJobIsHeldAgainAfterEachRestartOfTheNodeUntilItsCommandEnds() throws Exception {
+        Path socket = folder.resolve("desk");
+        MachineDesk node = startNode();
+        try (DeskClient first = DeskClient.open(socket)) {
+            JsonNode job = first.ask(DeskClient.command("job_submit"), line -> {});
+            assertEquals("job_submit", heard.take());
+            try (JobHold unused = new JobHold(socket, first, job)) {
+                for (int restart = 0; restart < 2; restart++) {
+                    node.close();
+                    node = startNode();
+                    assertEquals("job_hold 3f2a", heard.take());
+                }
+            }
+            assertEquals("released", heard.take());
+        } finally {
+            node.close();
+        }
+    }
+}
