@@ -1,9 +1,12 @@
 package io.omerta.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.machine.Guests;
+import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -48,11 +51,44 @@ class LastReleaseIT {
         releases.rentAndPay("new1", "old1");
         runJob("old2", "new2");
         runJob("new2", "old2");
+        takeBackFromAConsumerThatKnowsNoNotice();
+        waitAtAProviderThatKeepsNoQueue();
 
         for (String member : TwoReleases.MEMBERS) {
             assertEquals(
                     0, network.ask(member, "status").path("accusations_proved").asInt(-1), member);
         }
+    }
+
+    private void takeBackFromAConsumerThatKnowsNoNotice() throws Exception {
+        String id = releases.run("old1", "machine", "request", "--from=" + network.key("new1"))
+                .succeeded()
+                .strip();
+
+        String said = network.run("new1", "pause", "--now", "--notice=1h").succeeded();
+
+        assertTrue(said.contains(id) && said.contains("knows no notice"), said);
+        network.await("the consumer has settled", () -> isOver("old1", id));
+        assertTrue(releases.run("old1", "machine", "list").succeeded().contains("the provider has ended the session"));
+    }
+
+    private boolean isOver(String consumer, String id) {
+        try {
+            return DeskClient.rented(network.folder(consumer).machineSocket())
+                    .valueStream()
+                    .anyMatch(vm -> vm.path("id").asText().equals(id)
+                            && vm.path("state").asText().equals("over"));
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private void waitAtAProviderThatKeepsNoQueue() throws Exception {
+        String from = "--from=" + network.key("old1");
+        releases.run("new1", "machine", "request", from, "--wait=5min").succeeded();
+
+        releases.run("new1", "machine", "request", from, "--wait=3s")
+                .refused("until a consumer releases one", "all matching VMs are taken; try again later");
     }
 
     private void runJob(String consumer, String provider) throws Exception {
