@@ -19,6 +19,9 @@ import java.util.function.Predicate;
 
 /** Keeps an {@link Occupancy} in step with a provider's VMs, and carries out what it decides. Guarded by its {@link ProviderService}. */
 final class Places {
+    /** A consumer's node gives up a VM by itself when its notice is over, which it reckons in whole seconds. */
+    private static final long LAST_MILLIS = 2_000;
+
     private final Promises promises;
     private final Capacity capacity;
     private final Asking asking;
@@ -116,6 +119,7 @@ final class Places {
     void look(Rentals rentals, OfferTerms offered, Predicate<PeerId> served, long nowMillis) {
         int places = update(offered, nowMillis);
         waiting().stream().filter(served.negate()).forEach(member -> occupancy.leaves(member.toHex()));
+        known.values().forEach(vm -> noteLastMoments(vm, nowMillis));
         deliveries.forEach((vm, delivery) -> {
             delivery.look(nowMillis);
             if (delivery.isInVain(nowMillis)) {
@@ -131,6 +135,14 @@ final class Places {
             } else if (step instanceof Occupancy.Step.End end) {
                 end(end, rentals, nowMillis);
             }
+        }
+    }
+
+    private void noteLastMoments(HostedVm vm, long nowMillis) {
+        Promise promise = promises.get(vm.session());
+        long endMillis = notice(vm.session()).map(Notice::endMillis).orElse(Long.MAX_VALUE);
+        if (promise != null && promise.notice == null && vm.runs() && nowMillis + LAST_MILLIS >= endMillis) {
+            promise.departure = Departure.DELETED;
         }
     }
 

@@ -77,7 +77,6 @@ public final class ProviderService implements AutoCloseable {
     private @Nullable RenewalOffers renewals;
     private LongSupplier nowMillis = System::currentTimeMillis;
     private Consoles consoles = session -> "";
-    private LongSupplier inputQuotaBytes;
     private Supplier<QemuMachines.Speed> speed = () -> new QemuMachines.Speed("", 0);
 
     /**
@@ -91,7 +90,6 @@ public final class ProviderService implements AutoCloseable {
         this.places = new Places(promises, capacity, asking);
         this.images = images;
         this.terms = terms;
-        this.inputQuotaBytes = () -> terms.get().sharing().inputCacheBytes();
 
         this.fetch = new PartFetch(images, asking, System::nanoTime);
         this.inputs = new InputCache(images, fetch, capacity);
@@ -226,7 +224,7 @@ public final class ProviderService implements AutoCloseable {
         if (!refusal.isEmpty()) {
             return Note.refusal(refusal);
         }
-        InputCache.Request request = inputs.admit(order, question, promises.promised(), inputQuotaBytes.getAsLong());
+        InputCache.Request request = inputs.admit(order, question, promises.promised(), offered.sharing().inputCacheBytes());
         Promise promise = new Promise(request.order(), offered, question.number("micros_per_hour") == 0);
         promise.inputs = request;
         promises.put(session, promise);
@@ -279,14 +277,9 @@ public final class ProviderService implements AutoCloseable {
         }
     }
 
-    /** Sets the space for consumers' inputs, in place of that of the terms. */
-    public synchronized void cacheInputsWithin(LongSupplier bytes) {
-        inputQuotaBytes = bytes;
-    }
-
     /** Drops the inputs that a lowered quota no longer allows; to be called every second or so. */
     public synchronized void fitInputs() {
-        inputs.fit(promises.promised(), inputQuotaBytes.getAsLong());
+        inputs.fit(promises.promised(), terms.get().sharing().inputCacheBytes());
     }
 
     /** Sets the clock by which free leases end. */
