@@ -112,7 +112,8 @@ class TakingBackIT {
                 new FutureTask<>(() -> machine("ann", "exec " + paused + " -- sleep 900"));
         new Thread(command).start();
         String said = network.run("bob", "pause", "--now", "--consumer", "ann").succeeded();
-        assertTrue(said.matches("(?s).* ann has notice, and ends within 25 s.* is gone after .* still in use .*"), said);
+        assertTrue(
+                said.matches("(?s).* ann has notice, and ends within 25 s.* is gone after .* still in use .*"), said);
         assertTrue(
                 command.get().err().contains("because the provider's owner takes the computer back"),
                 command.get().err());

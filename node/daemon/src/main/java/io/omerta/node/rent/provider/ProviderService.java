@@ -224,7 +224,8 @@ public final class ProviderService implements AutoCloseable {
         if (!refusal.isEmpty()) {
             return Note.refusal(refusal);
         }
-        InputCache.Request request = inputs.admit(order, question, promises.promised(), offered.sharing().inputCacheBytes());
+        InputCache.Request request = inputs.admit(
+                order, question, promises.promised(), offered.sharing().inputCacheBytes());
         Promise promise = new Promise(request.order(), offered, question.number("micros_per_hour") == 0);
         promise.inputs = request;
         promises.put(session, promise);
