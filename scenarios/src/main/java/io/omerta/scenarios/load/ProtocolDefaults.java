@@ -22,19 +22,25 @@ final class ProtocolDefaults {
 
     private ProtocolDefaults() {}
 
-    /** The scenario with the version written out where its default would be another one. */
+    /** The scenario with the defaults written out that depend on a version. The exchange of protocol v3 expects retransmission. */
     static YamlNode written(YamlNode scenario) {
         if (!(scenario instanceof YamlNode.Mapping root)
-                || !List.of("2", "3").contains(text(root.find("schema_version")))
-                || !(value(root.find("workload")) instanceof YamlNode.Mapping workload)
-                || !"sessions".equals(text(workload.find("type")))
-                || workload.find(VERSION) != null) {
+                || !(value(root.find("workload")) instanceof YamlNode.Mapping given)
+                || !"sessions".equals(text(given.find("type")))) {
             return scenario;
         }
-        return with(
-                root,
-                "workload",
-                with(workload, VERSION, new YamlNode.Scalar(workload.span(), text(root.find("schema_version")), true)));
+        String language = text(root.find("schema_version"));
+        YamlNode.Mapping workload = List.of("2", "3").contains(language) ? byDefault(given, VERSION, language) : given;
+        if (text(workload.find(VERSION)).equals("3")) {
+            workload = byDefault(workload, "delivery", "repeated");
+        }
+        return with(root, "workload", workload);
+    }
+
+    private static YamlNode.Mapping byDefault(YamlNode.Mapping mapping, String key, String value) {
+        return mapping.find(key) != null
+                ? mapping
+                : with(mapping, key, new YamlNode.Scalar(mapping.span(), value, true));
     }
 
     /**

@@ -84,7 +84,7 @@ final class ThirdVersionTest {
                     metered.witnesses_known_for=1 h    | metered.witnesses_known_for has no meaning           | member list
                     metered.companions=0               | metered.companions has no meaning                    | no jury
                     metered.from=10 min                | metered.from has no meaning                          | use version 2
-                    metered.gossip=legacy              | metered.gossip legacy has no meaning                 | negotiate
+                    metered.gossip=legacy              | metered.gossip legacy has no meaning                 | no chains
                     metered.without=[allowance, hour]  | metered.without hour has no meaning                  | workload.ledger.without
                     ledger.witnesses=all               | at most 15 witnesses                                 | {count: 6}
                     ledger.witnesses=[node_0..node_15] | at most 15 witnesses                                 | {count: 6}

@@ -149,6 +149,11 @@ class ShippedScenariosTest {
             if (sessions.daily().perConsumer() > 0 && !sessions.isMetered()) {
                 return List.of("network.nodes=" + NODES, "replications=2", "workload.days=3", "workload.per_day=0.1");
             }
+            if (sessions.version() == 3) {
+                // An idle network does nothing, and daily sessions begin after two hours.
+                int nodes = Math.min(NODES, scenario.mesh().network().nodes().count());
+                return List.of("network.nodes=" + nodes, "replications=1", "duration=3 h");
+            }
             if (sessions.isMetered() && scenario.mesh().network().nodes().count() > NODES) {
                 return List.of("network.nodes=" + NODES, "replications=1", "duration=4 min");
             }

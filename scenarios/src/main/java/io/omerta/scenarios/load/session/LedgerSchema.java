@@ -161,9 +161,9 @@ public final class LedgerSchema {
         refuse(
                 fields,
                 MeteredSchema.METERED,
-                "metered.gossip legacy",
-                metered.gossip() == NodeGossip.LEGACY,
-                "all nodes negotiate features");
+                "metered.gossip " + ChoiceSchema.word(metered.gossip()),
+                metered.gossip() != NodeGossip.STATEMENTS,
+                "nodes exchange statements, and no chains");
         for (MoneyRule rule : metered.without()) {
             refuse(
                     fields,

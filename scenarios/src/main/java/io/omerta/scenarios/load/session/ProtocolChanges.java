@@ -19,6 +19,7 @@ import io.omerta.sim.schema.TextSchema;
 import io.omerta.sim.schema.text.Span;
 import io.omerta.sim.schema.text.YamlNode;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
@@ -57,12 +58,16 @@ public final class ProtocolChanges {
 
     private static final Key<ShippedTransactions> TRANSACTION = Key.required(
             "transaction",
-            new TextSchema("the id of a transaction that nodes take part in", "0[0-2]|0[0-5]@2", "\"00\"", null)
-                    .map(id -> TRANSACTIONS.stream()
+            new TextSchema(
+                            "the id of a transaction that nodes take part in",
+                            "0[0-2]|0[0-5]@2|0[2-4]@3",
+                            "\"00\"",
+                            null)
+                    .map(id -> Arrays.stream(ShippedTransactions.values())
                             .filter(transaction -> transaction.id().equals(id))
                             .findFirst()
                             .orElseThrow()),
-            "The transaction whose file or imports contain the text, such as \"00@2\" in protocol v2.");
+            "The transaction whose file or imports contain the text, such as \"00@2\" in protocol v2. Protocol v3 runs 00@2, 01@2, 05@2, and 02@3 to 04@3.");
     private static final Key<String> REPLACE = Key.optional(
             "replace",
             text("a text of the protocol file", "message.amount > 0"),
@@ -175,6 +180,30 @@ public final class ProtocolChanges {
         Changed checked = new Changed(changed, List.copyOf(models));
         CHECKED.put(List.copyOf(changes), checked);
         return checked;
+    }
+
+    /**
+     * The transactions that nodes of protocol v3 know. Its own are checked only here, because a change that suits v2 need not suit them.
+     *
+     * @throws IllegalArgumentException if a change breaks one
+     */
+    static List<ProtocolModel> ofVersion3(ChangedTransactions changes) {
+        boolean isChanged = !changes.filesOfVersion(2).isEmpty()
+                || !changes.filesOfVersion(3).isEmpty();
+        List<ProtocolModel> models = new ArrayList<>();
+        TRANSACTIONS.stream()
+                .filter(first -> version(first) == 1)
+                .map(ShippedModels::of)
+                .forEach(models::add);
+        for (ShippedTransactions transaction : ShippedTransactions.ofVersion(3)) {
+            CheckedProtocol checked = isChanged ? changes.check(transaction) : null;
+            if (checked != null && checked.model() == null) {
+                throw new IllegalArgumentException(
+                        "with its changes, transaction " + transaction.id() + " has an error: " + firstError(checked));
+            }
+            models.add(checked == null ? ShippedModels.of(transaction) : Objects.requireNonNull(checked.model()));
+        }
+        return models;
     }
 
     private static int version(ShippedTransactions transaction) {

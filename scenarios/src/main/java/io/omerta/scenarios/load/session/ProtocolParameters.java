@@ -7,6 +7,7 @@ import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.language.tree.TransactionId;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.transaction.ChangedTransactions;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.schema.EitherSchema;
 import io.omerta.sim.schema.EitherSchema.Form;
@@ -28,6 +29,8 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Declares other values for parameters of the shipped transactions. */
@@ -49,7 +52,10 @@ public final class ProtocolParameters {
     private ProtocolParameters() {}
 
     private static List<ProtocolModel> models() {
-        return ProtocolChanges.TRANSACTIONS.stream().map(ShippedModels::of).toList();
+        return Stream.concat(ProtocolChanges.TRANSACTIONS.stream(), ShippedTransactions.ofVersion(3).stream())
+                .distinct()
+                .map(ShippedModels::of)
+                .toList();
     }
 
     /** Without reading those of later versions. */
@@ -124,19 +130,19 @@ public final class ProtocolParameters {
      */
     public static SessionProtocol compile(
             int version, ProtocolChanges.@Nullable Changed changed, Map<String, Given> given, int count) {
-        List<ProtocolModel> models = changed != null ? changed.models() : models(version);
+        ChangedTransactions changes = changed == null ? ChangedTransactions.NONE : changed.changes();
+        List<ProtocolModel> models = version == 3
+                ? ProtocolChanges.ofVersion3(changes)
+                : changed != null ? changed.models() : models(version);
+        Predicate<ProtocolModel> isOwn = model -> version(model) == version || (version == 3 && version(model) == 2);
         List<TransactionSpec> transactions = models.stream()
                 .filter(model -> version(model) <= version)
-                .map(model -> CompiledModels.of(model, version(model) == version ? own(model, given) : new TreeMap<>()))
+                .map(model -> CompiledModels.of(model, isOwn.test(model) ? own(model, given) : new TreeMap<>()))
                 .toList();
         Set<String> unused = new LinkedHashSet<>(given.keySet());
-        models.stream().filter(model -> version(model) == version).forEach(model -> model.parameters()
+        models.stream().filter(isOwn).forEach(model -> model.parameters()
                 .forEach(parameter -> unused.remove(parameter.name())));
-        return new SessionProtocol(
-                transactions,
-                count,
-                changed == null ? ChangedTransactions.NONE : changed.changes(),
-                List.copyOf(unused));
+        return new SessionProtocol(transactions, count, changes, List.copyOf(unused));
     }
 
     private static int version(ProtocolModel model) {

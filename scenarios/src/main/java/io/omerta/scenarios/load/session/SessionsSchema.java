@@ -286,7 +286,7 @@ final class SessionsSchema {
             "delivery",
             ChoiceSchema.of(SessionsSpec.Delivery.class),
             "once",
-            "Whether a message is sent once, or retransmitted for up to a minute as on live nodes (repeated).");
+            "Whether a message is sent once, or retransmitted for up to a minute as on live nodes (repeated). The default in protocol v3 is repeated.");
     private static final Key<Double> PER_DAY = Key.withDefault(
             "per_day",
             new NumberSchema(new Range(0, true, 100, true)),
@@ -374,8 +374,7 @@ final class SessionsSchema {
         Map<String, ProtocolParameters.Given> parameters = fields.find(PARAMETERS);
         Reach reach = fields.get(REACH);
         Map<String, ProtocolParameters.Given> given = parameters == null ? new LinkedHashMap<>() : parameters;
-        boolean isVersion3 = fields.get(MeteredSchema.VERSION) == 3;
-        int version = Math.min(2, fields.get(MeteredSchema.VERSION).intValue());
+        int version = fields.get(MeteredSchema.VERSION).intValue();
         SessionProtocol protocol =
                 ProtocolParameters.compile(version, fields.find(CHANGES), given, transactions(reach, version));
         List<Faulty> faulty = new ArrayList<>();
@@ -416,6 +415,6 @@ final class SessionsSchema {
                 fields.get(DELIVERY),
                 new SessionsSpec.Daily(fields.get(PER_DAY), fields.get(DAYS).intValue(), fields.get(DAILY_MODEL)),
                 fields.get(MeteredSchema.METERED),
-                isVersion3 ? Objects.requireNonNullElse(fields.find(LedgerSchema.LEDGER), LedgerSpec.USUAL) : null);
+                version == 3 ? Objects.requireNonNullElse(fields.find(LedgerSchema.LEDGER), LedgerSpec.USUAL) : null);
     }
 }

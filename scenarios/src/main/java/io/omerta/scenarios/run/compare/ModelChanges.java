@@ -49,7 +49,7 @@ public final class ModelChanges {
                             && payments.purchases().perDay() > 0,
                     "honest payments now draw each delay from the statement and the peer, and expire during the run"),
             Change.ofWorkload(
-                    workload -> workload instanceof SessionsSpec sessions && sessions.isMetered(),
+                    workload -> workload instanceof SessionsSpec sessions && sessions.version() == 2,
                     "a consumer now pays only the advance for a VM that it never reached"),
             Change.ofMesh(
                     ModelChanges::hasQueuesOrThrottles,
@@ -58,7 +58,7 @@ public final class ModelChanges {
                     workload -> workload instanceof PaymentsSpec
                             || (workload instanceof ModelledWorkload modelled
                                     && modelled.type().equals("plan"))
-                            || (workload instanceof SessionsSpec sessions && sessions.isMetered()),
+                            || (workload instanceof SessionsSpec sessions && sessions.version() == 2),
                     "protocol v2 has new money rules for when a payment is confirmed and how a dispute ends"),
             Change.ofWorkload(
                     PaymentsSpec.class::isInstance,

@@ -85,7 +85,12 @@ public record HeapEstimate(double bytes, String cause, String cheaper) {
                     "each full node of protocol v1 holds the chain heads of all others",
                     "protocol v2 alone, or v1 with \"knowledge: given\""));
         }
-        double locks = heldLocks(sessions, UnusedSettings.count(sessions.roles().consumers(), scenario), days);
+        // Nodes of protocol v3 share their history, and keep a copy only of the locks that the daily seal has yet to
+        // reach.
+        double locks = heldLocks(
+                sessions,
+                UnusedSettings.count(sessions.roles().consumers(), scenario),
+                sessions.version() == 3 ? Math.min(days, 1) : days);
         double links = neighbours(mesh.network().overlay(), nodes);
         return Optional.of(new HeapEstimate(
                 nodes * (FULL_NODE_BYTES + LINK_BYTES * links + LOCK_COPY_BYTES * locks),

@@ -2,17 +2,20 @@ package io.omerta.scenarios.run.model;
 
 import io.omerta.sim.network.club.ClubSpec;
 import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.MembersSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import java.util.Map;
 
-/** The lines of {@link RunSetup} on the rules of protocol v2 whose defaults decide most about a run. */
+/** The lines of {@link RunSetup} on the rules of the ledger whose defaults decide most about a run. */
 final class MoneyLines {
     private MoneyLines() {}
 
     static void add(WorkloadSpec workload, Map<String, String> lines) {
-        if (workload instanceof SessionsSpec sessions && sessions.isMetered()) {
+        if (workload instanceof SessionsSpec sessions && sessions.ledger() != null) {
+            add(sessions, sessions.ledger(), lines);
+        } else if (workload instanceof SessionsSpec sessions && sessions.isMetered()) {
             MembersSpec members = sessions.metered().members();
             NodeSelector listed = members.listed();
             add(
@@ -25,6 +28,22 @@ final class MoneyLines {
         } else if (workload instanceof ClubSpec club) {
             add(club.graceDays(), "off", club.hasMemberList() ? "signed by the first founder" : "none", lines);
         }
+    }
+
+    private static void add(SessionsSpec sessions, LedgerSpec ledger, Map<String, String> lines) {
+        NodeSelector witnesses = ledger.witnesses();
+        NodeSelector listed = sessions.metered().members().listed();
+        lines.put("Steward", ledger.steward() == null ? "the first honest member" : ledger.steward());
+        lines.put(
+                "Witnesses",
+                witnesses == null
+                        ? "1, 4 or 7 honest members, the steward included"
+                        : isNobody(witnesses) ? "the steward alone" : "the steward and " + nodes(witnesses));
+        lines.put(
+                "Member list",
+                (listed == null ? "all but strangers and faulty nodes" : nodes(listed))
+                        + (isNobody(ledger.admitted()) ? "" : ", and those of workload.ledger.admitted"));
+        lines.put("Grace period", LedgerSpec.graceDays(sessions.metered().graceDays()) + " d");
     }
 
     private static void add(int graceDays, String witnesses, String listed, Map<String, String> lines) {

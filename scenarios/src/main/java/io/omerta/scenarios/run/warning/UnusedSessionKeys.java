@@ -4,6 +4,7 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.session.behaviour.Behaviour;
+import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.NodeGossip;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.SessionsSpec;
@@ -65,7 +66,12 @@ final class UnusedSessionKeys {
                                         + " a node needs that many known neighbours to be online; with the default of 3 it needs one"));
             }
         }
-        addLostDisks(scenario.mesh().faults(), idle);
+        LedgerSpec ledger = spec.ledger();
+        if (ledger == null) {
+            addLostDisks(scenario.mesh().faults(), idle);
+        } else {
+            addLedger(scenario, spec, ledger, idle);
+        }
         Long duration = scenario.durationNanos();
         for (int i = 0; i < spec.locks().size(); i++) {
             if (duration != null && spec.locks().get(i).atNanos() > duration) {
@@ -73,7 +79,8 @@ final class UnusedSessionKeys {
             }
         }
         if (spec.isMetered() && spec.reach() == SessionsSpec.Reach.ATTESTATION) {
-            idle.add(unused("until attestation", "in protocol v2, consumers pay for what they use"));
+            idle.add(unused(
+                    "until attestation", "in protocol v" + spec.version() + ", consumers pay for what they use"));
         }
         if (!spec.isMetered() && spec.metered().job() != null) {
             idle.add(new Warning(
@@ -92,6 +99,18 @@ final class UnusedSessionKeys {
         }
     }
 
+    private static void addLedger(Scenario scenario, SessionsSpec spec, LedgerSpec ledger, List<Warning> idle) {
+        int graceDays = LedgerSpec.graceDays(spec.metered().graceDays());
+        if (graceDays != spec.metered().graceDays()) {
+            idle.add(new Warning(
+                    WarningId.CONFLICTING_SETTINGS,
+                    "workload.metered.grace is raised to " + graceDays + " d, the least that protocol v3 allows"));
+        }
+        if (!ledger.backups().isEmpty() && scenario.mesh().faults().stream().noneMatch(Fault::loseDurableState)) {
+            idle.add(unused("ledger.backups", "no crash has \"lose_durable_state: true\""));
+        }
+    }
+
     /** Nobody takes a lock with another number of them, and a run without locks violates nothing. */
     private static void addMeters(Scenario scenario, SessionsSpec spec, List<Warning> idle) {
         SessionsSpec.Absence absence = spec.metered().absence();
@@ -105,6 +124,12 @@ final class UnusedSessionKeys {
     }
 
     private static void addChanges(String key, SessionProtocol protocol, SessionsSpec spec, List<Warning> idle) {
+        if (spec.version() < 3) {
+            protocol.changes()
+                    .filesOfVersion(3)
+                    .forEach(file ->
+                            idle.add(unused(key + " of " + file, "only protocol v3 (\"version: 3\") runs that file")));
+        }
         int other = spec.isMetered() ? 1 : 2;
         if (!spec.runsVersion(other)) {
             for (String file : protocol.changes().filesOfVersion(other)) {
@@ -119,7 +144,7 @@ final class UnusedSessionKeys {
                 switch (behaviour.needs()) {
                     case NOTHING -> "";
                     case VERSION_1 -> spec.runsVersion(1) ? "" : otherVersion(spec);
-                    case VERSION_2 -> spec.runsVersion(2) ? "" : otherVersion(spec);
+                    case VERSION_2 -> spec.isMetered() ? "" : otherVersion(spec);
                     case WHOLE_PEERS -> spec.isOfWholePeers() ? "" : "full nodes (\"knowledge: gossip\")";
                 };
         if (!lack.isEmpty()) {
@@ -132,7 +157,7 @@ final class UnusedSessionKeys {
 
     private static void addKnowledge(SessionsSpec spec, List<Warning> idle) {
         if (spec.isMetered() && spec.knowledge() == Knowledge.OWN) {
-            idle.add(unused("knowledge own", "protocol v2 nodes always gossip"));
+            idle.add(unused("knowledge own", "protocol v" + spec.version() + " nodes always gossip"));
         }
         if (spec.isMetered() && spec.runsVersion(1) && spec.metered().gossip() == NodeGossip.LIVE) {
             idle.add(unused("metered.gossip live", "a network that starts with protocol v1 uses legacy gossip"));

@@ -37,7 +37,7 @@ public final class VersionNote {
                         Stream.of(scenario), scenario.variants().stream().map(Variant::scenario))
                 .anyMatch(each -> each.subject() instanceof Subject.Mesh mesh
                         && mesh.workload() instanceof SessionsSpec sessions
-                        && sessions.isMetered());
+                        && sessions.version() == 2);
         return hasFullNodes && !resolvedYaml.contains("witnesses_known_for:")
                 ? List.of(
                         "protocol v2 sessions have changed: simulated nodes are set up like live ones, locks have a grace"

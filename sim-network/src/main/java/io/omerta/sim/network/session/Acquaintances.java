@@ -13,7 +13,6 @@ import io.omerta.sim.network.overlay.OverlaySpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
 import java.util.EnumSet;
 import java.util.LinkedHashSet;
@@ -25,6 +24,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The terms and initial trust limits of simulated full nodes. Founders and newcomers are set up exactly as live nodes are. Members of
@@ -35,7 +35,8 @@ final class Acquaintances {
     private final Membership members;
     private final SessionsSpec spec;
     private final MoneyTerms terms;
-    private final LedgerSetup[] setups;
+    private final List<SortedMap<PeerId, Long>> introduced = new ArrayList<>();
+    private final @Nullable LedgerSetup[] setups;
     private final StatementStorage storage = StatementStorage.shared();
 
     Acquaintances(SessionPopulation population, SessionsSpec spec, Overlay overlay) {
@@ -65,7 +66,9 @@ final class Acquaintances {
             }
         }
         this.setups = new LedgerSetup[population.nodes()];
-        Arrays.setAll(setups, node -> setup(node, traded.get(node)));
+        for (int node = 0; node < population.nodes(); node++) {
+            introduced.add(members.isEstablished(node) ? traded.get(node) : introductions(node));
+        }
     }
 
     private static List<Integer> neighbours(Overlay overlay, int node) {
@@ -80,17 +83,14 @@ final class Acquaintances {
         }
     }
 
-    private MoneySetup setup(int node, SortedMap<PeerId, Long> traded) {
+    private MoneySetup setup(int node) {
         SessionsSpec.Metered metered = spec.metered();
         boolean isEstablished = members.isEstablished(node);
         MoneyChoices choices = members.wantsWitnesses(node)
                 ? new MoneyChoices(MoneyChoices.Witnesses.ON, MoneyChoices.DEFAULT.forgivenPercent())
                 : MoneyChoices.DEFAULT;
         MoneySetup setup = MoneySetup.ofNode(
-                        terms,
-                        isEstablished ? traded : introductions(node),
-                        spec.arrivals().hourlyRateMicros(),
-                        choices)
+                        terms, introduced.get(node), spec.arrivals().hourlyRateMicros(), choices)
                 .withStorage(storage)
                 .withCompanions(metered.companions())
                 .withProvenSeconds(
@@ -110,8 +110,23 @@ final class Acquaintances {
                 members.isOriginal(node) ? List.of() : List.of(population.peer(members.inviter(node))));
     }
 
+    /** Of a node of protocol v2. */
     LedgerSetup of(int node) {
-        return setups[node];
+        LedgerSetup setup = setups[node];
+        if (setup == null) {
+            setup = setup(node);
+            setups[node] = setup;
+        }
+        return setup;
+    }
+
+    MoneyTerms terms() {
+        return terms;
+    }
+
+    /** Whom a node trusts when it begins, and for how much. */
+    SortedMap<PeerId, Long> introducedMicros(int node) {
+        return introduced.get(node);
     }
 
     /** Whether the network runs protocol v1 first. */
@@ -128,7 +143,7 @@ final class Acquaintances {
         for (int node = 0; node < setups.length; node++) {
             List<Integer> linked = neighbours(overlay, node);
             if (!members.isEstablished(node)) {
-                linked.addAll(setups[node].introducedMicros().keySet().stream()
+                linked.addAll(introduced.get(node).keySet().stream()
                         .map(anchor -> population.addressOr(anchor, -1))
                         .sorted(Comparator.comparing(anchor -> !linked.contains(anchor)))
                         .limit(Anchors.COUNT)

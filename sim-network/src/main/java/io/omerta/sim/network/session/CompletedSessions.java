@@ -1,6 +1,7 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.kernel.VirtualTime;
 import java.util.ArrayDeque;
@@ -11,7 +12,7 @@ import java.util.Queue;
 import java.util.function.Consumer;
 
 /**
- * Finds the protocol v2 sessions that observers may forget: honest parties ended all three transactions a day ago. Other sessions
+ * Finds the metered sessions that observers may forget: honest parties ended all three transactions a day ago. Other sessions
  * stay, because a party that was offline or is faulty may still act in them.
  */
 final class CompletedSessions {
@@ -33,7 +34,8 @@ final class CompletedSessions {
 
     /** A state machine of an honest node has ended. */
     void ended(SessionKey key, long nowNanos) {
-        int transaction = TRANSACTIONS.indexOf(key.transaction());
+        int transaction =
+                TRANSACTIONS.indexOf(ShippedTransactions.isClosing(key.transaction()) ? "02@2" : key.transaction());
         int party = PARTIES.indexOf(key.role());
         if (transaction >= 0
                 && party >= 0

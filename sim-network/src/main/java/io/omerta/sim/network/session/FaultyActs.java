@@ -55,7 +55,7 @@ final class FaultyActs {
         return switch (behaviour.needs()) {
             case NOTHING -> true;
             case VERSION_1 -> spec.runsVersion(1);
-            case VERSION_2 -> spec.runsVersion(2);
+            case VERSION_2 -> spec.isMetered();
             case WHOLE_PEERS -> spec.isOfWholePeers();
         };
     }
@@ -65,6 +65,9 @@ final class FaultyActs {
         boolean needsSession =
                 faulty.behaviour() == Behaviour.AS_WRITTEN ? faulty.protocol() != null : !spec.isOfWholePeers();
         Occasion own = faulty.behaviour().occasion();
+        if (own == Occasion.WITNESS && spec.version() == 3) {
+            return Occasion.TESTIMONY;
+        }
         return own == Occasion.NONE && needsSession ? Occasion.ANY_STEP : own;
     }
 }

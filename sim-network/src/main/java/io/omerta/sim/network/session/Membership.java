@@ -56,7 +56,20 @@ final class Membership {
         }
     }
 
-    private BitSet selected(NodeSelector selector, String purpose) {
+    /** Selects among all nodes but one. */
+    BitSet selectedBeside(int node, NodeSelector selector, String purpose) {
+        int most = selector instanceof NodeSelector.Count some ? Math.min(some.count(), nodes.nodes()) : nodes.nodes();
+        BitSet selected =
+                selected(selector instanceof NodeSelector.Count ? new NodeSelector.Count(most + 1) : selector, purpose);
+        selected.clear(node);
+        if (selected.cardinality() > most) {
+            selected.clear(selected.length() - 1);
+        }
+        return selected;
+    }
+
+    /** @param purpose names the stream that it draws from */
+    BitSet selected(NodeSelector selector, String purpose) {
         return selector instanceof NodeSelector.Fraction part && part.fraction() == 0
                 ? new BitSet()
                 : new NodeSelection(nodes).select(selector, streams.stream("sessions." + purpose), new BitSet());

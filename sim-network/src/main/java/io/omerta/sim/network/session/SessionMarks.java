@@ -96,7 +96,7 @@ final class SessionMarks implements StepWatcher {
                 served.add(step.key().session());
             }
             attested += step.enters("Consumer", "ENDED") ? 1 : 0;
-        } else if (step.isOf("02@2")) {
+        } else if (step.isOfClosing()) {
             settled += step.enters("Consumer", "PAID") ? 1 : 0;
             paid += step.enters("Provider", "CLOSED") ? 1 : 0;
         } else if (step.isOf("00") && step.key().role().equals("Consumer")) {

@@ -8,11 +8,13 @@ import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionHost;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionObserver;
+import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.sim.network.session.behaviour.Conduct;
@@ -28,6 +30,7 @@ import org.jspecify.annotations.Nullable;
 final class SessionNodes implements MachineFactory {
     private final SessionPopulation population;
     private final List<TransactionSpec> transactions;
+    private final int version;
     private final SessionWatch watch;
     private final V1SessionHosts sessionsOnly;
     private final CurrentKnowledge chains;
@@ -50,6 +53,7 @@ final class SessionNodes implements MachineFactory {
         this.whole = whole;
         this.population = population;
         this.transactions = protocol.transactions();
+        this.version = protocol.version();
         this.watch = watch;
         this.chains = current == null ? new CurrentKnowledge(population) : current;
         this.sessionsOnly = new V1SessionHosts(population, protocol, limits, chains, current, economy);
@@ -73,13 +77,14 @@ final class SessionNodes implements MachineFactory {
                 UnaryOperator.identity(),
                 watch.of(self),
                 watch::accused,
-                statement -> peers.received(self, statement));
+                statement -> peers.received(self, statement),
+                whole.observer(self));
         whole.runs(self, peer);
         chains.runs(Self.of(self, population), peer.sessions());
         return whole.connected(self, new HonestNode(self, peer, peer.sessions(), watch, whole.readsOldBlocks()));
     }
 
-    /** Of honest peers of version 2; what others write into their journals is their own affair. */
+    /** Of honest peers with a ledger; what others write into their journals is their own affair. */
     @Override
     public List<byte[]> compacted(int self, long nowNanos, List<byte[]> journal) {
         return whole != null && whole.hasMoney() && population.conduct(self) == null
@@ -97,9 +102,22 @@ final class SessionNodes implements MachineFactory {
         if (whole == null) {
             return sessionsOnly.host(self, senses, observer);
         }
-        Peer peer = whole.peer(self, senses, observer, (by, culprit) -> {}, heard);
+        V3Attacker attacker = attacker(self, whole.third());
+        Peer peer = whole.peer(
+                self, senses, observer, (by, culprit) -> {}, heard, attacker == null ? V3Observer.NONE : attacker);
         chains.runs(self, peer.sessions());
-        return peer;
+        return attacker == null ? peer : attacker.commanding(peer);
+    }
+
+    private @Nullable V3Attacker attacker(Self self, @Nullable V3Nodes third) {
+        Conduct conduct = population.conduct(self.node());
+        return third == null || conduct == null
+                ? null
+                : new V3Attacker(
+                        conduct,
+                        third.offices().witnesses().contains(self.identity().peerId()),
+                        new Author(third.reader(), self.identity().signer()),
+                        () -> watch.acts().deviated(self.node()));
     }
 
     private final class Parts implements NodeParts {
@@ -153,6 +171,11 @@ final class SessionNodes implements MachineFactory {
         @Override
         public byte[] payload(byte[] envelope) {
             return whole == null ? envelope : Frame.ofSession(envelope);
+        }
+
+        @Override
+        public int version() {
+            return version;
         }
 
         @Override

@@ -92,7 +92,7 @@ final class SessionOwners {
         this.machines = machines;
         this.nowMillis = nowMillis;
         this.commands = commands;
-        this.withheld = new WithheldFunds(spec.metered(), nowMillis);
+        this.withheld = new WithheldFunds(spec, nowMillis);
     }
 
     /** From now on a node is not one of these owners' but another's. */
@@ -185,9 +185,11 @@ final class SessionOwners {
             }
             case "00@2.Consumer.FAILED" -> neverLocks(node, key);
             case "00@2.Consumer.ABANDONED" -> close(node, key.session(), 0);
-            case "02@2.Consumer.PAID", "02@2.Consumer.UNCLOSED" -> close(
-                    node, key.session(), SessionPayment.micros(machine));
-            case "02@2.Provider.CLOSED" -> {
+            case "02@2.Consumer.PAID",
+                    "02@2.Consumer.UNCLOSED",
+                    "02@3.Consumer.PAID",
+                    "02@3.Consumer.UNCLOSED" -> close(node, key.session(), SessionPayment.micros(machine));
+            case "02@2.Provider.CLOSED", "02@3.Provider.CLOSED" -> {
                 if (Variables.of(machine, "closing") instanceof Struct closing
                         && closing.get("total") instanceof Value.Int total
                         && closed.add(key.session())) {

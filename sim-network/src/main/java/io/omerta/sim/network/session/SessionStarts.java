@@ -8,6 +8,7 @@ import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Undone;
 import java.util.Arrays;
 import java.util.List;
@@ -154,8 +155,9 @@ final class SessionStarts {
     }
 
     /** Random sessions that did not begin, because a party had not joined or was outside its office hours. */
-    long outOfHours() {
-        return outOfHours;
+    Observation skipped() {
+        return new Observation(
+                "sessions.out_of_hours", "sessions skipped because a party was not at work", "", outOfHours);
     }
 
     /** The sessions whose time has not come. */

@@ -31,7 +31,8 @@ final class SessionTimes implements StepWatcher {
                     step -> (state.equals("SETTLED")
                                     ? step.settles(role)
                                     : step.enters(role, state) && step.isOf(transaction))
-                            || step.enters(role, stateOfVersion2) && step.isOf(transaction + "@2"));
+                            || step.enters(role, stateOfVersion2)
+                                    && (step.isOf(transaction + "@2") || step.isOf(transaction + "@3")));
         }
     }
 

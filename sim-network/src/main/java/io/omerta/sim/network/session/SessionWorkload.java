@@ -92,9 +92,6 @@ public final class SessionWorkload implements Workload {
             RandomStreams streams,
             OwnerChoice choice,
             boolean nodesMayRestart) {
-        if (spec.ledger() != null) {
-            throw new IllegalArgumentException("sessions cannot run protocol v3 yet; set workload.version to 2");
-        }
         this.spec = spec;
         this.marks = new SessionMarks(spec.reach() != SessionsSpec.Reach.LOCK);
         this.network = network;
@@ -130,21 +127,19 @@ public final class SessionWorkload implements Workload {
         this.job = task == null || machines == null ? null : job(task, machines, reach, streams);
         Absences absences = new Absences(nodes.nodes());
         this.failures = new RentalFailures(network, population, absences);
-        WholePeers whole =
-                spec.isOfWholePeers() ? new WholePeers(population, spec, this.overlay, reach, failures, setups) : null;
+        V3Nodes third = setups == null || spec.ledger() == null
+                ? null
+                : new V3Nodes(spec, spec.ledger(), population, nodes, setups);
+        WholePeers whole = spec.isOfWholePeers()
+                ? new WholePeers(population, spec, this.overlay, reach, failures, setups, third)
+                : null;
         if (whole != null) {
             failures.readLedgers(whole::money);
         }
         this.version = whole == null || setups == null
                 ? new SessionsV1(spec, population, economy)
-                : new SessionsV2(
-                        spec,
-                        population,
-                        new FullNodeFacts(network, population, whole, setups, reach, absences, this::isHonest),
-                        this.overlay,
-                        reach,
-                        kernel,
-                        this::isHonest);
+                : withLedger(
+                        new FullNodeFacts(network, population, whole, setups, reach, absences, this::isHonest), third);
         this.properties = new SessionProperties(spec, recovery, population, version, this::isHonest);
         this.proofs = new ProofSpread(TimeUnit.MILLISECONDS.toNanos(WholePeers.ROUND_MILLIS), population::creditMicros);
         this.transitions = new TransitionCounts(spec.protocol().transactions());
@@ -207,6 +202,12 @@ public final class SessionWorkload implements Workload {
                 streams.stream("sessions.daily"),
                 commands,
                 starts::begin);
+    }
+
+    private SessionVersion withLedger(FullNodeFacts facts, @Nullable V3Nodes third) {
+        return third == null
+                ? new SessionsV2(spec, population, facts, overlay, facts.reach(), kernel, this::isHonest)
+                : new SessionsV3(spec, facts, third, overlay, () -> host, traffic);
     }
 
     private final class HostEvents implements HostListener {
@@ -351,7 +352,9 @@ public final class SessionWorkload implements Workload {
             observations.addAll(watch.faulty().observations());
         }
         if (spec.isOfWholePeers()) {
-            observations.addAll(proofs.observations(watch::isHonest, watch.honestNodes(), spec.runsVersion(1)));
+            if (spec.version() < 3) { // in v3 a fork convicts nobody
+                observations.addAll(proofs.observations(watch::isHonest, watch.honestNodes(), spec.runsVersion(1)));
+            }
             observations.addAll(new Neighbourhoods(overlay, watch::isHonest).observations());
             observations.addAll(traffic.observations());
         }

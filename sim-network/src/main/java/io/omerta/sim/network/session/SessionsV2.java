@@ -90,7 +90,10 @@ final class SessionsV2 implements SessionVersion {
         watch.listen(metering);
         watch.listen(endings);
         watch.listen(reach);
-        return new ScheduledNodes(nodes, population.members(), kernel::now, reach, watch);
+        return new ScheduledNodes(nodes, population.members(), kernel::now, (node, isOn) -> {
+            reach.lid(node, isOn);
+            watch.lid(node, isOn);
+        });
     }
 
     @Override
@@ -108,8 +111,7 @@ final class SessionsV2 implements SessionVersion {
         List<Observation> observations = new ArrayList<>(metering.observations());
         observations.addAll(audit.observations());
         observations.addAll(endings.observations());
-        observations.add(new Observation(
-                "sessions.out_of_hours", "sessions skipped because a party was not at work", "", starts.outOfHours()));
+        observations.add(starts.skipped());
         return observations;
     }
 

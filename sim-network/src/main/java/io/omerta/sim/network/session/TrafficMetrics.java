@@ -32,6 +32,10 @@ final class TrafficMetrics {
         timeline.onSent(nowNanos, Traffic.kindOf(frame).ordinal(), from, to, frame.length() + headerBytes);
     }
 
+    long messages(Traffic.Kind kind) {
+        return sent.messages(kind);
+    }
+
     void warmUpEnded(long nowNanos) {
         timeline = emptyTimeline();
         beginNanos = nowNanos;

@@ -13,16 +13,19 @@ import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.AddressBook;
+import io.omerta.protocol.peer.NodeLimits;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
+import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.Programs;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
+import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.sim.block.Steps;
@@ -55,6 +58,7 @@ final class WholePeers {
     static final long ROUND_MILLIS = LIMITS.keepaliveMillis();
 
     private final @Nullable Acquaintances money;
+    private final @Nullable V3Nodes third;
     private final PeerLimits limits;
     private final SessionPopulation population;
     private final List<TransactionSpec> transactions;
@@ -74,10 +78,12 @@ final class WholePeers {
     private final Peer[] running;
 
     private ObjIntConsumer<Struct> statements = (statement, node) -> {};
+    private ObjIntConsumer<Statement> taken = (statement, node) -> {};
 
     /**
      * @param overlay who gossips with whom
-     * @param money of version 2, or null if they take part in version 1 alone
+     * @param money of versions 2 and 3, or null if they take part in version 1 alone
+     * @param third null unless they run version 3
      */
     WholePeers(
             SessionPopulation population,
@@ -85,7 +91,9 @@ final class WholePeers {
             Overlay overlay,
             MachineReach reach,
             RentalFailures failures,
-            @Nullable Acquaintances money) {
+            @Nullable Acquaintances money,
+            @Nullable V3Nodes third) {
+        this.third = third;
         this.failures = failures;
         this.reach = reach;
         this.money = money;
@@ -114,7 +122,7 @@ final class WholePeers {
     private static PeerLimits limits(SessionsSpec spec) {
         NodeGossip gossip =
                 spec.runsVersion(1) ? NodeGossip.LEGACY : spec.metered().gossip();
-        PeerLimits limits = spec.isMetered() ? gossip.limits() : LIMITS;
+        PeerLimits limits = spec.version() == 3 ? NodeLimits.V3 : spec.isMetered() ? gossip.limits() : LIMITS;
         return limits.with(limits.sessions().withOpeningsGivingWay(spec.openingsGiveWay()));
     }
 
@@ -130,6 +138,27 @@ final class WholePeers {
     /** Shows a listener every statement that enters the ledger of an honest node. */
     void onStatement(ObjIntConsumer<Struct> listener) {
         statements = listener;
+    }
+
+    /** The same in protocol v3. */
+    void onTaken(ObjIntConsumer<Statement> listener) {
+        taken = listener;
+    }
+
+    /** What the ledger of an honest node of protocol v3 reports to. */
+    V3Observer observer(int node) {
+        return new V3Observer() {
+            @Override
+            public void taken(Statement statement) {
+                taken.accept(statement, node);
+            }
+        };
+    }
+
+    /** Null unless they run protocol v3. */
+    @Nullable
+    V3Nodes third() {
+        return third;
     }
 
     void received(int node, Struct statement) {
@@ -165,14 +194,18 @@ final class WholePeers {
             UnaryOperator<NativeLibrary> senses,
             SessionObserver sessions,
             BiConsumer<Integer, PeerId> accused,
-            Consumer<Struct> heard) {
-        Peer.Setup setup = setup(self);
+            Consumer<Struct> heard,
+            V3Observer ofLedger) {
+        Peer.Setup setup =
+                third == null ? setup(self) : withoutLedger(self).with(third.nextSetup(self.node(), ofLedger));
         Peer peer = new Peer(
                 setup,
                 new Watcher(self.node(), sessions, accused, heard, failures),
                 senses,
                 programs.computeIfAbsent(setup.transactions(), population::programs));
-        peer.money().ifPresent(node -> node.listMembers(listed));
+        if (third == null) {
+            peer.money().ifPresent(node -> node.listMembers(listed));
+        }
         return peer;
     }
 
@@ -182,8 +215,13 @@ final class WholePeers {
     }
 
     private Peer.Setup setup(Self self) {
+        Peer.Setup setup = withoutLedger(self);
+        return money == null ? setup : setup.with(third == null ? money.of(self.node()) : third.setup(self.node(), 0));
+    }
+
+    private Peer.Setup withoutLedger(Self self) {
         SessionProtocol own = population.faultyProtocol(self.node());
-        Peer.Setup setup = new Peer.Setup(
+        return new Peer.Setup(
                 self.identity(),
                 self.chain(),
                 own == null ? transactions : own.known(),
@@ -191,11 +229,13 @@ final class WholePeers {
                 grantsMicros,
                 machines(self.node()),
                 limits);
-        return money == null ? setup : setup.with(money.of(self.node()));
     }
 
     /** A machine that knows whom it has met before the run, and is told of its neighbours, whenever it begins. */
     Machine connected(int node, Machine machine) {
+        if (third != null) {
+            return machine; // is told of each connection when it is made
+        }
         return (nowNanos, input, effects) -> {
             if (input instanceof Input.Start start) {
                 List<byte[]> journal =

@@ -2,8 +2,10 @@ package io.omerta.sim.network.fault;
 
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.random.RandomStream;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.function.IntConsumer;
 import org.apiguardian.api.API;
 
 /**
@@ -20,6 +22,7 @@ public final class Conditions {
 
     private final ByNode<ActivePartition> partitions;
     private final ByNode<Spell> spells;
+    private final List<IntConsumer> watchers = new ArrayList<>(0);
     private long spellsBegun;
     private boolean expectsFaults;
     private boolean expectsThrottles;
@@ -137,12 +140,20 @@ public final class Conditions {
     public void trouble(int node) {
         troubles[node]++;
         troublesOfAll++;
+        watchers.forEach(watcher -> watcher.accept(node));
     }
 
     /** One condition of the node is over. */
     public void relieve(int node) {
         troubles[node]--;
         troublesOfAll--;
+        watchers.forEach(watcher -> watcher.accept(node));
+    }
+
+    /** Tells a watcher of each node at which a condition begins or ends. The change may not be complete yet, so it must only take notes. */
+    @API(status = API.Status.INTERNAL)
+    public void watch(IntConsumer watcher) {
+        watchers.add(watcher);
     }
 
     /** Decides the fate of one message, with draws from the stream of its sender. */

@@ -34,10 +34,15 @@ public record SessionProtocol(
 
     /** Those that nodes take part in: the newest version that is known, with all of its transactions or the first ones. */
     public List<TransactionSpec> transactions() {
-        int version = version();
+        return ofOwnVersion().stream().limit(count).toList();
+    }
+
+    /** All of the newest version. Version 3 has some of version 2's among them. */
+    @API(status = API.Status.INTERNAL)
+    public List<TransactionSpec> ofOwnVersion() {
+        boolean isFirst = version() == 1;
         return known.stream()
-                .filter(transaction -> version(transaction) == version)
-                .limit(count)
+                .filter(transaction -> isFirst || version(transaction) > 1)
                 .toList();
     }
 

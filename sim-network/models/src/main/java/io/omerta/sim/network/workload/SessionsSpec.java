@@ -66,6 +66,9 @@ public record SessionsSpec(
     public SessionsSpec {
         locks = List.copyOf(locks);
         faulty = List.copyOf(faulty);
+        if ((protocol.version() == 3) != (ledger != null)) {
+            throw new IllegalArgumentException("protocol v3, and no other, needs the settings of its ledger");
+        }
     }
 
     /** Of protocol v1 or v2. */
@@ -508,7 +511,7 @@ public record SessionsSpec(
 
     /** The version of the protocol: 1, 2 or 3. */
     public int version() {
-        return ledger != null ? 3 : protocol.version();
+        return protocol.version();
     }
 
     /** Whether VMs are paid by the second, as in versions 2 and 3 of the protocol. */
@@ -529,7 +532,8 @@ public record SessionsSpec(
                 || knowledge == Knowledge.CURRENT
                 || daily.compared()
                 || !faulty.isEmpty()
-                || !protocol.changes().filesOfVersion(2).isEmpty();
+                || !protocol.changes().filesOfVersion(2).isEmpty()
+                || !protocol.changes().filesOfVersion(3).isEmpty();
     }
 
     /** Whether nodes start with the chain heads of the members that they have met. */

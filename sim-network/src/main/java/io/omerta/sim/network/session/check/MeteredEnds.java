@@ -5,6 +5,7 @@ import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
@@ -76,10 +77,9 @@ public final class MeteredEnds implements SessionCheck {
             // A lock that a witness has seen is signed or given up, however long that takes: the next one waits for it.
             return -1;
         }
-        boolean claims = key.transaction().equals("02@2") && key.role().equals("Provider");
-        return claims
-                ? servedUntilNanos.getOrDefault(key.session(), -1L)
-                : endNanos(entry.machine(), key.transaction().equals("02@2"));
+        boolean isClosing = ShippedTransactions.isClosing(key.transaction());
+        boolean claims = isClosing && key.role().equals("Provider");
+        return claims ? servedUntilNanos.getOrDefault(key.session(), -1L) : endNanos(entry.machine(), isClosing);
     }
 
     /** When the service or the grace period of a lock ends, in virtual time; below 0 without a lock. */

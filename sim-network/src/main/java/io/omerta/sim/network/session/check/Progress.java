@@ -100,7 +100,8 @@ public final class Progress implements SessionCheck {
                 switch (reach) {
                     case LOCK -> isIn(step, "00", "LOCKED") || isIn(step, "00@2", "LOCKED");
                     case ATTESTATION -> isIn(step, "01", "SESSION_ENDED") || isIn(step, "01@2", "ENDED");
-                    case SETTLEMENT -> step.settles("Consumer") || isIn(step, "02@2", "PAID");
+                    case SETTLEMENT -> step.settles("Consumer")
+                            || (step.isOfClosing() && step.enters("Consumer", "PAID"));
                 };
         if (step.failsLock()) {
             failures.put(step.key().session(), ": " + step.lockFailure());

@@ -8,6 +8,7 @@ import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Step;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
@@ -117,6 +118,11 @@ public record SessionStep(
 
     public boolean isOf(String transaction) {
         return key.transaction().equals(transaction);
+    }
+
+    /** Whether it is of transaction 02 in protocol v2 or v3. */
+    public boolean isOfClosing() {
+        return ShippedTransactions.isClosing(key.transaction());
     }
 
     /** Whether a witness tells that its cabal has refused a lock. */

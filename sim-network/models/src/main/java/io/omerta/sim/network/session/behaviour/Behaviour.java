@@ -122,7 +122,7 @@ public enum Behaviour implements Conduct {
 
     /** What an adversary can try in sessions of a version of the protocol. */
     public static Set<Behaviour> ofVersion(int version) {
-        return version == 2 ? OF_MONEY : EnumSet.range(SILENT_WITNESS, IDLE_PROVIDER);
+        return version >= 2 ? OF_MONEY : EnumSet.range(SILENT_WITNESS, IDLE_PROVIDER);
     }
 
     @Override

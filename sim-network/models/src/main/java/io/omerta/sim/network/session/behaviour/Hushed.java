@@ -25,13 +25,15 @@ final class Hushed implements Machine {
                 new FilteredEffects(
                         effects,
                         (to, payload) -> parts.mail(payload) != null
-                                || V2Frames.isMoney(payload) && passes(nowNanos, to, payload, effects)));
+                                || V2Frames.isMoney(payload) && passes(parts, nowNanos, to, payload, effects)));
     }
 
-    /** Lets a message pass that is not about money, and sends an empty one in place of one that is. */
-    static boolean passes(long nowNanos, int to, Parcel payload, Effects effects) {
+    /** Lets a message pass that is not about money, and in protocol v2 sends a greeting in place of one that is. */
+    static boolean passes(NodeParts parts, long nowNanos, int to, Parcel payload, Effects effects) {
         if (V2Frames.isMoney(payload)) {
-            effects.send(to, V2Frames.greeting(TimeUnit.NANOSECONDS.toMillis(nowNanos)));
+            if (parts.version() < 3) {
+                effects.send(to, V2Frames.greeting(TimeUnit.NANOSECONDS.toMillis(nowNanos)));
+            }
             return false;
         }
         return true;

@@ -4,8 +4,11 @@ import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.peer.PeerCommand;
+import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.peer.V2Frames;
 import io.omerta.protocol.session.NativeLibrary;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -97,7 +100,7 @@ final class MoneyAttacker implements Machine {
         Effects ofPeer = new TwinEffects(
                 effects,
                 0,
-                (to, payload) -> !plot.isKeptInTheDark(to) || Hushed.passes(nowNanos, to, payload, effects));
+                (to, payload) -> !plot.isKeptInTheDark(to) || Hushed.passes(parts, nowNanos, to, payload, effects));
         if (input instanceof Input.TimerFired fired) {
             if (TwinEffects.twinOf(fired.timer()) == 1) {
                 Telling telling = planned.remove(TwinEffects.nameOf(fired.timer()));
@@ -139,7 +142,14 @@ final class MoneyAttacker implements Machine {
 
     private void tell(Telling telling, long nowNanos, Effects effects) {
         parts.deviated();
-        byte[] message = V2Frames.telling(TimeUnit.NANOSECONDS.toMillis(nowNanos), telling.statements());
+        byte[] message = parts.version() < 3
+                ? V2Frames.telling(TimeUnit.NANOSECONDS.toMillis(nowNanos), telling.statements())
+                : ProtocolV3.telling(
+                                parts.peer(),
+                                telling.statements().stream()
+                                        .map(statement -> ByteString.of(CanonicalEncoder.encode(statement)))
+                                        .toList())
+                        .bytes();
         (neighbours.isEmpty() ? joined : neighbours)
                 .stream()
                         .filter(neighbour -> telling.neighbours().test(neighbour))

@@ -78,6 +78,12 @@ public interface NodeParts {
     /** The message that carries an envelope. */
     byte[] payload(byte[] envelope);
 
+    /** The version of the protocol that the network runs. */
+    @API(status = API.Status.INTERNAL)
+    default int version() {
+        return heard() == null ? 1 : 2;
+    }
+
     /** Reports that the node has just sent or withheld something against the protocol. */
     default void deviated() {}
 

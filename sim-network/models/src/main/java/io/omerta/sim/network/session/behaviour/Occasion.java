@@ -16,6 +16,8 @@ public enum Occasion {
     LOCK("its nodes asked for no lock; name them as consumers in workload.locks"),
     SECOND_LOCK("none of its nodes asked for two locks; name one twice as the consumer in workload.locks"),
     SALE("its nodes served no session; name them as providers in workload.locks"),
+    /** Reported too, as a witness of protocol v3 takes no step in a session. */
+    TESTIMONY("its nodes had nothing to testify for; name them in workload.ledger.witnesses"),
     /** The behaviour calls {@link NodeParts#deviated}. */
     REPORTED(
             "no session came to the point at which it deviates; name its nodes in workload.locks, or increase workload.session_duration");
@@ -53,6 +55,7 @@ public enum Occasion {
 
         public void deviated() {
             occasions.add(REPORTED);
+            occasions.add(TESTIMONY);
         }
 
         public boolean has(Occasion occasion) {

@@ -1,0 +1,95 @@
+package io.omerta.sim.network.session.history;
+
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Ledger;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.Predicate;
+
+/** What honest providers have earned in rentals that have ended, and how much of it ledgers count. */
+public final class Earnings {
+    /**
+     * @param earnedMicros what the consumer has signed receipts for
+     * @param servedMicros what the VM time was worth
+     */
+    record Sale(int provider, Hash lock, PeerId consumer, long earnedMicros, long servedMicros, long endedNanos) {}
+
+    /**
+     * In micro-credits; each sale is taken from the ledger that pays least for it.
+     *
+     * @param earned from honest consumers, as are {@code counted} and {@code firm}
+     * @param unpaidByAttackers VM time that the others have used beyond what counts
+     */
+    public record Totals(long earned, long counted, long firm, long unpaidByAttackers) {
+        static final Totals NONE = new Totals(0, 0, 0, 0);
+
+        Totals plus(Totals other) {
+            return new Totals(
+                    earned + other.earned,
+                    counted + other.counted,
+                    firm + other.firm,
+                    unpaidByAttackers + other.unpaidByAttackers);
+        }
+    }
+
+    private final Map<Hash, Sale> all = new LinkedHashMap<>();
+
+    /** Those that were not yet firm in every ledger. The others are not read again until {@link #reopen}. */
+    private final Map<Hash, Sale> open = new LinkedHashMap<>();
+
+    private Totals folded = Totals.NONE;
+
+    void add(Sale sale) {
+        if (all.put(sale.lock, sale) != null) {
+            reopen();
+        }
+        open.put(sale.lock, sale);
+    }
+
+    void forget(int provider) {
+        all.values().removeIf(sale -> sale.provider == provider);
+        reopen();
+    }
+
+    /** The next totals are read from other ledgers than the last. */
+    void reopen() {
+        open.clear();
+        open.putAll(all);
+        folded = Totals.NONE;
+    }
+
+    Collection<Sale> all() {
+        return all.values();
+    }
+
+    Totals totals(List<History> histories, Predicate<PeerId> isHonest) {
+        Totals unfolded = Totals.NONE;
+        for (Sale sale : List.copyOf(open.values())) {
+            long counted = leastMicros(sale, histories, History::ledger);
+            long firm = leastMicros(sale, histories, History::firm);
+            Totals own = isHonest.test(sale.consumer)
+                    ? new Totals(sale.earnedMicros, counted, firm, 0)
+                    : new Totals(0, 0, 0, Math.max(0, sale.servedMicros - counted));
+            if (firm == sale.earnedMicros) {
+                open.remove(sale.lock);
+                folded = folded.plus(own);
+            } else {
+                unfolded = unfolded.plus(own);
+            }
+        }
+        return folded.plus(unfolded);
+    }
+
+    private static long leastMicros(Sale sale, List<History> histories, Function<History, Ledger> which) {
+        long least = histories.isEmpty() ? 0 : sale.earnedMicros;
+        for (int i = 0; i < histories.size() && least > 0; i++) {
+            least = Math.min(least, which.apply(histories.get(i)).paidMicros(sale.lock));
+        }
+        return least;
+    }
+}

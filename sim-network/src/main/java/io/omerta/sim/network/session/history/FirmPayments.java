@@ -1,0 +1,74 @@
+package io.omerta.sim.network.session.history;
+
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Ledger;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.stats.Tally;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The payments and locks to one honest payee, with the most of each that was ever firm in its own ledger. */
+final class FirmPayments {
+    /** Is told of each payment that was firm. */
+    interface Verdicts {
+        /** @param lostMicros 0 if it is as firm as it was; at least 1 otherwise */
+        void of(Fact.Entry entry, long lostMicros);
+    }
+
+    private static final class Income {
+        final Fact.Entry entry;
+        final long arrivedNanos;
+        boolean wasFirm;
+        long firmMicros;
+
+        Income(Fact.Entry entry, long arrivedNanos) {
+            this.entry = entry;
+            this.arrivedNanos = arrivedNanos;
+        }
+    }
+
+    private final Map<Hash, Income> all = new LinkedHashMap<>();
+    private final List<Income> pending = new ArrayList<>();
+
+    void add(Fact.Entry entry, long nowNanos) {
+        Income income = new Income(entry, nowNanos);
+        if (all.putIfAbsent(entry.id(), income) == null) {
+            pending.add(income);
+        }
+    }
+
+    /** @param secondsToFirm takes the time from the arrival of each payment or lock until it was firm */
+    void follow(History history, long nowNanos, Tally secondsToFirm) {
+        Ledger firm = history.firm();
+        pending.removeIf(income -> {
+            if (!firm.counts(income.entry.id())) {
+                return false;
+            }
+            if (!income.wasFirm) {
+                income.wasFirm = true;
+                secondsToFirm.add((nowNanos - income.arrivedNanos) / 1e9);
+            }
+            income.firmMicros = Math.max(income.firmMicros, firm.paidMicros(income.entry.id()));
+            return !(income.entry instanceof Fact.Lock lock) || history.slots().decided(Slot.outcomeOf(lock)) != null;
+        });
+    }
+
+    boolean wasFirm(Hash id) {
+        Income income = all.get(id);
+        return income != null && income.wasFirm;
+    }
+
+    /** A change of witnesses can make a payment less than firm for a while. It is lost only if it no longer counts. */
+    void judge(Ledger ledger, Verdicts verdicts) {
+        all.forEach((id, income) -> {
+            if (income.wasFirm) {
+                long lost = Math.max(0, income.firmMicros - ledger.paidMicros(id));
+                verdicts.of(income.entry, ledger.counts(id) ? lost : Math.max(1, lost));
+            }
+        });
+    }
+}

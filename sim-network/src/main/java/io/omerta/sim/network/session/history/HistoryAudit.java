@@ -1,0 +1,355 @@
+package io.omerta.sim.network.session.history;
+
+import io.omerta.protocol.v3.ledger.Audit;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Ledger;
+import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.statement.Kind;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.session.check.Findings;
+import io.omerta.sim.stats.Tally;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.Collectors;
+
+/** The properties of protocol v3's ledger. It has no clock: a workload tells it what has changed, and when to judge. */
+public final class HistoryAudit {
+    public static final String CONVERGENCE = "books-converge";
+
+    /** Of the ledgers with different statements, so many are added up afresh in one judgement. */
+    private static final int RECOMPUTED_MAX = 8;
+
+    /** The nodes whose ledgers are audited, by number. */
+    public interface Nodes {
+        int count();
+
+        String name(int node);
+
+        PeerId peer(int node);
+
+        /** The node that owns an identity, or -1. */
+        int node(PeerId peer);
+
+        /** Whether a node follows the protocol. One that was restored does. */
+        boolean isHonest(int node);
+
+        default boolean isListed(int node) {
+            return true;
+        }
+
+        /** Empty for a faulty node, and for one that has never started. */
+        Optional<LedgerNode> ledger(int node);
+
+        /** What a provider trusts a consumer for, apart from what that has paid it. */
+        long limitMicros(int provider, PeerId consumer);
+
+        /** What a provider may lose besides in 30 days, to all consumers together. */
+        default long allowanceMicros(int provider) {
+            return 0;
+        }
+    }
+
+    public record Property(String id, String statement, Findings findings) {}
+
+    private final Nodes nodes;
+    private final Findings convergence = new Findings();
+    private final Findings sums = new Findings();
+    private final Findings conservation = new Findings();
+    private final Findings firmness = new Findings();
+    private final Findings losses = new Findings();
+
+    /** For each statement but testimony, which need not reach everybody: when a node last took it. */
+    private final Map<Hash, Long> takenNanos = new LinkedHashMap<>();
+
+    private final FirmPayments[] incomes;
+    private final Earnings earnings = new Earnings();
+    private final Tally secondsToFirm = new Tally();
+    private final BitSet restored = new BitSet();
+    private long lastTakenNanos;
+    private long unpaidMicros;
+    private long notGuaranteedMicros;
+
+    public HistoryAudit(Nodes nodes) {
+        this.nodes = nodes;
+        this.incomes = new FirmPayments[nodes.count()];
+        Arrays.setAll(incomes, node -> new FirmPayments());
+    }
+
+    // ---- What happens
+
+    /** An honest node has taken a statement. */
+    public void received(int node, Statement statement, long nowNanos) {
+        lastTakenNanos = nowNanos;
+        if (statement.kind() != Kind.TESTIMONY) {
+            takenNanos.put(statement.id(), nowNanos);
+        }
+        if (statement.kind() == Kind.LOCK || statement.kind() == Kind.PAYMENT) {
+            Fact fact = history(node).fact(statement.id());
+            PeerId self = nodes.peer(node);
+            if ((fact instanceof Fact.Lock lock && lock.payee().equals(self))
+                    || (fact instanceof Fact.Payment payment && payment.payee().equals(self))) {
+                incomes[node].add((Fact.Entry) fact, nowNanos);
+            }
+        }
+    }
+
+    /** To be called after an input in which an honest node has taken statements. */
+    public void changed(int node, long nowNanos) {
+        incomes[node].follow(history(node), nowNanos, secondsToFirm);
+    }
+
+    /** A node has lost its disk, and with it its receipts, its limits and what it has testified. */
+    public void restored(int node) {
+        restored.set(node);
+        incomes[node] = new FirmPayments();
+        earnings.forget(node);
+    }
+
+    /** An honest provider has ended a rental. */
+    public void served(int provider, Hash lock, PeerId consumer, long earnedMicros, long servedMicros, long nowNanos) {
+        earnings.add(new Earnings.Sale(provider, lock, consumer, earnedMicros, servedMicros, nowNanos));
+    }
+
+    // ---- Judging
+
+    /**
+     * Judges honest nodes that are connected through listed ones.
+     *
+     * @param dueNanos what any node took before this time must have reached them all; negative if nothing must
+     * @return whether they have the same statements, apart from younger ones
+     */
+    public boolean judge(BitSet together, long dueNanos, long nowNanos) {
+        boolean isQuiet = lastTakenNanos <= dueNanos;
+        List<Integer> different = new ArrayList<>();
+        for (List<Integer> same : byStatements(together).values()) {
+            different.add(same.stream().filter(nodes::isListed).findFirst().orElse(same.get(0)));
+            same.stream().skip(1).forEach(node -> compare(same.get(0), node, nowNanos));
+        }
+        List<Integer> listed = different.stream().filter(nodes::isListed).toList();
+        if (different.size() > 1 && dueNanos >= 0) {
+            takenNanos.forEach((id, nanos) -> {
+                if (nanos <= dueNanos && listed.stream().anyMatch(node -> holds(node, id))) {
+                    different.forEach(node -> convergence.expect(
+                            holds(node, id), nowNanos, () -> nodes.name(node) + " lacks statement " + id));
+                }
+            });
+        }
+        if (isQuiet) {
+            listed.stream().skip(1).forEach(node -> compare(listed.get(0), node, nowNanos));
+        }
+        different.stream()
+                .limit(RECOMPUTED_MAX)
+                .forEach(node -> recompute(node, isQuiet ? together : new BitSet(), nowNanos));
+        return different.size() == 1 || dueNanos >= 0;
+    }
+
+    private Map<Hash, List<Integer>> byStatements(BitSet among) {
+        return among.stream()
+                .boxed()
+                .collect(Collectors.groupingBy(
+                        node -> ledger(node).archive().digest(), LinkedHashMap::new, Collectors.toList()));
+    }
+
+    private boolean holds(int node, Hash id) {
+        return ledger(node).archive().holds(id);
+    }
+
+    private void compare(int one, int other, long nowNanos) {
+        for (Function<History, Ledger> which : List.<Function<History, Ledger>>of(History::ledger, History::firm)) {
+            Ledger first = which.apply(history(one));
+            Ledger second = which.apply(history(other));
+            List<PeerId> differing = differing(List.of(first, second));
+            convergence.expect(
+                    differing.isEmpty(),
+                    nowNanos,
+                    () -> nodes.name(one) + " gives " + name(differing.get(0)) + " "
+                            + credits(first.balanceMicros(differing.get(0))) + ", and " + nodes.name(other) + " "
+                            + credits(second.balanceMicros(differing.get(0))));
+        }
+    }
+
+    /** The accounts whose balance is not the same in all ledgers. */
+    public static List<PeerId> differing(List<Ledger> ledgers) {
+        Map<PeerId, Boolean> differing = new TreeMap<>();
+        for (Ledger ledger : ledgers.subList(Math.min(1, ledgers.size()), ledgers.size())) {
+            addDifferences(ledger, ledgers.get(0), differing);
+            if (ledger.accounts().size() != ledgers.get(0).accounts().size() || !differing.isEmpty()) {
+                addDifferences(ledgers.get(0), ledger, differing);
+            }
+        }
+        return List.copyOf(differing.keySet());
+    }
+
+    private static void addDifferences(Ledger one, Ledger other, Map<PeerId, Boolean> differing) {
+        one.accounts().forEach((id, account) -> {
+            if (account.balanceMicros() != other.balanceMicros(id)) {
+                differing.put(id, true);
+            }
+        });
+    }
+
+    /** @param mended the nodes that have had time to repeat and top up */
+    private void recompute(int node, BitSet mended, long nowNanos) {
+        History history = history(node);
+        try {
+            Audit.of(history.ledger(), history.terms());
+            Audit.of(history.firm(), history.terms());
+            conservation.held(1);
+        } catch (IllegalStateException broken) {
+            conservation.expect(false, nowNanos, () -> "at " + nodes.name(node) + ", " + broken.getMessage());
+        }
+        PlainSums.of(history)
+                .balancesMicros(account -> isHonest(account) && mended.get(nodes.node(account)))
+                .forEach((account, micros) -> {
+                    long held = history.ledger().balanceMicros(account);
+                    sums.expect(
+                            held == micros,
+                            nowNanos,
+                            () -> "the ledger of " + nodes.name(node) + " gives " + name(account) + " " + credits(held)
+                                    + " instead of " + credits(micros));
+                });
+    }
+
+    /** Judges firm payments and the providers' losses, once. */
+    public void end(long nowNanos) {
+        Map<Integer, List<Earnings.Sale>> sales = earnings.all().stream()
+                .collect(Collectors.groupingBy(Earnings.Sale::provider, TreeMap::new, Collectors.toList()));
+        for (int node = 0; node < nodes.count(); node++) {
+            if (nodes.ledger(node).isPresent()) {
+                judgeFirmPayments(node, nowNanos);
+                judgeLosses(node, sales.getOrDefault(node, List.of()), nowNanos);
+            }
+        }
+    }
+
+    private void judgeFirmPayments(int payee, long nowNanos) {
+        History history = history(payee);
+        List<PeerId> witnesses = history.members().witnesses();
+        long liars = witnesses.stream().filter(witness -> !isFaultless(witness)).count();
+        boolean isGuaranteed = isHonest(history.members().steward()) && 3 * liars <= witnesses.size();
+        incomes[payee].judge(history.ledger(), (entry, lostMicros) -> {
+            if (lostMicros > 0 && !isGuaranteed) {
+                notGuaranteedMicros += lostMicros;
+            } else {
+                firmness.expect(
+                        lostMicros == 0,
+                        nowNanos,
+                        () -> nodes.name(payee) + " has lost a firm payment of " + name(entry.account()) + ", "
+                                + credits(lostMicros));
+            }
+        });
+    }
+
+    private void judgeLosses(int provider, List<Earnings.Sale> sales, long nowNanos) {
+        if (sales.isEmpty()) {
+            return;
+        }
+        ProviderLosses lost = ProviderLosses.of(
+                sales,
+                history(provider),
+                incomes[provider]::wasFirm,
+                consumer -> nodes.limitMicros(provider, consumer));
+        unpaidMicros += lost.unpaid();
+        notGuaranteedMicros += lost.released();
+        long allowance = nodes.allowanceMicros(provider);
+        losses.expect(
+                lost.beyondTrust() <= allowance,
+                nowNanos,
+                () -> nodes.name(provider) + " has lost " + credits(lost.atItsRisk()) + ", which is "
+                        + credits(lost.beyondTrust() - allowance) + " more than its trust limits and allowance");
+        losses.expect(
+                lost.unclaimed() == 0,
+                nowNanos,
+                () -> nodes.name(provider) + " has not claimed " + credits(lost.unclaimed()) + " of its receipts");
+    }
+
+    // ---- Results
+
+    public List<Property> properties() {
+        return List.of(
+                new Property(
+                        CONVERGENCE,
+                        "honest nodes that have been connected for ten minutes have equal ledgers",
+                        convergence),
+                new Property(
+                        "plain-sums",
+                        "every balance that no double spend touches is the plain sum of what was signed",
+                        sums),
+                new Property(
+                        "money-conserved",
+                        "no balance is negative, and balances, open locks and fees add up to the grants",
+                        conservation),
+                new Property(
+                        "firm-payments-stay",
+                        "no firm payment is lost while the steward and two thirds of the witnesses are honest",
+                        firmness),
+                new Property(
+                        "bounded-losses",
+                        "no honest provider loses more than its trust limits, plus its allowance",
+                        losses));
+    }
+
+    /**
+     * A consumer that has lost its disk may have spent its money twice, so it is counted with the attackers.
+     *
+     * @param areOthers whether these are not the nodes of the last call
+     */
+    public Earnings.Totals earnings(List<History> histories, boolean areOthers) {
+        if (areOthers) {
+            earnings.reopen();
+        }
+        return earnings.totals(histories, this::isFaultless);
+    }
+
+    /** From the arrival of a payment or lock at its payee until it was firm there. */
+    public Tally secondsToFirm() {
+        return secondsToFirm;
+    }
+
+    /** What providers' own ledgers do not pay of their earnings; known after {@link #end}. */
+    public long unpaidMicros() {
+        return unpaidMicros;
+    }
+
+    /** What was lost outside the assumptions of the properties; known after {@link #end}. */
+    public long notGuaranteedMicros() {
+        return notGuaranteedMicros;
+    }
+
+    private boolean isHonest(PeerId peer) {
+        int node = nodes.node(peer);
+        return node >= 0 && nodes.isHonest(node);
+    }
+
+    private boolean isFaultless(PeerId peer) {
+        return isHonest(peer) && !restored.get(nodes.node(peer));
+    }
+
+    private LedgerNode ledger(int node) {
+        return nodes.ledger(node).orElseThrow();
+    }
+
+    private History history(int node) {
+        return ledger(node).history();
+    }
+
+    private String name(PeerId peer) {
+        int node = nodes.node(peer);
+        return node < 0 ? peer.toString() : nodes.name(node);
+    }
+
+    private static String credits(long micros) {
+        return String.format(Locale.ROOT, "%.6f cr", micros / 1e6);
+    }
+}

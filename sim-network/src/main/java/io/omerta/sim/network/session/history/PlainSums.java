@@ -1,0 +1,144 @@
+package io.omerta.sim.network.session.history;
+
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.function.Predicate;
+
+/**
+ * Balances by double entry over everything that was signed, without slots, testimony or clearing. Honest nodes repeat and top up until
+ * the ledger equals them.
+ */
+public final class PlainSums {
+    private record Transfer(PeerId payer, PeerId payee, long costMicros, long paysMicros) {}
+
+    private final History history;
+    private final List<Fact.Entry> entries = new ArrayList<>();
+    private final Map<Slot, Integer> candidates = new LinkedHashMap<>();
+    private final Map<Hash, Long> highestMicros = new LinkedHashMap<>();
+    private final Map<PeerId, Long> admittedMicros = new LinkedHashMap<>();
+    private final Set<PeerId> admittedByOthers = new LinkedHashSet<>();
+
+    private PlainSums(History history) {
+        this.history = history;
+        history.forEach(this::note);
+    }
+
+    /** Reads the whole history. */
+    public static PlainSums of(History history) {
+        return new PlainSums(history);
+    }
+
+    private void note(Fact fact) {
+        if (fact instanceof Fact.Candidate candidate) {
+            candidates.merge(candidate.slot(), 1, Integer::sum);
+        }
+        if (fact instanceof Fact.Entry entry) {
+            entries.add(entry);
+        }
+        if (fact instanceof Fact.Outcome outcome) {
+            highestMicros.merge(outcome.lock().id(), outcome.totalMicros(), Math::max);
+        } else if (fact instanceof Fact.TopUp topUp) {
+            highestMicros.merge(topUp.lock(), topUp.totalMicros(), Math::max);
+        } else if (fact instanceof Fact.Admission admission) {
+            admittedMicros.merge(admission.member(), admission.grantMicros(), Math::max);
+            if (!admission.steward().equals(history.members().steward())) {
+                admittedByOthers.add(admission.member());
+            }
+        }
+    }
+
+    /** The slots with rivals. */
+    public long contestedSlots() {
+        return candidates.values().stream().filter(count -> count > 1).count();
+    }
+
+    /**
+     * The accounts whose balance must be their plain sum, with that sum. Left out are accounts that have signed for more than they are
+     * sure to have, those with a fork that nobody has mended, and the payees of both.
+     *
+     * @param hasMended whether an account's node is honest, and has had time to repeat and top up
+     */
+    public Map<PeerId, Long> balancesMicros(Predicate<PeerId> hasMended) {
+        Map<PeerId, Long> sums = grantsLessFees();
+        List<Transfer> transfers = new ArrayList<>();
+        entries.forEach(entry -> add(entry, transfers));
+        transfers.forEach(transfer -> add(sums, transfer.payer, -transfer.costMicros));
+
+        Set<PeerId> unsure = new LinkedHashSet<>();
+        candidates.forEach((slot, count) -> {
+            // A third outcome may wait for a day, since a lock is topped up only so often.
+            if ((count > 1 && !hasMended.test(slot.account())) || (count > 2 && slot.isOutcome())) {
+                unsure.add(slot.account());
+            }
+        });
+        Map<PeerId, Long> sure;
+        do {
+            sure = new LinkedHashMap<>(sums);
+            for (Transfer transfer : transfers) {
+                add(sure, transfer.payee, unsure.contains(transfer.payer) ? 0 : transfer.paysMicros);
+            }
+        } while (unsure.addAll(overdrawn(sure)));
+
+        sure.keySet().removeAll(unsure);
+        for (Transfer transfer : transfers) {
+            if (transfer.paysMicros > 0 && unsure.contains(transfer.payer)) {
+                sure.remove(transfer.payee);
+            }
+        }
+        return sure;
+    }
+
+    /** Two figures come from the ledger: which admissions of former stewards count, and how long a forked chain is. */
+    private Map<PeerId, Long> grantsLessFees() {
+        Map<PeerId, Long> sums = new LinkedHashMap<>();
+        admittedMicros.forEach((member, micros) -> sums.put(
+                member,
+                admittedByOthers.contains(member)
+                        ? history.ledger().account(member).grantMicros()
+                        : Math.min(micros, history.members().grantMicros())));
+        Map<PeerId, Long> lengths = new LinkedHashMap<>();
+        entries.forEach(entry -> add(lengths, entry.account(), 1));
+        candidates.forEach((slot, count) -> {
+            if (count > 1 && !slot.isOutcome()) {
+                lengths.put(
+                        slot.account(), history.ledger().account(slot.account()).length());
+            }
+        });
+        lengths.forEach((account, length) ->
+                add(sums, account, -length * history.terms().feeMicros()));
+        return sums;
+    }
+
+    private void add(Fact.Entry entry, List<Transfer> transfers) {
+        if (entry instanceof Fact.Payment payment) {
+            transfers.add(
+                    new Transfer(payment.account(), payment.payee(), payment.amountMicros(), payment.amountMicros()));
+        } else if (entry instanceof Fact.Lock lock) {
+            boolean isOpen = !candidates.containsKey(Slot.outcomeOf(lock));
+            long paid = isOpen ? 0 : Math.min(lock.amountMicros(), highestMicros.getOrDefault(lock.id(), 0L));
+            transfers.add(new Transfer(lock.account(), lock.payee(), isOpen ? lock.amountMicros() : paid, paid));
+        }
+    }
+
+    private static List<PeerId> overdrawn(Map<PeerId, Long> sums) {
+        return sums.keySet().stream()
+                .filter(account -> sums.getOrDefault(account, 0L) < 0)
+                .toList();
+    }
+
+    /** A debt that would overflow stays at the limit, so that its account is left out. */
+    private static void add(Map<PeerId, Long> sums, PeerId account, long amount) {
+        long sum = sums.getOrDefault(account, 0L);
+        boolean isBottomless = sum == Long.MIN_VALUE || (amount < 0 && sum + amount > sum);
+        sums.put(account, isBottomless ? Long.MIN_VALUE : sum + amount);
+    }
+}

@@ -1,0 +1,73 @@
+package io.omerta.sim.network.session.history;
+
+import io.omerta.protocol.money.Belief;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.session.history.Earnings.Sale;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.ToLongFunction;
+
+/**
+ * What one provider's own ledger does not pay of its earnings, in micro-credits.
+ *
+ * @param unpaid all of it
+ * @param atItsRisk under locks that never were firm, and that do not count
+ * @param beyondTrust the part of that which its trust in the consumers does not cover, for each 30 days
+ * @param unclaimed under locks that count, because it has signed too low a closing
+ * @param released under locks that their consumers released for less before its closing arrived
+ */
+record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclaimed, long released) {
+    /** A risk that has counted for so long no longer takes up trust, though it may still be lost. */
+    private static final long RISK_ENDS_NANOS = 14 * VirtualTime.DAY;
+
+    /** @param trustMicros what the provider trusts a consumer for, apart from what that has paid it */
+    static ProviderLosses of(
+            List<Sale> sales, History history, Predicate<Hash> wasFirm, ToLongFunction<PeerId> trustMicros) {
+        long unpaid = 0;
+        long unclaimed = 0;
+        long released = 0;
+        Map<PeerId, Long> paid = new LinkedHashMap<>();
+        Map<PeerId, Long> lost = new LinkedHashMap<>();
+        long firstNanos = Long.MAX_VALUE;
+        long lastNanos = 0;
+        for (Sale sale : sales) {
+            long micros = history.ledger().paidMicros(sale.lock());
+            long missing = Math.max(0, sale.earnedMicros() - micros);
+            paid.merge(sale.consumer(), micros, Long::sum);
+            unpaid += missing;
+            if (!history.ledger().counts(sale.lock()) && !wasFirm.test(sale.lock())) {
+                lost.merge(sale.consumer(), missing, Long::sum);
+                firstNanos = Math.min(firstNanos, sale.endedNanos());
+                lastNanos = Math.max(lastNanos, sale.endedNanos());
+            } else if (history.ledger().counts(sale.lock()) && history.fact(sale.lock()) instanceof Fact.Lock lock) {
+                List<Fact.Candidate> outcomes = history.slots().candidates(Slot.outcomeOf(lock));
+                long highest = outcomes.stream()
+                        .mapToLong(outcome -> ((Fact.Outcome) outcome).totalMicros())
+                        .max()
+                        .orElse(0);
+                // Without an outcome the money is still set aside.
+                unclaimed += outcomes.isEmpty() || highest >= sale.earnedMicros() ? 0 : missing;
+                released += highest >= sale.earnedMicros() ? missing : 0;
+            }
+        }
+        long spanNanos = lost.isEmpty() ? 0 : lastNanos - firstNanos;
+        long beyond = 0;
+        for (Map.Entry<PeerId, Long> loss : lost.entrySet()) {
+            long trust = trustMicros.applyAsLong(loss.getKey()) + paid.getOrDefault(loss.getKey(), 0L);
+            beyond += Math.max(0, loss.getValue() - trust * (1 + spanNanos / RISK_ENDS_NANOS));
+        }
+        return new ProviderLosses(
+                unpaid,
+                lost.values().stream().mapToLong(Long::longValue).sum(),
+                beyond / (1 + spanNanos / (Belief.RISK_SECONDS * VirtualTime.SECOND)),
+                unclaimed,
+                released);
+    }
+}
