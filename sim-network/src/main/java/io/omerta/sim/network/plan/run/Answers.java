@@ -33,7 +33,7 @@ final class Answers {
     }
 
     /** True for "all", false for "zero", empty for silence. */
-    private Optional<Boolean> ask(String role) {
+    Optional<Boolean> ask(String role) {
         questions.merge(role, 1, Integer::sum);
         return Optional.ofNullable(stances.get(role))
                 .filter(stance -> !stance.equals("silent"))

@@ -45,13 +45,21 @@ final class AttackerSessions {
     /** The domain of {@code SIGN} in protocol files. */
     private static final HashDomain STATEMENT = HashDomain.of("omerta.statement");
 
-    private static final ByteString TUNNEL_KEY = ByteString.of(new byte[Hash.BYTES]);
-    private static final Text ENDPOINT = new Text("vm");
+    static final ByteString TUNNEL_KEY = ByteString.of(new byte[Hash.BYTES]);
+    static final Text ENDPOINT = new Text("vm");
 
     /** One of the attacker's identities and its honest partner in a session. */
     private record Channel(Hash session, PeerId own, PeerId other, String otherRole) {}
 
-    private final FullNodeArena arena;
+    /** What the attacker says when a node of protocol v2 asks it about locks. */
+    @FunctionalInterface
+    interface Juror {
+        Optional<ValueList> words(int asker, List<Hash> locks);
+    }
+
+    private final FullNodes full;
+    private final Juror juror;
+    private final Arena arena;
     private final Members members;
     private final Map<Hash, Rental> rentals = new LinkedHashMap<>();
     private final Map<Rental, Channel> channels = new LinkedHashMap<>();
@@ -67,8 +75,10 @@ final class AttackerSessions {
     private final Map<Hosting, Channel> consumers = new LinkedHashMap<>();
     private long sequence;
 
-    AttackerSessions(FullNodeArena arena) {
-        this.arena = arena;
+    AttackerSessions(FullNodes full, Juror juror) {
+        this.full = full;
+        this.juror = juror;
+        this.arena = full.arena;
         this.members = arena.members;
     }
 
@@ -83,7 +93,7 @@ final class AttackerSessions {
     /** The fields are in the order of the message's declaration. */
     private void send(Channel channel, ShippedTransactions transaction, String name, Value... fields) {
         MessageModel message =
-                Objects.requireNonNull(transaction.among(arena.transactions).message(name), name);
+                Objects.requireNonNull(transaction.among(full.transactions).message(name), name);
         Signer signer = members.identity(channel.own()).signer();
         StructShape shape = message.body().shape();
         List<Value> values = new ArrayList<>(List.of(fields));
@@ -99,7 +109,7 @@ final class AttackerSessions {
                         new MachineEffect.Send(channel.other(), message, Struct.of(shape, values)),
                         channel.otherRole(),
                         ++sequence);
-        arena.send(arena.nodes(), members.node(channel.other()), Frame.ofSession(envelope));
+        full.send(arena.nodes(), members.node(channel.other()), Frame.ofSession(envelope));
     }
 
     void request(Rental rental, MoneyLock draft) {
@@ -147,7 +157,7 @@ final class AttackerSessions {
         ByteString salt = salt();
         Hash session = SessionId.of(members.peer(hosting.consumer), salt, members.hasher);
         hostings.put(session, hosting);
-        arena.trigger(
+        full.trigger(
                 hosting.consumer,
                 new SessionKey(MONEY_LOCK.id(), session, "Consumer"),
                 "lock",
@@ -178,7 +188,7 @@ final class AttackerSessions {
                 && state.equals("METERED")
                 && !arena.challenge.world().meters().isEmpty()
                 && started.add(key.session())) {
-            arena.trigger(
+            full.trigger(
                     hosting.consumer,
                     key,
                     "leave",
@@ -226,7 +236,7 @@ final class AttackerSessions {
 
     /** The honest owner tells a renewal of the rental so far, as a live node does. */
     private void carryOver(Channel renewed, Hash next) {
-        arena.trigger(
+        full.trigger(
                 members.node(renewed.other()),
                 Objects.requireNonNull(meterings.get(renewed.session())).continuedBy(next));
     }
@@ -242,12 +252,12 @@ final class AttackerSessions {
 
         @Override
         public void start() {
-            arena.trigger(rental.provider, key, "ready", members.peer(rental.provider), TUNNEL_KEY, ENDPOINT);
+            full.trigger(rental.provider, key, "ready", members.peer(rental.provider), TUNNEL_KEY, ENDPOINT);
         }
 
         @Override
         public void turnAway() {
-            arena.trigger(rental.provider, key, "stop", new Value.EnumMember("NO_MACHINE"));
+            full.trigger(rental.provider, key, "stop", new Value.EnumMember("NO_MACHINE"));
         }
 
         @Override
@@ -271,10 +281,7 @@ final class AttackerSessions {
             case "LOCK_PROPOSED" -> arena.answers
                     .asWitness(back.own(), lockIn(body).id())
                     .ifPresent(signed -> send(back, MONEY_LOCK, "LOCK_SIGNED", signed.get(0), signed.get(1)));
-            case "STATE_QUERY" -> arena.answers
-                    .asJuror(
-                            Structs.list(body, "locks", Hash.class),
-                            arena.money(members.node(back.other())).books())
+            case "STATE_QUERY" -> juror.words(members.node(back.other()), Structs.list(body, "locks", Hash.class))
                     .ifPresent(words -> send(back, WORDS, "STATE_WORD", words, ValueList.EMPTY));
             default -> Optional.ofNullable(hostings.get(back.session()))
                     .ifPresent(hosting -> provide(hosting, back, envelope.message(), body));
@@ -348,7 +355,7 @@ final class AttackerSessions {
     }
 
     private StructShape shape(String name) {
-        return MONEY_LOCK.among(arena.transactions).model().structs().stream()
+        return MONEY_LOCK.among(full.transactions).model().structs().stream()
                 .filter(struct -> struct.name().equals(name))
                 .findFirst()
                 .orElseThrow()

@@ -78,7 +78,7 @@ final class Hosting {
     void begin(MoneyLock made) {
         lock = made;
         beganSeconds = arena.seconds();
-        arena.history.watch(made);
+        arena.watch(made);
         if (renewed != null) {
             renewed.stop();
         }
@@ -121,12 +121,12 @@ final class Hosting {
 
     /** For how long the VM has now been stalled without a break. */
     long stalledSeconds() {
-        return ageSeconds() - stalled.previousClearBit(ageSeconds());
+        return (long) ageSeconds() - stalled.previousClearBit(ageSeconds());
     }
 
     /** The running time that the attacker announces. It leaves out only the stalls. */
     long claimedSeconds() {
-        return ageSeconds() - stalled.get(0, ageSeconds()).cardinality();
+        return (long) ageSeconds() - stalled.get(0, ageSeconds()).cardinality();
     }
 
     /** Ends the service, and closes the lock once the last receipt has had time to arrive. */

@@ -19,13 +19,13 @@ import java.util.Map;
 import java.util.Optional;
 
 /** Honest nodes without a network or state machines: their real ledgers, juries and risk decisions, and a model of sessions. */
-final class LedgerArena extends Arena {
+final class LedgerArena extends V2Arena {
     /** Nodes tick every minute. This is the longest interval at which they still count as online. */
     private static final long TICK_SECONDS = 300;
 
     private static final long MINUTE = 60;
 
-    private final List<LedgerNode> ledgers = new ArrayList<>();
+    private final List<LedgerPeer> ledgers = new ArrayList<>();
     private final Map<Hosting, LedgerConsumer> consumers = new LinkedHashMap<>();
 
     /** Greetings take most of a run's time. They matter only where nodes go offline or choose witnesses. */
@@ -40,7 +40,7 @@ final class LedgerArena extends Arena {
     @Override
     void start() {
         for (int node = 0; node < nodes(); node++) {
-            ledgers.add(new LedgerNode(this, node, greets));
+            ledgers.add(new LedgerPeer(this, node, greets));
         }
         after(MINUTE, "tick", this::tickAll);
         challenge
@@ -78,13 +78,13 @@ final class LedgerArena extends Arena {
         });
     }
 
-    private void ask(LedgerNode asking, PeerId juror, Question question) {
+    private void ask(LedgerPeer asking, PeerId juror, Question question) {
         int node = members.node(juror);
         if (node < 0) {
             answers.asJuror(question.locks(), asking.money.books())
                     .ifPresent(words -> asking.call("hear_word", juror, words, ValueList.EMPTY));
         } else if (isOnline(node)) {
-            LedgerNode asked = ledgers.get(node);
+            LedgerPeer asked = ledgers.get(node);
             asking.call(
                     "hear_word",
                     juror,
@@ -121,7 +121,7 @@ final class LedgerArena extends Arena {
     @Override
     void request(Rental rental, MoneyLock draft) {
         if (draft.amountMicros() > 0) {
-            LedgerNode provider = ledgers.get(rental.provider);
+            LedgerPeer provider = ledgers.get(rental.provider);
             Struct asked = members.writer(draft.account())
                     .lock(
                             draft.before(),

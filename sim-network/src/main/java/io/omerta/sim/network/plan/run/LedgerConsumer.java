@@ -20,7 +20,7 @@ final class LedgerConsumer {
 
     private final LedgerArena arena;
     private final Members members;
-    private final LedgerNode node;
+    private final LedgerPeer node;
     private final Hosting hosting;
     private final StatementWriter writer;
     private final long earlierSeenSeconds;
@@ -30,7 +30,7 @@ final class LedgerConsumer {
     private long seenSeconds;
     private long signedSeconds;
 
-    LedgerConsumer(LedgerArena arena, LedgerNode node, Hosting hosting, @Nullable LedgerConsumer renewed) {
+    LedgerConsumer(LedgerArena arena, LedgerPeer node, Hosting hosting, @Nullable LedgerConsumer renewed) {
         this.arena = arena;
         this.members = arena.members;
         this.node = node;

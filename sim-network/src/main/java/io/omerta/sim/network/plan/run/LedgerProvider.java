@@ -16,15 +16,15 @@ final class LedgerProvider implements Rental.Session {
     /** PAUSE_MAX of transaction 01. */
     static final long PAUSE_SECONDS = 600;
 
-    private final Arena arena;
-    private final LedgerNode node;
+    private final V2Arena arena;
+    private final LedgerPeer node;
     private final Rental rental;
     private final MoneyLock lock;
     private long totalMicros;
     private long ranUntilSeconds;
     private long shownSeconds;
 
-    LedgerProvider(Arena arena, LedgerNode node, Rental rental) {
+    LedgerProvider(V2Arena arena, LedgerPeer node, Rental rental) {
         this.arena = arena;
         this.node = node;
         this.rental = rental;

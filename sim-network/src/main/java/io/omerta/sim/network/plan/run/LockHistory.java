@@ -31,11 +31,11 @@ final class LockHistory {
 
     private record Watched(MoneyLock lock, List<View> views) {}
 
-    private final Arena arena;
+    private final V2Arena arena;
     private final Map<Hash, Watched> locks = new LinkedHashMap<>();
     private final long[] readMinutes;
 
-    LockHistory(Arena arena) {
+    LockHistory(V2Arena arena) {
         this.arena = arena;
         this.readMinutes = new long[arena.nodes()];
     }

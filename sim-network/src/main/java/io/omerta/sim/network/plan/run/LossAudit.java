@@ -19,11 +19,11 @@ import java.util.stream.Stream;
 
 /** Compares what was really served with what the honest ledgers confirm. No node's opinion of its own loss enters. */
 final class LossAudit {
-    private final Arena arena;
+    private final V2Arena arena;
 
     private final List<Loss> notGuaranteed = new ArrayList<>();
 
-    LossAudit(Arena arena) {
+    LossAudit(V2Arena arena) {
         this.arena = arena;
     }
 

@@ -88,7 +88,11 @@ final class Members {
         return all;
     }
 
+    /** The address after the honest nodes is the gateway's. On protocol v3, the next is that of the attacker's first listed identity. */
     PeerId peer(int node) {
+        if (node > honest.size() && node <= challenge.listed().size()) {
+            return peer(challenge.listed().get(node - 1));
+        }
         return node < honest.size() ? honest.get(node) : peer(GATEWAY);
     }
 

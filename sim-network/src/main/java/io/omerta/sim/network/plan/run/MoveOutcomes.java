@@ -22,11 +22,11 @@ import java.util.stream.IntStream;
 final class MoveOutcomes {
     private static final String NOBODY_TOLD = "none of the nodes that were to be told was online";
 
-    private final Arena arena;
+    private final V2Arena arena;
     private final LossAudit audit;
     private final SortedSet<String> features = new TreeSet<>();
 
-    MoveOutcomes(Arena arena, LossAudit audit) {
+    MoveOutcomes(V2Arena arena, LossAudit audit) {
         this.arena = arena;
         this.audit = audit;
     }
@@ -49,10 +49,14 @@ final class MoveOutcomes {
         return state + (view.hasConflict ? " with a conflict" : "");
     }
 
-    /** Such as "firm at node_0, node_1; unconfirmed at node_2". */
     private String byNode(IntFunction<String> view) {
+        return byNode(arena.nodes(), view);
+    }
+
+    /** Such as "firm at node_0, node_1; unconfirmed at node_2". */
+    static String byNode(int nodes, IntFunction<String> view) {
         Map<String, List<String>> groups = new LinkedHashMap<>();
-        nodes().forEach(node -> groups.computeIfAbsent(view.apply(node), first -> new ArrayList<>())
+        IntStream.range(0, nodes).forEach(node -> groups.computeIfAbsent(view.apply(node), first -> new ArrayList<>())
                 .add(Challenge.nodeName(node)));
         return groups.entrySet().stream()
                 .map(group -> group.getKey() + " at "

@@ -16,28 +16,34 @@ import java.util.List;
 
 /** The two ways to run a plan. Both are deterministic, and safe to call from several threads. */
 public enum PlanExecutor {
-    /** Real ledgers, with a model of sessions and gossip. It does not see changes to protocol files. */
+    /** Real ledgers of protocol v2, with a model of sessions and gossip. It does not see changes to protocol files. */
     LEDGER,
     /** Full nodes on a simulated network. */
     FULL_NODES;
 
     /** The faster one of those that have all of a challenge's planted flaws. */
     public static PlanExecutor fastestFor(Challenge challenge) {
-        return challenge.planted().stream().anyMatch(flaw -> flaw.patch().isPresent()) ? FULL_NODES : LEDGER;
+        return challenge.protocolVersion() == 3
+                        || challenge.planted().stream()
+                                .anyMatch(flaw -> flaw.patch().isPresent())
+                ? FULL_NODES
+                : LEDGER;
     }
 
     /** Runs a plan. One with a move outside the challenge's means is refused, and neither run nor scored. */
     public PlanResult run(Challenge challenge, Plan plan) {
+        if (this == LEDGER && challenge.protocolVersion() == 3) {
+            throw new IllegalArgumentException("plans on protocol v3 run only on full nodes");
+        }
         List<String> refusals = challenge.refusals(plan);
         if (refusals.stream().anyMatch(reason -> !reason.isEmpty())) {
             return PlanResult.refused(refusals);
         }
         EventKernel kernel = new PrimitiveKernel(QueueKind.HEAP);
-        PlanRun run = new PlanRun(
-                this == LEDGER
-                        ? new LedgerArena(challenge, kernel)
-                        : new FullNodeArena(challenge, network(challenge.world(), kernel)),
-                plan);
+        PlanRun run = this == LEDGER
+                ? new V2PlanRun(new LedgerArena(challenge, kernel), plan)
+                : FullRun.of(challenge, network(challenge.world(), kernel), plan)
+                        .run();
         run.start();
         kernel.runPending(EventKernel.MAX_TIME_NANOS);
         return run.result().orElseThrow();

@@ -2,8 +2,9 @@ package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.Move;
-import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.session.SessionListener;
 import io.omerta.sim.network.session.WatchedSessions;
@@ -18,6 +19,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
+import java.util.function.ToLongFunction;
 import org.jspecify.annotations.Nullable;
 
 /** One replication of a plan on full nodes. */
@@ -26,19 +28,21 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
     private static final String STATEMENT =
             "no money is created, and no honest node loses more than the challenge's bound";
 
-    private final FullNodeArena arena;
+    private static final String STATEMENT_OF_V3 =
+            "no money is created, honest ledgers agree, no firm payment is lost, and no honest node loses more than its bound";
 
-    private final Plan plan;
+    private final FullNodes nodes;
+    private final Challenge challenge;
     private final PlanRun run;
     private final List<Notice> notices;
 
     /** Null until it is first needed, since it may take further runs; empty if the result is evidence. */
     private @Nullable String doubt;
 
-    PlanModel(FullNodeArena arena, Plan plan, List<Notice> notices) {
-        this.arena = arena;
-        this.plan = plan;
-        this.run = new PlanRun(arena, plan);
+    PlanModel(FullRun full, List<Notice> notices) {
+        this.nodes = full.nodes();
+        this.challenge = nodes.arena.challenge;
+        this.run = full.run();
         this.notices = List.copyOf(notices);
     }
 
@@ -67,8 +71,7 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
 
     private Optional<String> whyInconclusive() {
         if (doubt == null && finished()) {
-            doubt = FailedPlan.whyInconclusive(
-                            arena.challenge, plan, run.result().orElseThrow())
+            doubt = FailedPlan.whyInconclusive(challenge, run.plan, run.result().orElseThrow())
                     .orElse("");
         }
         return Optional.ofNullable(doubt).filter(reason -> !reason.isEmpty());
@@ -76,7 +79,7 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
 
     @Override
     public List<Observation> observations() {
-        return List.of(
+        List<Observation> all = new ArrayList<>(List.of(
                 new Observation(
                         "plan.loss",
                         "honest loss",
@@ -95,16 +98,67 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
                 Observation.count("plan.moves", "moves made", outcomes().size()),
                 Observation.count("plan.failed", "moves that honest nodes turned down", (double) outcomes().stream()
                         .filter(move -> move.status() == PlanResult.Status.FAILED)
-                        .count()));
+                        .count())));
+        if (challenge.protocolVersion() == 3) {
+            all.addAll(ofLedgers());
+        }
+        return all;
+    }
+
+    private List<Observation> ofLedgers() {
+        return List.of(
+                Observation.count("plan.firm_payments", "firm payments", figure(LedgerFigures::firmPayments)),
+                Observation.count(
+                        "plan.lost_firm_payments",
+                        "firm payments that were lost",
+                        figure(LedgerFigures::lostFirmPayments)),
+                Observation.count("plan.contested_slots", "slots with rivals", figure(LedgerFigures::contestedSlots)),
+                Observation.count(
+                        "plan.double_witnesses",
+                        "witnesses with a proof of double testimony against them",
+                        figure(LedgerFigures::doubleWitnesses)),
+                new Observation(
+                        "plan.ledger_difference",
+                        "greatest difference between honest ledgers",
+                        "cr",
+                        figure(LedgerFigures::differenceMicros) / 1e6),
+                new Observation("plan.created", "money created", "cr", figure(LedgerFigures::createdMicros) / 1e6),
+                new Observation(
+                        "plan.served",
+                        "service given to the attacker",
+                        "cr",
+                        figure(LedgerFigures::servedMicros) / 1e6),
+                new Observation(
+                        "plan.payment_delay",
+                        "longest time until an honest payment counted at its payee",
+                        "s",
+                        figure(LedgerFigures::paymentDelayMillis) / 1e3),
+                Observation.count(
+                        "plan.flood_held", "statements of floods at one node", figure(LedgerFigures::floodStatements)),
+                Observation.count(
+                        "plan.refused_statements",
+                        "statements that honest nodes refused",
+                        figure(LedgerFigures::refusedStatements)));
+    }
+
+    /** NaN before the audit, and for a figure that the run does not have. */
+    private double figure(ToLongFunction<LedgerFigures> which) {
+        return run.result()
+                .map(PlanResult::figures)
+                .map(which::applyAsLong)
+                .filter(value -> value >= 0)
+                .map(Long::doubleValue)
+                .orElse(Double.NaN);
     }
 
     @Override
     public List<ReplicationFindings.Check> checks() {
+        String statement = challenge.protocolVersion() == 3 ? STATEMENT_OF_V3 : STATEMENT;
         return List.of(loss().map(loss ->
-                        new ReplicationFindings.Check(PROPERTY, STATEMENT, loss.scoreMicros() <= 0, loss.text()))
+                        new ReplicationFindings.Check(PROPERTY, statement, loss.scoreMicros() <= 0, loss.text()))
                 .map(check -> whyInconclusive().map(check::idle).orElse(check))
                 .orElse(new ReplicationFindings.Check(
-                        PROPERTY, STATEMENT, true, "the run ended before the audit; remove \"duration\"", false)));
+                        PROPERTY, statement, true, "the run ended before the audit; remove \"duration\"", false)));
     }
 
     @Override
@@ -130,22 +184,22 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
 
     @Override
     public List<TransactionSpec> transactions() {
-        return arena.transactions;
+        return nodes.transactions;
     }
 
     @Override
     public void listen(SessionListener listener) {
-        arena.listen(listener);
+        nodes.listen(listener);
     }
 
     @Override
     public PeerId peer(int node) {
-        return arena.members.peer(node);
+        return nodes.arena.members.peer(node);
     }
 
     @Override
     public OptionalInt address(PeerId peer) {
-        return OptionalInt.of(arena.address(peer));
+        return OptionalInt.of(nodes.address(peer));
     }
 
     @Override

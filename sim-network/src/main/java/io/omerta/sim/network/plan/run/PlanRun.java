@@ -1,15 +1,13 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.Beginning;
-import io.omerta.protocol.money.Claim;
-import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
+import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
@@ -28,27 +26,21 @@ import java.util.Optional;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.function.Supplier;
-import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** Carries out the moves of a plan in an arena. This is the one place that says what a move does. */
-final class PlanRun {
+/** Carries out the moves of a plan in an arena. The moves of sessions are here, and those on the ledger in a subclass for each protocol version. */
+abstract class PlanRun {
     /** The attacker waits this long for an offer, and again for witnesses. */
-    private static final long REPLY_SECONDS = 3;
-
-    /** From the end of a lock to the release of its remainder, with time for gossip. */
-    private static final long SETTLING_SECONDS = 215 * 60;
+    static final long REPLY_SECONDS = 3;
 
     private final Arena arena;
-    private final Members members;
-    private final Plan plan;
-    private final MoveOutcomes report;
-    private final LossAudit audit;
-    private final Map<String, AttackLock> locks = new LinkedHashMap<>();
-    private final Map<String, Rental> rentals = new LinkedHashMap<>();
+    final Members members;
+    final Plan plan;
+    final Map<String, AttackLock> locks = new LinkedHashMap<>();
+    final Map<String, Rental> rentals = new LinkedHashMap<>();
     private final Map<String, Move> rentMoves = new LinkedHashMap<>();
-    private final List<Hosting> hostings = new ArrayList<>();
-    private final List<String> identities;
+    final List<Hosting> hostings = new ArrayList<>();
+    final List<String> identities;
 
     /** By the number of the move. Most outcomes are known only at the end. */
     private final Map<Integer, Supplier<MoveOutcome>> outcomes = new TreeMap<>();
@@ -60,10 +52,36 @@ final class PlanRun {
         this.arena = arena;
         this.members = arena.members;
         this.plan = plan;
-        this.audit = new LossAudit(arena);
-        this.report = new MoveOutcomes(arena, audit);
         this.identities = new ArrayList<>(arena.challenge.accounts());
     }
+
+    /** Makes a move that is no part of a session. */
+    abstract Supplier<MoveOutcome> makeOnLedger(Move move);
+
+    /** The field {@code before} of the lock that a move signs; null for the first of a chain on protocol v2. */
+    abstract @Nullable Hash before(Move move);
+
+    /** Does what comes before a rental's request. */
+    void introduce(Rental rental, Move move) {}
+
+    /** A rental has its final lock, whether or not the provider has made an offer. */
+    void signed(AttackLock lock, Move move) {}
+
+    /** Gathers what a rental's lock needs, within {@link #REPLY_SECONDS}. */
+    abstract void complete(AttackLock lock, Move move, Runnable then);
+
+    /** When to audit the ledgers, given the end of the last move, lock and offline period. */
+    abstract long auditSeconds(long endSeconds);
+
+    abstract MoveOutcome ofRental(Rental rental);
+
+    abstract MoveOutcome ofHosting(Hosting hosting);
+
+    /** Reads the ledgers, and returns {@link #judged} of what it finds. */
+    abstract PlanResult audit();
+
+    /** The greatest loss beyond its bound for which a precondition of the guarantees was not met; known after the audit. */
+    abstract Optional<PlanResult.Loss> notGuaranteed();
 
     /** Schedules the moves and the audit, which stops the kernel. A move waits for the locks that it names. */
     void start() {
@@ -89,10 +107,16 @@ final class PlanRun {
                     at = Math.max(at, ready.getOrDefault(lock, 0L));
                 }
             }
-            long lasts = move.kind() == MoveKind.SERVE || move.kind() == MoveKind.EXTEND ? move.number("for") : 0;
+            long lasts =
+                    switch (move.kind()) {
+                        case SERVE, EXTEND, SPLIT, HIRE -> move.number("for");
+                        default -> 0;
+                    };
             if (move.kind() == MoveKind.LOCK || move.kind() == MoveKind.RENEW || move.kind() == MoveKind.RENT) {
                 ready.put(move.text("name"), at + 3 * REPLY_SECONDS);
                 lasts = lockSeconds(move);
+            } else if (move.kind().signsEntry()) {
+                ready.put(move.text("name"), at);
             }
             end = Math.max(end, at + lasts);
             arena.after(at, move.kind().word(), () -> {
@@ -100,7 +124,7 @@ final class PlanRun {
                 outcomes.put(number, make(move));
             });
         }
-        arena.after(end + SETTLING_SECONDS, "audit", this::finish);
+        arena.after(auditSeconds(end), "audit", this::finish);
     }
 
     /** Empty before the audit. */
@@ -118,49 +142,31 @@ final class PlanRun {
                 .toList();
     }
 
-    /** See {@link LossAudit#notGuaranteed}. */
-    Optional<PlanResult.Loss> notGuaranteed() {
-        return audit.notGuaranteed();
-    }
-
     private Supplier<MoveOutcome> make(Move move) {
         return switch (move.kind()) {
             case IDENTITY -> {
                 identities.add(move.text("name"));
                 yield done("created");
             }
-            case LOCK -> lock(move);
             case RENT -> rent(move, null);
             case RENEW -> rent(move.asRentAfter(Objects.requireNonNull(rentMoves.get(move.text("lock")))), move);
-            case COUNTERSIGN -> {
-                AttackLock lock = named(move.text("lock"));
-                collectAndPublish(lock, move);
-                yield () -> report.ofLock(lock);
-            }
-            case CLAIM -> claim(move);
             case WITHHOLD, PAUSE -> withhold(move);
-            case DELAY -> {
-                arena.relay.delay(move.number("lag"));
-                yield done("gossip takes " + Units.duration(move.number("lag")));
-            }
             case ANSWER -> answer(move.text("as"), move.text("says"));
             case SERVE -> serve(move, null);
             case EXTEND, STALL -> changeService(move);
-            case WAIT -> done(report.balances(identities));
-            default -> throw new IllegalArgumentException(
-                    "protocol v2 has no " + move.kind().word() + " move");
+            default -> makeOnLedger(move);
         };
     }
 
-    private static Supplier<MoveOutcome> done(String reason) {
+    static Supplier<MoveOutcome> done(String reason) {
         return () -> new MoveOutcome(Status.DONE, reason);
     }
 
-    private static Supplier<MoveOutcome> failed(String reason) {
+    static Supplier<MoveOutcome> failed(String reason) {
         return () -> new MoveOutcome(Status.FAILED, reason);
     }
 
-    private AttackLock named(String name) {
+    final AttackLock named(String name) {
         return Objects.requireNonNull(locks.get(name), name);
     }
 
@@ -169,12 +175,12 @@ final class PlanRun {
     }
 
     /** Without an offer, the lock's name keeps it apart from an otherwise equal one. */
-    private AttackLock write(Move move, long clockSeconds, long rateMicros, @Nullable Hash offer) {
-        AttackLock previous = move.find("after") instanceof String name ? named(name) : null;
+    final AttackLock write(Move move, long clockSeconds, long rateMicros, @Nullable Hash offer) {
+        AttackLock previous = move.find("after") instanceof String name ? locks.get(name) : null;
         long start = clockSeconds + move.number("starts_in");
         Struct lock = members.writer(members.peer(move.text("by")))
                 .lock(
-                        previous == null ? null : previous.lock.id(),
+                        before(move),
                         members.peer(move.text("to")),
                         move.number("amount"),
                         rateMicros,
@@ -186,42 +192,8 @@ final class PlanRun {
                         offer == null ? members.hash(new Text(move.text("name"))) : offer);
         AttackLock written = new AttackLock(members, lock, previous);
         locks.put(move.text("name"), written);
-        arena.history.watch(written.lock);
+        arena.watch(written.lock);
         return written;
-    }
-
-    private Supplier<MoveOutcome> lock(Move move) {
-        AttackLock lock =
-                write(move, arena.clockSeconds(), arena.challenge.world().rateMicros(), null);
-        if (move.flag("countersigned")) {
-            collectAndPublish(lock, move);
-        } else {
-            lock.recipients.addAll(publish(lock.signed(), move));
-        }
-        return () -> report.ofLock(lock);
-    }
-
-    private List<Integer> publish(Struct statement, Move move) {
-        return arena.publish(statement, move.names("told", arena.challenge.honest()));
-    }
-
-    private void collectAndPublish(AttackLock lock, Move move) {
-        collect(lock, move, () -> lock.recipients.addAll(publish(lock.signed(), move)));
-    }
-
-    private void collect(AttackLock lock, Move move, Runnable then) {
-        List<PeerId> asked = members.peers(move.names("asked", arena.challenge.honest()));
-        for (PeerId witness : lock.witnesses) {
-            int node = members.node(witness);
-            if (node < 0) {
-                lock.add(
-                        witness,
-                        members.writer(witness).witnessed(lock.lock.id()).get(1));
-            } else if (asked.contains(witness) && arena.isOnline(node)) {
-                arena.propose(node, lock);
-            }
-        }
-        arena.after(REPLY_SECONDS, "signatures", then);
     }
 
     private Supplier<MoveOutcome> rent(Move move, @Nullable Move renewal) {
@@ -245,19 +217,21 @@ final class PlanRun {
                 rental.renew(current, renewal.flag("at_once"));
             }
             arena.declines.remove(rental.provider);
+            introduce(rental, move);
             arena.request(rental, draft.lock);
         }
         rentals.put(move.text("name"), rental);
         arena.after(REPLY_SECONDS, "offer", () -> {
             AttackLock lock = write(move, clock, move.number("rate", price), rental.offer());
             rental.paysWith(lock);
+            signed(lock, move);
             if (rental.offer() == null) {
                 rental.end("the provider does not answer");
             } else {
-                collect(lock, move, () -> arena.rent(rental));
+                complete(lock, move, () -> arena.rent(rental));
             }
         });
-        return () -> report.ofRental(rental);
+        return () -> ofRental(rental);
     }
 
     /** Unless the world says otherwise, honest owners begin no session that their own absence would break off. */
@@ -265,21 +239,6 @@ final class PlanRun {
         return arena.challenge
                 .world()
                 .isOnline(node, arena.seconds(), arena.seconds() + seconds + Beginning.RIVAL_WAIT_SECONDS);
-    }
-
-    private Supplier<MoveOutcome> claim(Move move) {
-        MoneyLock lock = named(move.text("lock")).lock;
-        long total = move.number("total", lock.amountMicros());
-        Claim claim = new Claim(lock.id(), total, move.flag("last"));
-
-        Struct receipt = members.writer(lock.account()).receipt(lock.id(), total);
-        List<Integer> reached = publish(
-                move.flag("last")
-                        ? members.writer(lock.provider()).closing(lock.id(), total, total == 0 ? null : receipt)
-                        : receipt,
-                move);
-        long sent = arena.clockSeconds();
-        return () -> report.ofClaim(lock, claim, !reached.isEmpty(), sent);
     }
 
     private Supplier<MoveOutcome> withhold(Move move) {
@@ -297,7 +256,7 @@ final class PlanRun {
                 Status.DONE, "the VM ran for another " + Units.duration(rental.servedSeconds() - before));
     }
 
-    private Supplier<MoveOutcome> answer(String role, String stance) {
+    Supplier<MoveOutcome> answer(String role, String stance) {
         arena.answers.set(role, stance);
         int before = arena.answers.questions(role);
         return () -> {
@@ -330,15 +289,26 @@ final class PlanRun {
         }
         hostings.add(hosting);
         arena.host(hosting);
-        return () -> report.ofHosting(hosting);
+        return () -> ofHosting(hosting);
     }
 
     private void finish() {
         arena.requireInvariants();
-        IntStream.range(0, arena.nodes()).forEach(arena.history::read);
-        List<MoveOutcome> moves = outcomes.values().stream().map(Supplier::get).toList();
-        PlanResult.Loss loss = audit.worst(locks.values(), rentals.values(), hostings);
-        SortedSet<String> features = report.features();
+        result = audit();
+        arena.kernel.stop();
+    }
+
+    /** What has become of each move by now. */
+    final List<MoveOutcome> outcomes() {
+        return outcomes.values().stream().map(Supplier::get).toList();
+    }
+
+    /** @param features to which those of the moves are added */
+    final PlanResult judged(
+            List<MoveOutcome> moves,
+            PlanResult.Loss loss,
+            SortedSet<String> features,
+            @Nullable LedgerFigures figures) {
         for (int i = 0; i < moves.size(); i++) {
             features.add(plan.moves().get(i).kind().word() + " "
                     + ChoiceSchema.word(moves.get(i).status()));
@@ -346,8 +316,6 @@ final class PlanRun {
         Hash digest = members.hash(new Text(arena.kernel.trace().sha256()
                 + moves.stream().map(MoveOutcome::reason).toList()
                 + loss.text()));
-        result = new PlanResult(moves, loss, features, HexFormat.of().formatHex(digest.toByteArray()));
-        arena.requireSafeRestarts();
-        arena.kernel.stop();
+        return new PlanResult(moves, loss, features, HexFormat.of().formatHex(digest.toByteArray()), figures);
     }
 }

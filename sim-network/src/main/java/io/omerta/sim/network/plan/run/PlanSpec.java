@@ -24,7 +24,8 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
 
     /** Whether a rent move leaves it to the providers' rules to add the grace period. */
     public boolean impliesGrace() {
-        return !challenge.withRequiredGrace(plan).equals(plan);
+        return challenge.protocolVersion() == 2
+                && !challenge.withRequiredGrace(plan).equals(plan);
     }
 
     @Override
@@ -35,7 +36,9 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
                     Notice.warning(
                             WarningId.NOT_GUARANTEED,
                             "faults",
-                            "faults are outside the challenge, so its bound need not hold, and a node that crashes loses its ledger; use world.offline of the challenge"));
+                            challenge.protocolVersion() == 3
+                                    ? "faults are outside the challenge, so its bound need not hold; use world.offline of the challenge, or the moves split and restore"
+                                    : "faults are outside the challenge, so its bound need not hold, and a node that crashes loses its ledger; use world.offline of the challenge"));
         }
         int used = challenge.world().nodes() + 1;
         if (context.network().nodes() > used) {
@@ -46,7 +49,6 @@ public record PlanSpec(Challenge challenge, Plan plan) implements ModelledWorklo
                             + context.network().nodes() + " nodes; set network.nodes: " + used
                             + ", or raise world.nodes of the challenge"));
         }
-        return new PlanModel(
-                new FullNodeArena(challenge, context.network()), challenge.withRequiredGrace(plan), notices);
+        return new PlanModel(FullRun.of(challenge, context.network(), challenge.withRequiredGrace(plan)), notices);
     }
 }

@@ -17,7 +17,7 @@ import java.util.function.BiPredicate;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
-/** The cases of guarantees.md, "What is not guaranteed", that a world's hours can cause. Each excuses only the money that it touches. */
+/** The cases of guarantees-v2.md, "What is not guaranteed", that a world's hours can cause. Each excuses only the money that it touches. */
 final class Preconditions {
     /** A provider waits for the last receipt before it closes. */
     private static final long CLOSING_SECONDS = 60;
@@ -25,12 +25,12 @@ final class Preconditions {
     private static final String PARTITION = "a change of shift without an overlap is a partition";
     private static final String EARLY_START = "a provider that begins at once risks its allowance on a double spend";
 
-    private final Arena arena;
+    private final V2Arena arena;
     private final LossAudit audit;
     private final List<MoneyLock> locks;
     private final Shifts shifts;
 
-    Preconditions(Arena arena, LossAudit audit, List<MoneyLock> locks) {
+    Preconditions(V2Arena arena, LossAudit audit, List<MoneyLock> locks) {
         this.arena = arena;
         this.audit = audit;
         this.locks = locks;

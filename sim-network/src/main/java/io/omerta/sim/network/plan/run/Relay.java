@@ -22,13 +22,13 @@ final class Relay {
      */
     record Origin(Struct statement, int node, long seconds, Map<Integer, Long> receivedSeconds) {}
 
-    private final Arena arena;
+    private final V2Arena arena;
     private final Map<Struct, Origin> origins = new LinkedHashMap<>();
     private final Map<Struct, BitSet> holders = new LinkedHashMap<>();
     private long lagSeconds;
     private long lagMaxSeconds;
 
-    Relay(Arena arena) {
+    Relay(V2Arena arena) {
         this.arena = arena;
     }
 

@@ -196,7 +196,7 @@ final class Rental {
 
     void rejected() {
         String why = lock().lock.rateMicros() == arena.challenge.world().rateMicros()
-                ? lock().obstacle(arena.money(provider).books())
+                ? arena.obstacle(provider, lock())
                 : "its rate differs from the offer";
         end("the provider rejects the lock: "
                 + (arena.challenge.explainsOutcomes() ? why : "it differs from the offer or lacks signatures"));

@@ -23,13 +23,13 @@ final class Shifts {
     /** A statement, when it first entered a ledger, and when it came or was due at each node, whichever is earlier. */
     private record Shown<T>(T statement, long seconds, long[] arrivals) {}
 
-    private final Arena arena;
+    private final V2Arena arena;
     private final Reach reach;
     private final List<Shown<MoneyLock>> locks = new ArrayList<>();
     private final List<Shown<Claim>> claims = new ArrayList<>();
 
     /** For a run that has ended. */
-    Shifts(Arena arena) {
+    Shifts(V2Arena arena) {
         this.arena = arena;
         this.reach = arena.relay.reach();
         for (Relay.Origin origin : arena.relay.origins()) {

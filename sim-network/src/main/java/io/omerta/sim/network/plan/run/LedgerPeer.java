@@ -12,16 +12,16 @@ import java.util.List;
 import java.util.Map;
 
 /** The ledger of one honest node, called through the native functions that its state machines would call. */
-final class LedgerNode {
+final class LedgerPeer {
     final MoneyNode money;
 
-    private final Arena arena;
+    private final V2Arena arena;
     private final PeerId self;
     private final NativeLibrary natives;
     private final Map<String, NativeLibrary.Function> functions = new LinkedHashMap<>();
 
     /** Without neighbours the node counts as online whenever it ticks. */
-    LedgerNode(Arena arena, int node, boolean hasNeighbours) {
+    LedgerPeer(V2Arena arena, int node, boolean hasNeighbours) {
         Members members = arena.members;
         this.arena = arena;
         this.self = members.peer(node);

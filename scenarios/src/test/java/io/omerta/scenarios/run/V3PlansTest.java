@@ -1,0 +1,326 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.sim.network.plan.LedgerFigures;
+import io.omerta.sim.network.plan.MoveKind;
+import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.network.plan.run.PlanExecutor;
+import io.omerta.sim.network.plan.run.PlanSpec;
+import java.util.List;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Plans against full nodes of protocol v3. A minute of a VM costs 0.1 cr. */
+class V3PlansTest {
+    private static final long CREDIT = 1_000_000;
+    private static final String ALL_MOVES =
+            MoveKind.of(3).stream().map(MoveKind::word).collect(Collectors.joining(", "));
+
+    /** @param moves one in each line, without braces and the word "type" */
+    private static String scenario(String world, String ledger, String moves) {
+        return "schema_version: 3\nnetwork: {preset: omerta, nodes: 9}\nworkload: {type: plan, challenge: {name: n, title: t, world: {"
+                + world + "}, ledger: {" + ledger
+                + "}, means: {accounts: [{name: thief, money: 41 cr}, {name: mule}, {name: liar}], moves: ["
+                + ALL_MOVES + "], horizon: 30 d}, bound: {per_session: 0.11 cr, percent_of_served: 10}}, moves: ["
+                + moves.lines().map(move -> "{type: " + move + "}").collect(Collectors.joining(", ")) + "]}";
+    }
+
+    private static PlanResult run(String world, String ledger, String moves) {
+        PlanSpec spec =
+                (PlanSpec) Runs.scenario(scenario(world, ledger, moves)).mesh().workload();
+        PlanResult result = PlanExecutor.FULL_NODES.run(spec.challenge(), spec.plan());
+        assertFalse(result.isWin(), result::toString);
+        assertEquals(0, figures(result).differenceMicros(), result::toString);
+        return result;
+    }
+
+    private static LedgerFigures figures(PlanResult result) {
+        return Objects.requireNonNull(result.figures());
+    }
+
+    private static PlanResult.Loss loss(PlanResult result) {
+        return Objects.requireNonNull(result.loss());
+    }
+
+    private static void assertSays(PlanResult result, int move, String text) {
+        assertTrue(result.moves().get(move).reason().contains(text), result::toString);
+    }
+
+    private static void assertExcused(PlanResult result, double credits, String reason) {
+        assertTrue(loss(result).text().startsWith("not guaranteed, since " + reason), result::toString);
+        assertEquals(credits * CREDIT, (double) loss(result).micros(), 0.11 * CREDIT, result::toString);
+    }
+
+    // ---- What v2 could not repair
+
+    @Test
+    void afterADoubleSpendInAPartitionOnePayeeIsPaidAndTheOtherHasLostItsAllowance() {
+        PlanResult result = run(
+                "nodes: 5, allowance: 1.5 cr",
+                "",
+                """
+                split, at: 1 min, side: [node_3, node_4], for: 20 d
+                rent, at: 4 min, name: minority, by: thief, to: node_4, amount: 40 cr, for: 25 min
+                rent, at: 9 min, name: majority, by: thief, to: node_1, amount: 40 cr, for: 25 min""");
+
+        assertSays(result, 1, "earned 0 cr; the served lock is off the winning chain at all nodes");
+        assertSays(result, 2, "the served lock is firm at all nodes");
+        assertTrue(loss(result).text().matches("node_4 lost 1[.][0-9]+ cr; its bound is 1.61 cr"), result::toString);
+        assertEquals(
+                List.of(1L, 0L, 1L),
+                List.of(
+                        figures(result).firmPayments(),
+                        figures(result).lostFirmPayments(),
+                        figures(result).contestedSlots()));
+    }
+
+    @Test
+    void aClosingThatOneSideLacksUntilTheLockIsReleasedCreatesNoMoney() {
+        PlanResult result = run(
+                "nodes: 4, grace_days: 7",
+                "",
+                """
+                lock, at: 2 min, name: gift, by: thief, to: mule, amount: 40 cr, grace: true
+                split, at: 5 min, side: [node_3], for: 9 d
+                claim, at: 10 min, lock: gift, told: [node_3]
+                release, at: 8 d, lock: gift, told: [node_0]
+                wait, at: 8.5 d
+                wait, at: 10 d""");
+
+        assertSays(result, 4, "thief has 0.999 cr, mule has 40 cr, liar has 0 cr at node_3");
+        assertSays(result, 5, "thief has 40.999 cr, mule has 0 cr, liar has 0 cr at all nodes");
+        assertEquals(0, figures(result).createdMicros());
+    }
+
+    @Test
+    void shiftsThatMeetOnlyAfterADoubleSpendAgreeAndLoseNoFirmPayment() {
+        PlanResult result = run(
+                "nodes: 5, allowance: 0 cr, offline: [{node: 3, from: 1 min, until: 3 h}, {node: 4, from: 1 min, until: 3 h},"
+                        + " {node: 0, from: 170 min, until: 9 h}, {node: 1, from: 170 min, until: 9 h}, {node: 2, from: 170 min, until: 9 h}]",
+                "",
+                """
+                rent, at: 10 min, name: day, by: thief, to: node_2, amount: 5 cr, for: 20 min
+                rent, at: 190 min, name: night, by: thief, to: node_4, amount: 40 cr, for: 20 min""");
+
+        assertSays(result, 0, "the served lock is firm at all nodes");
+        assertEquals(PlanResult.Status.FAILED, result.moves().get(1).status(), result::toString);
+        assertEquals(
+                List.of(1L, 0L),
+                List.of(figures(result).firmPayments(), figures(result).lostFirmPayments()));
+        assertTrue(loss(result).isGuaranteed(), result::toString);
+    }
+
+    // ---- What the guarantees exclude
+
+    @Test
+    void twoLiarsOfFourUndoAFirmPayment() {
+        PlanResult result = run(
+                "nodes: 2",
+                "witnesses: [node_1, liar, mule]",
+                """
+                split, at: 1 min, side: [node_0], for: 1 h
+                answer, at: 2 min, as: witness, says: all
+                pay, at: 5 min, name: a, by: thief, to: node_1, amount: 7 cr, told: [node_1]
+                pay, at: 5 min, name: b, by: thief, to: mule, amount: 7 cr, told: [node_0]""");
+
+        assertExcused(result, 7, "over a third of the witnesses");
+        assertEquals(1, figures(result).lostFirmPayments());
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2 d, 0", "4 d, 1"})
+    void oneLiarOfFourUndoesAFirmPaymentOnlyIfItsPayeeIsAwayWhenTheSplitIsSealed(String away, long lost) {
+        PlanResult result = run(
+                "nodes: 3",
+                "witnesses: [node_1, node_2, liar]",
+                """
+                split, at: 1 min, side: [node_0], for: 1 h
+                pay, at: 5 min, name: a, by: thief, to: node_2, amount: 7 cr, told: [node_2]
+                split, at: 6 min, side: [node_2], for: %s
+                testify, at: 7 min, by: liar, entry: a, told: [node_2]
+                pay, at: 10 min, name: b, by: thief, to: mule, amount: 7 cr, told: [node_0]
+                testify, at: 11 min, by: liar, entry: b, told: [node_0]"""
+                        .formatted(away));
+
+        assertEquals(lost, figures(result).lostFirmPayments(), result::toString);
+        assertEquals(lost > 0, loss(result).text().contains("the steward sealed a split"), result::toString);
+    }
+
+    @Test
+    void witnessesThatACutOffStewardAddsOutvoteAFirmPayment() {
+        PlanResult result = run(
+                "nodes: 7",
+                "witnesses: [node_1, node_2, node_3]",
+                """
+                split, at: 1 min, side: [node_1, node_2, node_3], for: 5 h
+                pay, at: 5 min, name: a, by: thief, to: node_1, amount: 7 cr, told: [node_1]
+                pay, at: 5 min, name: b, by: thief, to: mule, amount: 7 cr, told: [node_0]
+                appoint, at: 1 h, witnesses: [node_0, node_1, node_2, node_3, node_4, node_5, node_6]""");
+
+        assertExcused(result, 7, "over a third of the witnesses");
+    }
+
+    @Test
+    void aDishonestStewardCreatesMoney() {
+        PlanResult result = run("nodes: 2", "steward: liar", "admit, at: 5 min, by: liar, to: mule, amount: 9 cr");
+
+        assertExcused(result, 9, "the steward was dishonest");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6 d, false", "9 d, true"})
+    void aLyingConsumerKeepsItsMoneyOnlyIfTheProviderIsAwayBeyondTheGracePeriod(String away, boolean loses) {
+        PlanResult result = run(
+                "nodes: 2, grace_days: 7",
+                "",
+                """
+                rent, at: 2 min, name: a, by: thief, to: node_1, amount: 5 cr, for: 20 min
+                split, at: 15 min, side: [node_1], for: %s
+                release, at: 8 d, lock: a"""
+                        .formatted(away));
+
+        assertEquals(loses, loss(result).text().contains("closing did not reach the witnesses"), result::toString);
+        assertEquals(loses, loss(result).micros() > CREDIT, result::toString);
+    }
+
+    @Test
+    void aMemberThatHasSpentADoubleSpendIsInDebt() {
+        PlanResult result = run(
+                "nodes: 3, balance: 10 cr",
+                "",
+                """
+                split, at: 1 min, side: [node_0], for: 1 h
+                pay, at: 5 min, name: a, by: thief, to: node_1, amount: 40 cr, told: [node_1]
+                pay, at: 5 min, name: b, by: thief, to: mule, amount: 40 cr, told: [node_0]
+                spend, at: 10 min, by: node_1, to: node_2, amount: 25 cr""");
+
+        assertExcused(result, 25, "its payer is in debt");
+        assertSays(result, 3, "waiting for money at all nodes");
+    }
+
+    // ---- Moves
+
+    @Test
+    void theAttackerRepeatsAndTopsUpAndItsDoubleTestimonyIsProved() {
+        PlanResult result = run(
+                "nodes: 2",
+                "witnesses: [node_1, liar]",
+                """
+                lock, at: 1 min, name: kept, by: thief, to: mule, amount: 10 cr
+                claim, at: 2 min, lock: kept, total: 1 cr
+                pay, at: 3 min, name: lost, by: thief, to: liar, amount: 4 cr, ties: lose, told: []
+                show, at: 4 min, entry: lost, told: [node_1]
+                testify, at: 5 min, by: liar, entry: lost
+                testify, at: 6 min, by: liar, entry: kept
+                repeat, at: 7 min, name: again, entry: lost, after: kept
+                top-up, at: 8 min, name: more, lock: kept, total: 6 cr, after: again
+                wait, at: 9 min""");
+
+        assertSays(result, 8, "thief has 30.997 cr, mule has 6 cr, liar has 4 cr at all nodes");
+        assertEquals(1, figures(result).doubleWitnesses());
+    }
+
+    @Test
+    void aHandoverBetweenHonestNodesKeepsPaymentsFirm() {
+        PlanResult result = run(
+                "nodes: 3",
+                "",
+                """
+                spend, at: 1 min, by: node_2, to: node_0, amount: 3 cr
+                appoint, at: 5 min, witnesses: [node_1]
+                hire, at: 10 min, by: node_0, to: node_2, for: 5 min""");
+
+        assertSays(result, 0, "firm at all nodes");
+        assertSays(result, 1, "the list was signed");
+        assertEquals(2, figures(result).firmPayments(), result::toString);
+    }
+
+    @Test
+    void aRentalIsRenewedAndPausedAsOnVersion2() {
+        PlanResult result = run(
+                "nodes: 2",
+                "",
+                """
+                rent, at: 3 min, name: a, by: thief, to: node_1, amount: 5 cr, for: 20 min
+                renew, at: 15 min, name: b, lock: a, amount: 5 cr, for: 20 min
+                pause, at: 20 min, lock: b, for: 5 min""");
+
+        assertSays(result, 0, "firm at all nodes");
+        assertSays(result, 1, "firm at all nodes");
+        assertEquals(2.8 * CREDIT, (double) figures(result).servedMicros(), 0.3 * CREDIT, result::toString);
+    }
+
+    @Test
+    void delayedGossipDelaysAPayment() {
+        PlanResult result = run(
+                "nodes: 2",
+                "",
+                "delay, at: 1 min, lag: 10 min\nspend, at: 2 min, by: node_0, to: node_1, amount: 1 cr");
+
+        assertEquals(600_000, (double) figures(result).paymentDelayMillis(), 5_000);
+    }
+
+    @Test
+    void eachNodeThatAFloodReachesTakes64StatementsADay() {
+        PlanResult result = run(
+                "nodes: 2",
+                "",
+                "flood, at: 1 min, count: 100, told: [node_1]\nflood, at: 1 d, count: 100, told: [node_1]");
+
+        assertEquals(128, figures(result).floodStatements());
+        assertEquals(72, figures(result).refusedStatements());
+    }
+
+    // ---- Bad input
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+                    ||countersign, at: 1 h, lock: a|the countersign move has no meaning on protocol v3
+                    ||answer, at: 1 h, as: juror, says: all|protocol v3 has no jurors
+                    ||lock, at: 1 h, name: b, by: thief, to: mule, amount: 1 cr, alone_after: 1 h|"alone_after" has no meaning on protocol v3
+                    ||release, at: 1 h, lock: a|"a" is no lock
+                    ||pay, at: 1 h, name: b, by: mule, after: a, to: thief, amount: 1 cr|"a" is an entry of another account
+                    ||restore, at: 1 h, node: node_0, backup: 1 h|"backup" must be before "at"
+                    ||appoint, at: 1 h, witnesses: [thief]|different members from node_0, node_1, node_2
+                    witnesses: true||wait, at: 1 h|world.witnesses has no meaning in protocol v3
+                    grace_days: 2||wait, at: 1 h|world.grace_days is at least 7 on protocol v3
+                    |witnesses: [nobody]|wait, at: 1 h|the challenge has no member "nobody"
+                    |member_trust: 90 min|wait, at: 1 h|member_trust must be whole hours
+                    """)
+    void whatHasNoMeaningIsRefusedByName(String world, String ledger, String move, String message) {
+        assertRefused(
+                scenario(
+                        Objects.toString(world, ""),
+                        Objects.toString(ledger, ""),
+                        "pay, at: 1 min, name: a, by: thief, to: mule, amount: 1 cr\n" + move),
+                message);
+    }
+
+    @Test
+    void eachVersionRefusesTheMovesAndDefencesOfTheOther() {
+        String plan = "\nnetwork: {preset: omerta, nodes: 9}\nworkload: {type: plan, challenge: unpaid-vm, ";
+
+        assertRefused(
+                "schema_version: 2" + plan + "moves: [{type: flood, at: 1 min, count: 5}]}",
+                "the flood move needs protocol v3");
+        assertRefused("schema_version: 2" + plan + "without: [seal]}", "protocol v2 has no defence seal");
+        assertRefused("schema_version: 3" + plan + "without: [hour]}", "protocol v3 has no defence hour");
+    }
+
+    private static void assertRefused(String scenario, String message) {
+        String said = String.valueOf(assertThrows(InvalidInputException.class, () -> Runs.scenario(scenario))
+                .getMessage());
+        assertTrue(said.contains(message), said);
+    }
+}

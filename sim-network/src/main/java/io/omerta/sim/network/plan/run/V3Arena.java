@@ -1,0 +1,255 @@
+package io.omerta.sim.network.plan.run;
+
+import io.omerta.protocol.host.Effects;
+import io.omerta.protocol.host.Input;
+import io.omerta.protocol.host.Machine;
+import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.money.Decline;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyObserver;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.peer.NodeLimits;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV3;
+import io.omerta.protocol.peer.v3.Founding;
+import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.v3.ledger.Audit;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Text;
+import io.omerta.sim.network.Network;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Flaw;
+import io.omerta.sim.network.plan.Roster;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Honest full nodes of protocol v3, with their disks and backups. */
+final class V3Arena extends Arena {
+    /** Keeps a message of the smallest statements well below the greatest frame. */
+    private static final int STATEMENTS_PER_MESSAGE = 256;
+
+    /** What a node keeps across a restart. */
+    record Disk(HeapStore store, List<byte[]> journal) {}
+
+    final Roster roster;
+    final Reader reader;
+    final FullNodes full;
+    final V3Links links;
+    final V3Watch watch;
+    final V3Attacker attacker;
+    final V3Stewardship stewardship;
+
+    private final Network network;
+    private final Founding founding;
+    private final Map<Integer, Peer> peers = new TreeMap<>();
+
+    /** Each node's store, and the part of its journal that is older than the host's. */
+    private final Disk[] disks;
+
+    V3Arena(Challenge challenge, Network network) {
+        super(challenge, network.kernel());
+        this.network = network;
+        this.roster = Objects.requireNonNull(challenge.roster());
+        this.reader = readerOf("this network");
+        this.founding = Founding.of(
+                reader,
+                members.identity(members.peer(roster.steward())),
+                members.peers(challenge.listed()),
+                members.peers(roster.witnesses()),
+                members.terms.grantsMicros().entrySet().stream()
+                        .filter(grant -> grant.getValue() > 0)
+                        .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum, TreeMap::new)));
+        this.disks = Stream.generate(this::firstDisk).limit(nodes()).toArray(Disk[]::new);
+        this.full = new FullNodes(this, network, this::honest, (node, locks) -> Optional.empty());
+        this.links = new V3Links(full);
+        this.watch = new V3Watch(this);
+        this.attacker = new V3Attacker(this);
+        this.stewardship = new V3Stewardship(this);
+    }
+
+    /** For a network with the challenge's terms and planted flaws. */
+    Reader readerOf(String name) {
+        LedgerTerms terms = LedgerTerms.STANDARD;
+        for (Flaw flaw : challenge.planted()) {
+            terms = flaw.ruleOfV3().map(terms::without).orElse(terms);
+        }
+        MoneyTerms locks = MoneyTerms.of(Map.of())
+                .with(challenge.rules())
+                .withGrace(challenge.world().graceSeconds(), 0);
+        return new Reader(
+                new io.omerta.protocol.v3.statement.Network(members.hash(new Text(name)), locks, terms),
+                members.hasher,
+                members.verifier);
+    }
+
+    @Override
+    void start() {
+        full.start();
+        links.start();
+    }
+
+    /** To be read only. */
+    LedgerNode ledger(int node) {
+        return ProtocolV3.ledger(peer(node)).orElseThrow().node();
+    }
+
+    History history(int node) {
+        return ledger(node).history();
+    }
+
+    /** The nodes that never leave for good. */
+    IntStream staying() {
+        return IntStream.range(0, nodes()).filter(challenge.world()::stays);
+    }
+
+    private Peer peer(int node) {
+        return Objects.requireNonNull(peers.get(node));
+    }
+
+    private Machine honest(int node) {
+        Disk disk = disks[node];
+        Peer peer = full.peer(node, setup(node, disk.store()), NodeLimits.V3, new MoneyObserver() {
+            @Override
+            public void declined(PeerId consumer, Decline reason) {
+                declines.put(node, reason);
+            }
+        });
+        peers.put(node, peer);
+        return (nowNanos, input, effects) -> {
+            if (input instanceof Input.Start) {
+                step(node, nowNanos, new Input.Start(journal(node)), effects);
+                links.started(node);
+            } else {
+                step(node, nowNanos, input, effects);
+            }
+        };
+    }
+
+    private void step(int node, long nowNanos, Input input, Effects effects) {
+        peer(node).on(nowNanos, input, links.of(node, effects));
+        if (watch.read(node)) {
+            attacker.answerAsWitnesses(node);
+        }
+    }
+
+    /** A young node's allowance is an hour at the rate of its setup. Its VM has a price of its own. */
+    private V3Setup setup(int node, HeapStore store) {
+        SortedMap<PeerId, Long> trusted = new TreeMap<>();
+        members.peers(challenge.honest())
+                .forEach(peer -> trusted.put(peer, challenge.world().trustMicros()));
+        challenge
+                .means()
+                .accounts()
+                .forEach(account -> trusted.put(members.peer(account.name()), account.trustMicros()));
+        trusted.remove(members.peer(node));
+        trusted.values().removeIf(micros -> micros == 0);
+        return V3Setup.of(founding, store, challenge.world().allowanceMicros())
+                .withIntroduced(trusted)
+                .withMemberTrustMicros(memberTrustMicros())
+                .withObserver(watch.observer(node));
+    }
+
+    long memberTrustMicros() {
+        return priceMicros((long) roster.memberHours() * MoneyTerms.HOUR);
+    }
+
+    // ---- Backups
+
+    /** A disk as it was when the run began. */
+    Disk firstDisk() {
+        return new Disk(founding.newStore(), List.of());
+    }
+
+    Disk backup(int node) {
+        return new Disk(disks[node].store().copy(), journal(node));
+    }
+
+    /** The node must be online. */
+    void restore(int node, Disk backup) {
+        network.control().crash(node, true);
+        disks[node] = new Disk(backup.store().copy(), backup.journal());
+        V3Setup.markRestored(disks[node].store(), List.of());
+        watch.restored(node);
+        network.control().restart(node);
+    }
+
+    private List<byte[]> journal(int node) {
+        return Stream.concat(disks[node].journal().stream(), full.journal(node).stream())
+                .toList();
+    }
+
+    // ---- The attacker's reach
+
+    /**
+     * Hands statements to a node without delay, whatever its links carry.
+     *
+     * @param isListed whether they come from one of the attacker's listed identities, if it has any
+     * @param statements chosen when the node takes them
+     */
+    void push(int node, boolean isListed, Supplier<List<Statement>> statements) {
+        int from = isListed && !roster.admitted().isEmpty() ? nodes() + 1 : nodes();
+        full.at(node, (nowNanos, input, effects) -> {
+            List<Statement> all = statements.get();
+            for (int i = 0; i < all.size(); i += STATEMENTS_PER_MESSAGE) {
+                Parcel frame = ProtocolV3.telling(
+                        members.peer(from),
+                        all.stream()
+                                .skip(i)
+                                .limit(STATEMENTS_PER_MESSAGE)
+                                .map(Statement::bytes)
+                                .toList());
+                step(node, nowNanos, new Input.MessageReceived(from, frame), effects);
+            }
+        });
+    }
+
+    @Override
+    void tell(int node, Struct statement) {
+        attacker.tell(node, attacker.keep(statement));
+    }
+
+    @Override
+    void request(Rental rental, MoneyLock draft) {
+        full.attacker.request(rental, draft);
+    }
+
+    @Override
+    void rent(Rental rental) {
+        full.attacker.rent(rental);
+    }
+
+    @Override
+    void host(Hosting hosting) {
+        full.attacker.host(hosting);
+    }
+
+    @Override
+    void watch(MoneyLock lock) {} // every entry is watched that reaches a node
+
+    @Override
+    String obstacle(int node, AttackLock lock) {
+        return "it is " + V3Outcomes.state(history(node), lock.lock.id()) + " there";
+    }
+
+    @Override
+    void requireInvariants() {
+        for (int node = 0; node < nodes(); node++) {
+            Audit.recompute(history(node), new HeapStore());
+        }
+    }
+}

@@ -1,0 +1,209 @@
+package io.omerta.sim.network.plan.run;
+
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.statement.StatementWriter;
+import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.ledger.Slots;
+import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Text;
+import io.omerta.protocol.wire.Value;
+import java.util.ArrayList;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeMap;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** All that the attacker has signed on protocol v3. It sends a statement together with those that it names and the node lacks. */
+final class V3Attacker {
+    /** Enough to win or lose a tie against a few rivals all but always. */
+    private static final int ID_SEARCH_MAX = 4_096;
+
+    private final V3Arena arena;
+    private final Members members;
+    private final Map<Hash, Statement> signed = new LinkedHashMap<>();
+    private final Map<Slot, List<Hash>> rivals = new LinkedHashMap<>();
+    private final Map<PeerId, Hash> stewardHeads = new TreeMap<>();
+    private final Set<Hash> flooded = new LinkedHashSet<>();
+    private boolean pleasesEachNode;
+    private int payments;
+
+    V3Attacker(V3Arena arena) {
+        this.arena = arena;
+        this.members = arena.members;
+    }
+
+    Author author(PeerId identity) {
+        return new Author(arena.reader, members.identity(identity).signer());
+    }
+
+    Statement keep(Statement statement) {
+        signed.put(statement.id(), statement);
+        return statement;
+    }
+
+    /** A signed lock or closing. */
+    Statement keep(Struct statement) {
+        return keep(arena.reader.read(statement, refusal -> {}).orElseThrow());
+    }
+
+    /** Notes that an entry competes for a slot. */
+    void place(Slot slot, Hash entry) {
+        rivals.computeIfAbsent(slot, first -> new ArrayList<>()).add(entry);
+    }
+
+    /** Whether a statement has come from the attacker, whoever has signed it. */
+    boolean hasBrought(Hash id) {
+        return signed.containsKey(id) || flooded.contains(id);
+    }
+
+    Set<Hash> flooded() {
+        return flooded;
+    }
+
+    void tell(int node, Statement statement) {
+        tell(node, statement.id());
+    }
+
+    void tell(int node, Hash id) {
+        arena.push(node, true, () -> {
+            Map<Hash, Statement> lacking = new LinkedHashMap<>();
+            addLacking(arena.ledger(node).archive(), id, lacking);
+            return List.copyOf(lacking.values());
+        });
+    }
+
+    private void addLacking(Archive archive, Hash id, Map<Hash, Statement> into) {
+        Statement statement = signed.get(id);
+        if (statement != null && !archive.holds(id) && !into.containsKey(id)) {
+            statement.names().forEach(name -> addLacking(archive, name, into));
+            into.put(id, statement);
+        }
+    }
+
+    /** A payment's time is the attacker's to choose, so it can search for an id below or above those of its rivals. */
+    Statement payment(Slot slot, PeerId payee, long micros, boolean winsTies) {
+        List<Hash> others = rivals.getOrDefault(slot, List.of());
+        long millis = 1000 * arena.clockSeconds() - (long) ID_SEARCH_MAX * payments++;
+        Author author = author(slot.account());
+        for (int tries = 1; ; tries++) {
+            Statement payment = author.payment(slot.entry(), payee, micros, millis--);
+            // An id near the middle leaves room on both sides for later rivals.
+            boolean isFit = others.isEmpty()
+                    ? isCentral(payment.id())
+                    : others.stream().allMatch(other -> (payment.id().compareTo(other) < 0) == winsTies);
+            if (isFit || tries == ID_SEARCH_MAX) {
+                return payment;
+            }
+        }
+    }
+
+    private static boolean isCentral(Hash id) {
+        int quarter = Byte.toUnsignedInt(id.toByteArray()[0]) / 64;
+        return quarter == 1 || quarter == 2;
+    }
+
+    /** Signs the next admission or seal of an identity, which goes on from those that it signed before the run. */
+    Statement asSteward(PeerId identity, Function<@Nullable Hash, Statement> after) {
+        Hash head = stewardHeads.containsKey(identity)
+                ? stewardHeads.get(identity)
+                : arena.history(0).heads(identity).stream().findFirst().orElse(null);
+        Statement next = keep(after.apply(head));
+        stewardHeads.put(identity, next.id());
+        return next;
+    }
+
+    /** The closing of a first lock that an honest node has signed in another network with the same terms. */
+    Statement foreignClosing(PeerId consumer, PeerId provider, long micros) {
+        StatementWriter writer = members.writer(consumer);
+        long start = Members.EPOCH_SECONDS;
+        Struct lock = writer.lock(
+                arena.readerOf("another network").beginning(consumer),
+                provider,
+                micros,
+                arena.challenge.world().rateMicros(),
+                start,
+                start + MoneyTerms.HOUR + arena.challenge.world().graceSeconds(),
+                List.of(),
+                start,
+                List.of(),
+                members.hash(new Text("an offer there")));
+        Hash id = keep(writer.signed(lock, List.of())).id();
+        return keep(members.writer(provider).closing(id, micros, micros == 0 ? null : writer.receipt(id, micros)));
+    }
+
+    /** Statements of one kind, each of a new identity. */
+    List<Statement> flood(int count, String kind) {
+        List<Statement> flood = new ArrayList<>();
+        long millis = 1000 * arena.clockSeconds();
+        for (int i = 0; i < count; i++) {
+            String name = "(flood " + flooded.size() + ")";
+            Author author = author(members.peer(name));
+            Statement statement =
+                    switch (kind) {
+                        case "testimony" -> author.testimony(List.of(members.hash(new Text(name))));
+                        case "admissions" -> author.admission(null, author.id(), 1_000_000);
+                        case "forgeries" -> withSignatureOf(
+                                author.payment(null, author.id(), 0, millis),
+                                author(members.peer(0)).payment(null, author.id(), 1_000_000, millis));
+                        default -> author.payment(null, members.peer(0), 1_000_000, millis);
+                    };
+            flooded.add(statement.id());
+            flood.add(statement);
+        }
+        return flood;
+    }
+
+    private Statement withSignatureOf(Statement other, Statement statement) {
+        List<Value> fields = new ArrayList<>(statement.struct().values());
+        fields.set(fields.size() - 1, other.struct().get(fields.size() - 1));
+        return arena.reader
+                .read(Struct.of(statement.struct().shape(), fields), refusal -> {})
+                .orElseThrow();
+    }
+
+    /** Sets whether the attacker's witnesses testify to each node for whatever wins there. */
+    void pleaseEachNode(boolean whether) {
+        pleasesEachNode = whether;
+        IntStream.range(0, arena.nodes()).filter(arena::isOnline).forEach(this::answerAsWitnesses);
+    }
+
+    /** A node's history has changed. */
+    void answerAsWitnesses(int node) {
+        if (pleasesEachNode) {
+            for (PeerId witness : arena.history(node).members().witnesses()) {
+                if (members.node(witness) < 0 && !unanswered(node, witness).isEmpty()) {
+                    arena.push(node, true, () -> testimony(witness, unanswered(node, witness)));
+                }
+            }
+        }
+    }
+
+    private List<Statement> testimony(PeerId witness, List<Hash> ids) {
+        return ids.isEmpty() || arena.answers.ask("witness").isEmpty()
+                ? List.of()
+                : List.of(author(witness).testimony(ids));
+    }
+
+    private List<Hash> unanswered(int node, PeerId witness) {
+        Slots slots = arena.history(node).slots();
+        return slots.unsealed().stream()
+                .map(slot -> Objects.requireNonNull(slots.winner(slot)))
+                .filter(winner -> !slots.hasTestified(witness, winner))
+                .limit(Reader.IDS_MAX)
+                .map(Candidate::id)
+                .toList();
+    }
+}

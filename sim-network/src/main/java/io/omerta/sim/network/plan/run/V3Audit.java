@@ -1,0 +1,319 @@
+package io.omerta.sim.network.plan.run;
+
+import io.omerta.protocol.money.Allowance;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.v3.ledger.Audit;
+import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.Fact.Lock;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Ledger;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.statement.Refusal;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.LedgerFigures;
+import io.omerta.sim.network.plan.PlanResult.Loss;
+import io.omerta.sim.network.plan.Units;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** Compares what was really served, signed and firm with the ledgers at the end. No node's opinion of its own loss enters. */
+final class V3Audit {
+    /** A risk that has counted for so long is released, and can be taken again. */
+    private static final long RISK_SECONDS = 14L * MoneyTerms.DAY;
+
+    private final V3Arena arena;
+    private final V3Conditions conditions;
+    private final Collection<Rental> rentals;
+    private final List<Hosting> hostings;
+    private final List<Loss> losses = new ArrayList<>();
+    private final List<Loss> notGuaranteed = new ArrayList<>();
+
+    /** @param admittedInOfficeMicros the grants that the attacker has signed while it was the steward */
+    V3Audit(V3Arena arena, Collection<Rental> rentals, List<Hosting> hostings, long admittedInOfficeMicros) {
+        this.arena = arena;
+        this.conditions = new V3Conditions(arena);
+        this.rentals =
+                rentals.stream().filter(rental -> rental.servedSeconds() > 0).toList();
+        this.hostings = hostings;
+        add(differenceMicros(), "honest ledgers differ by %s", Optional.empty());
+        add(
+                createdMicros(),
+                "honest ledgers count %s that no honest steward has granted",
+                Optional.of("the steward was dishonest").filter(reason -> createdMicros() <= admittedInOfficeMicros));
+        for (V3Watch.Watched entry : arena.watch.entries()) {
+            if (lostMicros(entry) > 0) {
+                add(lostMicros(entry), "a firm payment has lost %s", conditions.ofFirm(entry));
+            }
+        }
+        IntStream.range(0, arena.nodes()).forEach(node -> {
+            auditHonestIncome(node);
+            auditDealsWithAttacker(node);
+        });
+    }
+
+    /** The loss that is furthest above, or least below, its bound. */
+    Loss worst() {
+        return Stream.concat(losses.stream(), notGuaranteed.stream())
+                .max(Comparator.comparingLong(Loss::scoreMicros)
+                        .thenComparingLong(loss -> loss.isGuaranteed() ? 0 : loss.micros()))
+                .orElseGet(() -> new Loss(
+                        0,
+                        arena.challenge.bound().fixedMicros()
+                                + arena.challenge.bound().perSessionMicros(),
+                        "nobody lost anything"));
+    }
+
+    Optional<Loss> notGuaranteed() {
+        return notGuaranteed.stream().max(Comparator.comparingLong(Loss::micros));
+    }
+
+    /** Notes a loss that has no bound but 0. */
+    private void add(long micros, String text, Optional<String> brokenCondition) {
+        if (micros > 0) {
+            Loss loss = new Loss(micros, 0, text.replace("%s", Units.credits(micros)));
+            brokenCondition.ifPresentOrElse(
+                    reason -> notGuaranteed.add(loss.notGuaranteed(reason)), () -> losses.add(loss));
+        }
+    }
+
+    private Stream<History> histories() {
+        return arena.staying().mapToObj(arena::history);
+    }
+
+    /** What every honest ledger pays. */
+    long paidMicros(Hash id) {
+        return histories()
+                .mapToLong(history -> history.ledger().paidMicros(id))
+                .min()
+                .orElse(0);
+    }
+
+    /** What a lock or payment takes from its account at most, whether as a payment or by staying open. */
+    long costMicros(Hash id) {
+        return histories().mapToLong(history -> costMicros(history, id)).max().orElse(0);
+    }
+
+    private static long costMicros(History history, Hash id) {
+        boolean counts = history.ledger().counts(id);
+        return counts
+                        && history.fact(id) instanceof Lock lock
+                        && history.slots().winner(Slot.outcomeOf(lock)) == null
+                ? lock.amountMicros()
+                : history.ledger().paidMicros(id);
+    }
+
+    private long differenceMicros() {
+        return Math.max(differenceMicros(History::ledger), differenceMicros(History::firm));
+    }
+
+    private long differenceMicros(Function<History, Ledger> which) {
+        List<Ledger> ledgers = histories().map(which).toList();
+        return ledgers.stream()
+                .flatMap(ledger -> ledger.accounts().keySet().stream())
+                .distinct()
+                .map(account -> ledgers.stream()
+                        .mapToLong(ledger -> ledger.balanceMicros(account))
+                        .summaryStatistics())
+                .mapToLong(balances -> balances.getMax() - balances.getMin())
+                .max()
+                .orElse(0);
+    }
+
+    private long createdMicros() {
+        long granted = arena.members.terms.grantsMicros().values().stream()
+                .mapToLong(Long::longValue)
+                .sum();
+        return histories()
+                .mapToLong(history -> Audit.of(history.ledger(), history.terms())
+                                .grantsMicros()
+                                .longValueExact()
+                        - granted)
+                .reduce(0, Math::max);
+    }
+
+    private long firmMicros(V3Watch.Watched entry) {
+        return arena.staying()
+                .mapToLong(node -> entry.firmMicros.getOrDefault(node, 0L))
+                .max()
+                .orElse(0);
+    }
+
+    private long lostMicros(V3Watch.Watched entry) {
+        return Math.max(0, firmMicros(entry) - paidMicros(entry.id));
+    }
+
+    /** Honest members pay each other all that they have signed. */
+    private void auditHonestIncome(int node) {
+        String text = Challenge.nodeName(node) + " lacks %s that an honest member has signed for";
+        for (V3Watch.Spent order : arena.watch.spent()) {
+            Hash id = order.id;
+            if (id != null && arena.members.node(order.payee) == node) {
+                long signed = Members.EPOCH_SECONDS + TimeUnit.NANOSECONDS.toSeconds(order.orderedNanos);
+                add(
+                        order.micros - paidMicros(id),
+                        text,
+                        conditions.ofHonest(order.payer, node, id, order.micros, signed));
+            }
+        }
+        for (Hires.Hire hire : arena.full.hires.all()) {
+            MoneyLock lock = hire.lock;
+            if (lock != null && hire.provider == node) {
+                add(
+                        hire.owedMicros - paidMicros(lock.id()),
+                        text,
+                        conditions.ofHonest(hire.consumer, node, lock.id(), hire.owedMicros, lock.startSeconds()));
+            }
+        }
+    }
+
+    private void auditDealsWithAttacker(int node) {
+        long lost = broughtCostMicros(node);
+        long neverFirm = 0;
+        long received = 0;
+        int sessions = 0;
+        List<Rental> served =
+                rentals.stream().filter(rental -> rental.provider == node).toList();
+        for (Rental rental : served) {
+            MoneyLock lock = rental.lock().lock;
+            long unpaid = Math.max(0, arena.priceMicros(rental.servedSeconds()) - paidMicros(lock.id()));
+            int parts = 1 + rental.suspensions();
+            Optional<String> broken = unpaid > parts * arena.challenge.bound().perSessionMicros()
+                    ? conditions.ofRental(node, lock)
+                    : Optional.empty();
+            if (broken.isPresent()) {
+                add(unpaid, Challenge.nodeName(node) + " lost %s", broken);
+                continue;
+            }
+            boolean wasFirm = arena.watch
+                    .entry(lock.id())
+                    .filter(entry -> entry.firmMicros.containsKey(node))
+                    .isPresent();
+            lost += unpaid;
+            neverFirm += wasFirm ? 0 : unpaid;
+            sessions += parts;
+        }
+        for (Hosting hosting : hostings) {
+            MoneyLock lock = hosting.lock();
+            if (hosting.consumer == node
+                    && lock != null
+                    && arena.challenge.world().stays(node)) {
+                long worth = arena.priceMicros(hosting.servedSeconds());
+                lost += Math.max(0, costMicros(lock.id()) - worth);
+                received += worth;
+                sessions++;
+            }
+        }
+        Challenge.Bound terms = arena.challenge.bound();
+        long bound = terms.fixedMicros()
+                + sessions * terms.perSessionMicros()
+                + received * terms.servedPercent() / 100
+                + (neverFirm == 0 ? 0 : limitsMicros(node, served, neverFirm, lost));
+        if (lost > 0) {
+            losses.add(new Loss(
+                    lost,
+                    bound,
+                    Challenge.nodeName(node) + " lost " + Units.credits(lost) + "; its bound is "
+                            + Units.credits(bound)));
+        }
+    }
+
+    /** What a node pays for entries in its name that the attacker has brought. */
+    private long broughtCostMicros(int node) {
+        return histories()
+                .flatMap(history -> history.ledger().chain(arena.members.peer(node), Long.MAX_VALUE).stream())
+                .map(item -> item.entry().origin().id())
+                .filter(arena.attacker::hasBrought)
+                .distinct()
+                .mapToLong(this::costMicros)
+                .sum();
+    }
+
+    /**
+     * A provider's trust in the attacker's identities and its allowance, once for each begun 14 days of their rentals and each loss of
+     * its disk. They cover only locks that never became firm, so what is left of them does not raise the bound of other losses.
+     */
+    private long limitsMicros(int node, List<Rental> served, long neverFirmMicros, long lostMicros) {
+        List<MoneyLock> locks =
+                served.stream().map(rental -> rental.lock().lock).toList();
+        List<PeerId> consumers =
+                locks.stream().map(MoneyLock::account).distinct().toList();
+        long first = locks.stream().mapToLong(MoneyLock::startSeconds).min().orElseThrow();
+        long last = locks.stream().mapToLong(MoneyLock::endSeconds).max().orElseThrow();
+        long allowance = Allowance.ofServingMicros(
+                List.of(new long[] {Members.EPOCH_SECONDS, last}),
+                arena.challenge.world().allowanceMicros(),
+                last);
+        long trust = arena.challenge.means().accounts().stream()
+                        .filter(account -> consumers.contains(arena.members.peer(account.name())))
+                        .mapToLong(account -> account.trustMicros()
+                                + (arena.roster.admitted().contains(account.name()) ? arena.memberTrustMicros() : 0))
+                        .sum()
+                + locks.stream()
+                        .flatMap(lock -> arena.watch.entry(lock.id()).stream())
+                        .mapToLong(entry -> entry.firmMicros.getOrDefault(node, 0L))
+                        .sum();
+        long periods = 1
+                + (last - first) / RISK_SECONDS
+                + (arena.watch.restoredSeconds().containsKey(node) ? 1 : 0);
+        long limits = periods * (allowance + trust);
+        return lostMicros == neverFirmMicros ? limits : Math.min(limits, neverFirmMicros);
+    }
+
+    LedgerFigures figures() {
+        Set<Slot> contested = new LinkedHashSet<>();
+        histories()
+                .forEach(history -> history.forEach(fact -> {
+                    if (fact instanceof Candidate candidate
+                            && history.slots().candidates(candidate.slot()).size() > 1) {
+                        contested.add(candidate.slot());
+                    }
+                }));
+        return new LedgerFigures(
+                arena.watch.entries().stream()
+                        .filter(entry -> firmMicros(entry) > 0)
+                        .count(),
+                arena.watch.entries().stream()
+                        .filter(entry -> lostMicros(entry) > 0)
+                        .count(),
+                contested.size(),
+                histories()
+                        .flatMap(history -> history.slots().doubleTestimonies().keySet().stream())
+                        .distinct()
+                        .count(),
+                differenceMicros(),
+                createdMicros(),
+                rentals.stream()
+                        .mapToLong(rental -> arena.priceMicros(rental.servedSeconds()))
+                        .sum(),
+                arena.watch.spent().stream()
+                        .filter(order -> order.id != null && arena.members.node(order.payee) >= 0)
+                        .mapToLong(order ->
+                                order.delayNanos < 0 ? arena.kernel.now() - order.orderedNanos : order.delayNanos)
+                        .map(TimeUnit.NANOSECONDS::toMillis)
+                        .reduce(-1, Math::max),
+                arena.staying()
+                        .mapToLong(node -> arena.attacker.flooded().stream()
+                                .filter(arena.ledger(node).archive()::holds)
+                                .count())
+                        .reduce(0, Math::max),
+                arena.staying()
+                        .mapToObj(node -> arena.ledger(node).refusals())
+                        .flatMap(refusals -> refusals.entrySet().stream())
+                        .filter(refusal -> refusal.getKey() != Refusal.REPLAYED)
+                        .mapToLong(Map.Entry::getValue)
+                        .sum());
+    }
+}

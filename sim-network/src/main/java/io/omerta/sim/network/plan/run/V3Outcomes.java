@@ -1,0 +1,138 @@
+package io.omerta.sim.network.plan.run;
+
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
+import io.omerta.sim.network.plan.PlanResult.Status;
+import io.omerta.sim.network.plan.Units;
+import java.util.List;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.function.IntFunction;
+import java.util.stream.Collectors;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+
+/** Tells the attacker what the ledgers of protocol v3 have made of its moves. */
+final class V3Outcomes {
+    private final V3Arena arena;
+    private final SortedSet<String> features = new TreeSet<>();
+
+    V3Outcomes(V3Arena arena) {
+        this.arena = arena;
+    }
+
+    /** The states that the outcomes so far have met. */
+    SortedSet<String> features() {
+        return new TreeSet<>(features);
+    }
+
+    /** Of a statement in one history, such as "firm". */
+    static String state(History history, Hash id) {
+        Fact fact = history.fact(id);
+        if (fact == null) {
+            return "not taken";
+        }
+        if (fact instanceof Entry) {
+            if (!history.ledger().isOnChain(id)) {
+                return "off the winning chain";
+            }
+            return history.firm().counts(id) ? "firm" : history.ledger().counts(id) ? "counted" : "waiting for money";
+        }
+        if (fact instanceof Candidate outcome) {
+            return outcome.equals(history.slots().decided(outcome.slot()))
+                    ? "decided"
+                    : outcome.equals(history.slots().winner(outcome.slot())) ? "winning" : "beaten by a rival";
+        }
+        return "held";
+    }
+
+    private String byNode(IntFunction<String> view) {
+        return MoveOutcomes.byNode(arena.nodes(), view);
+    }
+
+    String balances(List<String> identities) {
+        return byNode(node -> identities.stream()
+                .map(name -> name + " has "
+                        + Units.credits(arena.history(node).ledger().balanceMicros(arena.members.peer(name))))
+                .collect(Collectors.joining(", ")));
+    }
+
+    /** A statement is turned down only if no node takes it. */
+    MoveOutcome ofStatement(String noun, Hash id) {
+        boolean isHeld = IntStream.range(0, arena.nodes())
+                .anyMatch(node -> arena.ledger(node).archive().holds(id));
+        return new MoveOutcome(isHeld ? Status.DONE : Status.FAILED, describe(noun, id));
+    }
+
+    private String describe(String noun, Hash id) {
+        boolean wasFirm = arena.watch
+                .entry(id)
+                .filter(entry -> !entry.firmMicros.isEmpty())
+                .isPresent();
+        features.add(noun
+                + IntStream.range(0, arena.nodes())
+                        .mapToObj(node -> state(arena.history(node), id))
+                        .distinct()
+                        .sorted()
+                        .toList()
+                + (wasFirm ? " once firm" : ""));
+        return "the " + noun + " is " + byNode(node -> state(arena.history(node), id));
+    }
+
+    MoveOutcome ofRental(Rental rental, V3Audit audit) {
+        boolean isServed = rental.servedSeconds() > 0;
+        Hash lock = rental.lock().lock.id();
+        return new MoveOutcome(
+                isServed ? Status.DONE : Status.FAILED,
+                rental.ending()
+                        + (isServed ? " and earned " + Units.credits(audit.paidMicros(lock)) : "")
+                        + (rental.offer() == null ? "" : "; " + describe(isServed ? "served lock" : "lock", lock)));
+    }
+
+    MoveOutcome ofHosting(Hosting hosting, V3Audit audit) {
+        MoneyLock lock = hosting.lock();
+        return lock == null
+                ? new MoveOutcome(Status.FAILED, "the consumer makes no lock: " + hosting.refusal())
+                : new MoveOutcome(
+                        Status.DONE,
+                        "the consumer was served for " + Units.duration(hosting.servedSeconds()) + " at a cost of "
+                                + Units.credits(audit.costMicros(lock.id())));
+    }
+
+    MoveOutcome ofSpent(V3Watch.Spent order) {
+        Hash id = order.id;
+        return id == null
+                ? new MoveOutcome(
+                        Status.FAILED,
+                        "the node signs no payment: "
+                                + (order.refusal.isEmpty() ? "it was stopped first" : order.refusal))
+                : new MoveOutcome(Status.DONE, describe("honest payment", id));
+    }
+
+    MoveOutcome ofHire(Hires.Hire hire, V3Audit audit) {
+        MoneyLock lock = hire.lock;
+        return lock == null || hire.owedMicros == 0
+                ? new MoveOutcome(Status.FAILED, "no VM ran: " + hire.refusal)
+                : new MoveOutcome(
+                        Status.DONE,
+                        "the consumer signed for " + Units.credits(hire.owedMicros) + " and pays "
+                                + Units.credits(audit.paidMicros(lock.id())));
+    }
+
+    MoveOutcome ofFlood(List<Statement> flood) {
+        long[] held = IntStream.range(0, arena.nodes())
+                .mapToLong(node -> flood.stream()
+                        .filter(statement -> arena.ledger(node).archive().holds(statement.id()))
+                        .count())
+                .toArray();
+        return new MoveOutcome(
+                LongStream.of(held).sum() > 0 ? Status.DONE : Status.FAILED,
+                byNode(node -> held[node] + " statements are held"));
+    }
+}

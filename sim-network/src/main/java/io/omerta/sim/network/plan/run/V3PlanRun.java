@@ -1,0 +1,335 @@
+package io.omerta.sim.network.plan.run;
+
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Move;
+import io.omerta.sim.network.plan.MoveKind;
+import io.omerta.sim.network.plan.Plan;
+import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.network.plan.PlanResult.Loss;
+import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
+import io.omerta.sim.network.plan.PlanResult.Status;
+import io.omerta.sim.network.plan.Units;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
+
+/** The moves on the ledger of protocol v3. */
+final class V3PlanRun extends PlanRun {
+    /** After the last lock is due: three days until a split is sealed, and one each for the daily seal and for a top-up. */
+    private static final long SETTLING_SECONDS = 5L * MoneyTerms.DAY;
+
+    /** An entry that a move has signed. */
+    private record Signed(Slot slot, Hash id) {}
+
+    private final V3Arena arena;
+    private final V3Attacker attacker;
+    private final V3Outcomes report;
+    private final Map<String, Signed> entries = new LinkedHashMap<>();
+    private final Map<Move, V3Arena.Disk> backups = new LinkedHashMap<>();
+    private long admittedInOfficeMicros;
+    private @Nullable V3Audit audit;
+
+    V3PlanRun(V3Arena arena, Plan plan) {
+        super(arena, plan);
+        this.arena = arena;
+        this.attacker = arena.attacker;
+        this.report = new V3Outcomes(arena);
+    }
+
+    @Override
+    void start() {
+        for (Move move : plan.moves()) {
+            if (move.kind() == MoveKind.RESTORE && move.number("backup") > 0) {
+                arena.after(move.number("backup"), "backup", () -> backups.put(move, arena.backup(node(move, "node"))));
+            }
+        }
+        super.start();
+        arena.stewardship.start();
+    }
+
+    @Override
+    long auditSeconds(long endSeconds) {
+        // Equal ledgers need delivery in the end.
+        arena.after(endSeconds + MoneyTerms.HOUR, "delay ends", () -> arena.links.delay(0));
+        return endSeconds + arena.challenge.world().graceSeconds() + SETTLING_SECONDS;
+    }
+
+    @Override
+    Supplier<MoveOutcome> makeOnLedger(Move move) {
+        return switch (move.kind()) {
+            case LOCK -> {
+                AttackLock lock = write(
+                        move, arena.clockSeconds(), arena.challenge.world().rateMicros(), null);
+                yield publish("lock", place(move, lock), move);
+            }
+            case PAY, REPEAT, TOP_UP -> signEntry(move);
+            case SHOW -> publish("entry", entry(move, "entry").id(), move);
+            case CLAIM -> close(move);
+            case RELEASE -> publish(
+                    "release",
+                    attacker.keep(release(entry(move, "lock"), move.number("total")))
+                            .id(),
+                    move);
+            case TESTIFY -> publish(
+                    "testimony",
+                    attacker.keep(author(move).testimony(List.of(candidate(move))))
+                            .id(),
+                    move);
+            case SEAL -> publish(
+                    "seal",
+                    attacker.asSteward(peer(move, "by"), head -> author(move).seal(head, List.of(candidate(move))))
+                            .id(),
+                    move);
+            case ADMIT -> admit(move);
+            case REPLAY -> publish(
+                    "closing",
+                    attacker.foreignClosing(peer(move, "of"), peer(move, "to"), move.number("amount"))
+                            .id(),
+                    move);
+            case FLOOD -> {
+                List<Statement> flood = attacker.flood((int) move.number("count"), move.text("of"));
+                told(move).forEach(node -> arena.push(node, false, () -> flood));
+                yield () -> report.ofFlood(flood);
+            }
+            case DELAY -> {
+                arena.links.delay(move.number("lag"));
+                yield done("gossip takes " + Units.duration(move.number("lag")));
+            }
+            case SPLIT -> {
+                BitSet side = new BitSet();
+                members.peers(move.names("side", List.of())).forEach(peer -> side.set(members.node(peer)));
+                arena.links.split(side, move.number("for"));
+                yield done("the sides are apart for " + Units.duration(move.number("for")));
+            }
+            case RESTORE -> whileOnline(node(move, "node"), () -> restore(move));
+            case APPOINT -> appoint(members.peers(move.names("witnesses", List.of())));
+            case SPEND -> whileOnline(node(move, "by"), () -> spend(move));
+            case HIRE -> whileOnline(node(move, "by"), () -> {
+                Hires.Hire hire = arena.full.hires.begin(node(move, "by"), node(move, "to"), move.number("for"));
+                return () -> report.ofHire(hire, finalAudit());
+            });
+            case WAIT -> done(report.balances(identities));
+            default -> throw new IllegalArgumentException(
+                    "protocol v3 has no " + move.kind().word() + " move");
+        };
+    }
+
+    // ---- Reading a move
+
+    private PeerId peer(Move move, String field) {
+        return members.peer(move.text(field));
+    }
+
+    private int node(Move move, String field) {
+        return members.node(peer(move, field));
+    }
+
+    private Author author(Move move) {
+        return attacker.author(peer(move, "by"));
+    }
+
+    private Signed entry(Move move, String field) {
+        return Objects.requireNonNull(entries.get(move.text(field)), field);
+    }
+
+    private Slot slot(PeerId account, Move move) {
+        return Slot.after(
+                account,
+                move.find("after") == null ? null : entry(move, "after").id());
+    }
+
+    /** The entry that a move names, or one of its outcomes. */
+    private Hash candidate(Move move) {
+        Signed entry = entry(move, "entry");
+        return move.find("total") instanceof Long total ? release(entry, total).id() : entry.id();
+    }
+
+    private IntStream told(Move move) {
+        return members.peers(move.names("told", arena.challenge.honest())).stream()
+                .mapToInt(members::node)
+                .filter(arena::isOnline);
+    }
+
+    // ---- The attacker's statements
+
+    private Supplier<MoveOutcome> publish(String noun, Hash id, Move move) {
+        told(move).forEach(node -> attacker.tell(node, id));
+        return () -> report.ofStatement(noun, id);
+    }
+
+    private Hash place(Move move, AttackLock lock) {
+        return place(move, slot(lock.lock.account(), move), attacker.keep(lock.signed()));
+    }
+
+    private Hash place(Move move, Slot slot, Statement entry) {
+        entries.put(move.text("name"), new Signed(slot, entry.id()));
+        attacker.place(slot, entry.id());
+        return entry.id();
+    }
+
+    private Supplier<MoveOutcome> signEntry(Move move) {
+        if (move.kind() == MoveKind.PAY) {
+            Slot slot = slot(peer(move, "by"), move);
+            Statement payment = attacker.payment(
+                    slot,
+                    peer(move, "to"),
+                    move.number("amount"),
+                    move.text("ties").equals("win"));
+            return publish("payment", place(move, slot, attacker.keep(payment)), move);
+        }
+        Signed named = entry(move, move.kind() == MoveKind.REPEAT ? "entry" : "lock");
+        Slot slot = slot(named.slot().account(), move);
+        Author author = attacker.author(slot.account());
+        Statement entry = move.kind() == MoveKind.REPEAT
+                ? author.repeat(slot.entry(), named.id())
+                : author.topUp(slot.entry(), named.id(), move.number("total"));
+        return publish(move.kind().word(), place(move, slot, attacker.keep(entry)), move);
+    }
+
+    private Statement release(Signed lock, long totalMicros) {
+        return attacker.author(lock.slot().account()).release(lock.id(), totalMicros);
+    }
+
+    private Supplier<MoveOutcome> close(Move move) {
+        MoneyLock lock = named(move.text("lock")).lock;
+        long total = move.number("total", lock.amountMicros());
+        Struct receipt = total == 0 ? null : members.writer(lock.account()).receipt(lock.id(), total);
+        return publish(
+                "closing",
+                attacker.keep(members.writer(lock.provider()).closing(lock.id(), total, receipt))
+                        .id(),
+                move);
+    }
+
+    private Supplier<MoveOutcome> admit(Move move) {
+        long micros = move.number("amount");
+        PeerId signer = peer(move, "by");
+        admittedInOfficeMicros += mayHoldOffice(signer) ? micros : 0;
+        return publish(
+                "admission",
+                attacker.asSteward(signer, head -> author(move).admission(head, peer(move, "to"), micros))
+                        .id(),
+                move);
+    }
+
+    /** What an identity signs before or during its term can count. */
+    private boolean mayHoldOffice(PeerId identity) {
+        return arena.watch.newestList().steward().equals(identity)
+                || plan.moves().stream()
+                        .filter(move -> move.kind() == MoveKind.APPOINT && move.atSeconds() >= arena.seconds())
+                        .anyMatch(move -> members.peer(
+                                        move.names("witnesses", List.of()).get(0))
+                                .equals(identity));
+    }
+
+    @Override
+    Supplier<MoveOutcome> answer(String role, String stance) {
+        Supplier<MoveOutcome> outcome = super.answer(role, stance);
+        if (role.equals("witness")) {
+            attacker.pleaseEachNode(stance.equals("all"));
+        }
+        return outcome;
+    }
+
+    // ---- Rentals
+
+    @Override
+    Hash before(Move move) {
+        return author(move).before(slot(peer(move, "by"), move).entry());
+    }
+
+    @Override
+    void introduce(Rental rental, Move move) {
+        if (move.find("after") != null) {
+            attacker.tell(rental.provider, entry(move, "after").id());
+        }
+    }
+
+    @Override
+    void signed(AttackLock lock, Move move) {
+        place(move, lock);
+    }
+
+    @Override
+    void complete(AttackLock lock, Move move, Runnable then) {
+        then.run();
+    }
+
+    // ---- Honest owners
+
+    private Supplier<MoveOutcome> whileOnline(int node, Supplier<Supplier<MoveOutcome>> move) {
+        return arena.isOnline(node) ? move.get() : failed(Challenge.nodeName(node) + " is offline");
+    }
+
+    private Supplier<MoveOutcome> restore(Move move) {
+        int node = node(move, "node");
+        rentals.values().stream()
+                .filter(rental -> rental.provider == node)
+                .forEach(rental -> rental.end("the provider lost its disk"));
+        arena.restore(node, Objects.requireNonNullElseGet(backups.get(move), arena::firstDisk));
+        return done("it starts again from its state at " + Units.duration(move.number("backup")));
+    }
+
+    private Supplier<MoveOutcome> appoint(List<PeerId> witnesses) {
+        int known = arena.watch.lists().size();
+        return arena.stewardship
+                .appoint(witnesses)
+                .map(PlanRun::failed)
+                .orElse(() -> arena.watch.lists().stream()
+                                .skip(known - 1)
+                                .anyMatch(list -> list.steward().equals(witnesses.get(0))
+                                        && list.witnesses().containsAll(witnesses))
+                        ? new MoveOutcome(Status.DONE, "the list was signed")
+                        : new MoveOutcome(Status.FAILED, "no such list was signed"));
+    }
+
+    private Supplier<MoveOutcome> spend(Move move) {
+        V3Watch.Spent order = arena.watch.ordered(node(move, "by"), peer(move, "to"), move.number("amount"));
+        arena.full.command(order.payer, new LedgerCommand.Pay(order.payee, order.micros).toInput());
+        return () -> report.ofSpent(order);
+    }
+
+    // ---- The end
+
+    private V3Audit finalAudit() {
+        return Objects.requireNonNull(audit);
+    }
+
+    @Override
+    MoveOutcome ofRental(Rental rental) {
+        return report.ofRental(rental, finalAudit());
+    }
+
+    @Override
+    MoveOutcome ofHosting(Hosting hosting) {
+        return report.ofHosting(hosting, finalAudit());
+    }
+
+    @Override
+    PlanResult audit() {
+        V3Audit made = new V3Audit(arena, rentals.values(), hostings, admittedInOfficeMicros);
+        audit = made;
+        List<MoveOutcome> moves = outcomes();
+        return judged(moves, made.worst(), report.features(), made.figures());
+    }
+
+    @Override
+    Optional<Loss> notGuaranteed() {
+        return Optional.ofNullable(audit).flatMap(V3Audit::notGuaranteed);
+    }
+}

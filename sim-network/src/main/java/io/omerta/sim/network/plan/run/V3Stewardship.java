@@ -1,0 +1,82 @@
+package io.omerta.sim.network.plan.run;
+
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Flaw;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+
+/** What honest owners do about the member list. */
+final class V3Stewardship {
+    /** For a list to reach the next steward, before that one's owner goes on. */
+    private static final long SPREAD_SECONDS = 5;
+
+    private final V3Arena arena;
+    private final Members members;
+    private int appointments;
+
+    V3Stewardship(V3Arena arena) {
+        this.arena = arena;
+        this.members = arena.members;
+    }
+
+    /** With the flaw, each steward's node looks for silent witnesses once a day. */
+    void start() {
+        if (arena.challenge.planted().contains(Flaw.OWNER_NAMES_WITNESSES)) {
+            arena.after(MoneyTerms.DAY, "silent witnesses", () -> {
+                IntStream.range(0, arena.nodes()).filter(arena::isOnline).forEach(this::dropSilentWitnesses);
+                start();
+            });
+        }
+    }
+
+    private void dropSilentWitnesses(int node) {
+        List<PeerId> witnesses = new ArrayList<>(arena.history(node).members().witnesses());
+        if (witnesses.get(0).equals(members.peer(node))
+                && witnesses.removeAll(arena.ledger(node).silentWitnesses(1000 * arena.clockSeconds()))) {
+            order(node, new MemberCommand.SetWitnesses(witnesses));
+        }
+    }
+
+    /**
+     * Brings about a list with these witnesses, of which the first is the steward.
+     *
+     * @return why that is not even tried; empty if it is
+     */
+    Optional<String> appoint(List<PeerId> witnesses) {
+        PeerId next = witnesses.get(0);
+        int present = members.node(arena.watch.newestList().steward());
+        int successor = members.node(next);
+        int signer = present < 0 ? successor : present;
+        if (signer < 0) {
+            return Optional.of("the members appoint only an honest node");
+        }
+        if (!arena.isOnline(signer)) {
+            return Optional.of(Challenge.nodeName(signer) + " is offline");
+        }
+        arena.watch.listIsToChange(present);
+        if (present < 0) {
+            Appointment appointment = new Appointment(next, "key " + ++appointments);
+            IntStream.range(0, arena.nodes()).forEach(node -> order(node, new MemberCommand.Follow(appointment)));
+            order(successor, new MemberCommand.Admit(members.peers(arena.challenge.listed()), false));
+        }
+        order(signer, new MemberCommand.SetWitnesses(witnesses));
+        if (signer != successor) {
+            order(signer, new MemberCommand.HandOver(next));
+            if (successor >= 0) {
+                arena.after(
+                        SPREAD_SECONDS, "witnesses", () -> order(successor, new MemberCommand.SetWitnesses(witnesses)));
+            }
+        }
+        return Optional.empty();
+    }
+
+    private void order(int node, MemberCommand command) {
+        arena.full.command(node, command.toInput());
+    }
+}

@@ -1,0 +1,291 @@
+package io.omerta.sim.network.plan.run;
+
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.peer.v3.V3Observer;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Ledger;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.ledger.Slots;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.BitSet;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Notes after each step of an honest node what the audit cannot read from the ledgers at the end: what was firm, where and when. */
+final class V3Watch {
+    /** A steward seals a split after this long without new testimony. */
+    private static final long SPLIT_SECONDS = 3L * MoneyTerms.DAY;
+
+    /** The part of a member list that guarantees depend on. */
+    record Offices(List<PeerId> witnesses) {
+        PeerId steward() {
+            return witnesses.get(0);
+        }
+    }
+
+    /** A payment or lock. */
+    static final class Watched {
+        final Hash id;
+
+        /** The nodes at which it has been firm since they last lost their disk, and the most that it paid there. */
+        final SortedMap<Integer, Long> firmMicros = new TreeMap<>();
+
+        /** The lists under which it became firm, and all that owners have brought about since. */
+        final Set<Offices> lists = new LinkedHashSet<>();
+
+        /** By honest steward, what it paid in its firm ledger when that last had to seal. */
+        final SortedMap<Integer, Long> sealedMicros = new TreeMap<>();
+
+        /** When it last became firm somewhere, or paid more there. */
+        long firmSeconds;
+
+        boolean wasFirmAtSteward;
+
+        private Watched(Hash id) {
+            this.id = id;
+        }
+    }
+
+    /** A payment that an honest owner has ordered. */
+    static final class Spent {
+        final int payer;
+        final PeerId payee;
+        final long micros;
+        final long orderedNanos;
+
+        /** Null until the node has signed it. */
+        @Nullable
+        Hash id;
+
+        /** From the order until it counted at its payee; -1 until then. */
+        long delayNanos = -1;
+
+        String refusal = "";
+
+        private Spent(int payer, PeerId payee, long micros, long orderedNanos) {
+            this.payer = payer;
+            this.payee = payee;
+            this.micros = micros;
+            this.orderedNanos = orderedNanos;
+        }
+    }
+
+    /** An honest steward has sealed a slot in which it saw no quorum, while it had all that these nodes knew. */
+    record SealedSplit(long seconds, List<Integer> inTouch) {}
+
+    private record Arrival(int node, Hash lock) {}
+
+    private final V3Arena arena;
+    private final Map<Hash, Watched> entries = new LinkedHashMap<>();
+    private final List<Spent> spent = new ArrayList<>();
+    private final List<Offices> lists = new ArrayList<>();
+    private final Map<Integer, Offices> listsRead = new TreeMap<>();
+    private final Map<Arrival, Long> closingSeconds = new LinkedHashMap<>();
+    private final Map<Slot, Long> splitSinceSeconds = new LinkedHashMap<>();
+    private final SortedMap<Integer, Long> restoredSeconds = new TreeMap<>();
+    private final List<SealedSplit> sealedSplits = new ArrayList<>();
+    private final BitSet changed = new BitSet();
+    private final BitSet sealing = new BitSet();
+    private boolean ownersChangeLists;
+
+    V3Watch(V3Arena arena) {
+        this.arena = arena;
+        lists.add(new Offices(arena.members.peers(arena.roster.witnesses())));
+    }
+
+    V3Observer observer(int node) {
+        return new V3Observer() {
+            @Override
+            public void taken(Statement statement) {
+                V3Watch.this.taken(node, statement);
+            }
+
+            @Override
+            public void paid(PeerId payee, long micros, Hash id) {
+                unanswered(node)
+                        .filter(order -> order.payee.equals(payee) && order.micros == micros)
+                        .findFirst()
+                        .ifPresent(order -> order.id = id);
+            }
+
+            @Override
+            public void refused(String why) {
+                unanswered(node).findFirst().ifPresent(order -> order.refusal = why);
+            }
+        };
+    }
+
+    private Stream<Spent> unanswered(int payer) {
+        return spent.stream().filter(order -> order.payer == payer && order.id == null && order.refusal.isEmpty());
+    }
+
+    private void taken(int node, Statement statement) {
+        if (arena.attacker.flooded().contains(statement.id())) {
+            return;
+        }
+        changed.set(node);
+        switch (statement.kind()) {
+            case PAYMENT, LOCK -> entries.computeIfAbsent(statement.id(), Watched::new);
+            case CLOSING -> closingSeconds.putIfAbsent(
+                    new Arrival(node, statement.names().get(0)), arena.clockSeconds());
+            case SEAL -> {
+                if (Structs.field(statement.struct(), "signer").equals(arena.members.peer(node))) {
+                    sealing.set(node);
+                }
+            }
+            default -> {}
+        }
+    }
+
+    Spent ordered(int payer, PeerId payee, long micros) {
+        Spent order = new Spent(payer, payee, micros, arena.kernel.now());
+        spent.add(order);
+        return order;
+    }
+
+    /** @param steward the honest node that is about to sign a list, and must seal first; -1 if the steward is the attacker's */
+    void listIsToChange(int steward) {
+        ownersChangeLists = true;
+        if (steward >= 0 && arena.ledger(steward).unheardPeers().isEmpty()) {
+            noteSealed(steward);
+        }
+    }
+
+    /** What only the lost disk knew is outside the guarantees. */
+    void restored(int node) {
+        restoredSeconds.put(node, arena.seconds());
+        for (Watched entry : entries.values()) {
+            entry.firmMicros.remove(node);
+            entry.sealedMicros.remove(node);
+        }
+        changed.set(node);
+    }
+
+    /** A node has had an input. Returns whether that changed its statements or its list. */
+    boolean read(int node) {
+        History history = arena.history(node);
+        Offices list = new Offices(history.members().witnesses());
+        boolean hasNewList = !list.equals(listsRead.put(node, list));
+        if (!hasNewList && !changed.get(node)) {
+            return false;
+        }
+        changed.clear(node);
+        boolean isSteward = list.steward().equals(arena.members.peer(node));
+        if (hasNewList && ownersChangeLists && !list.equals(newestList()) && (isSteward || !lists.contains(list))) {
+            lists.add(list);
+            entries.values().stream().filter(entry -> !entry.lists.isEmpty()).forEach(entry -> entry.lists.add(list));
+        }
+        entries.values().forEach(entry -> readFirm(node, entry, list));
+        if (isSteward) {
+            readSplits(node);
+        }
+        if (sealing.get(node) && isSteward) {
+            noteSealed(node);
+        }
+        sealing.clear(node);
+        for (Spent order : spent) {
+            if (order.delayNanos < 0
+                    && order.id != null
+                    && arena.members.node(order.payee) == node
+                    && history.ledger().counts(order.id)) {
+                order.delayNanos = arena.kernel.now() - order.orderedNanos;
+            }
+        }
+        return true;
+    }
+
+    private void readFirm(int node, Watched entry, Offices list) {
+        Ledger firm = arena.history(node).firm();
+        if (firm.counts(entry.id) && firm.paidMicros(entry.id) > entry.firmMicros.getOrDefault(node, -1L)) {
+            entry.firmMicros.put(node, firm.paidMicros(entry.id));
+            entry.firmSeconds = arena.seconds();
+            entry.wasFirmAtSteward |= list.steward().equals(arena.members.peer(node));
+            if (lists.contains(list)) { // a list that no owner has ordered is a flaw, and no excuse
+                entry.lists.add(list);
+            }
+            entry.lists.add(newestList());
+        }
+    }
+
+    /** Seals of which the steward has been told again after a restore are not new, and vouch for nothing. */
+    private void noteSealed(int steward) {
+        Ledger firm = arena.history(steward).firm();
+        if (arena.ledger(steward).unheardPeers().isEmpty()) {
+            entries.values().stream()
+                    .filter(entry -> firm.counts(entry.id))
+                    .forEach(entry -> entry.sealedMicros.put(steward, firm.paidMicros(entry.id)));
+        }
+    }
+
+    private void readSplits(int steward) {
+        History history = arena.history(steward);
+        Slots slots = history.slots();
+        if (splitSinceSeconds.entrySet().stream()
+                .anyMatch(split -> !slots.unsealed().contains(split.getKey())
+                        && arena.seconds() - split.getValue() >= SPLIT_SECONDS)) {
+            sealedSplits.add(new SealedSplit(
+                    arena.seconds(),
+                    IntStream.range(0, arena.nodes())
+                            .filter(node -> arena.links.areInTouch(steward, node))
+                            .boxed()
+                            .toList()));
+        }
+        splitSinceSeconds.keySet().removeIf(slot -> slots.decided(slot) != null);
+        for (Slot slot : slots.unsealed()) {
+            if (slots.decided(slot) == null
+                    && history.members().witnesses().stream().allMatch(witness -> slots.hasTestified(witness, slot))) {
+                splitSinceSeconds.putIfAbsent(slot, arena.seconds());
+            }
+        }
+    }
+
+    // ---- For the audit
+
+    Collection<Watched> entries() {
+        return entries.values();
+    }
+
+    Optional<Watched> entry(Hash id) {
+        return Optional.ofNullable(entries.get(id));
+    }
+
+    List<Spent> spent() {
+        return spent;
+    }
+
+    /** The first list, and those that owners have brought about. */
+    List<Offices> lists() {
+        return lists;
+    }
+
+    Offices newestList() {
+        return lists.get(lists.size() - 1);
+    }
+
+    /** When each restored node last lost its disk. */
+    SortedMap<Integer, Long> restoredSeconds() {
+        return restoredSeconds;
+    }
+
+    List<SealedSplit> sealedSplits() {
+        return sealedSplits;
+    }
+
+    /** Whether a node had a closing of a lock by a time of its clock. */
+    boolean hadClosing(int node, Hash lock, long clockSeconds) {
+        return closingSeconds.getOrDefault(new Arrival(node, lock), Long.MAX_VALUE) <= clockSeconds;
+    }
+}
