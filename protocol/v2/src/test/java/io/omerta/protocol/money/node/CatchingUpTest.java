@@ -222,7 +222,7 @@ class CatchingUpTest {
         assertFalse(sleeper.money.books().isQuiet(mesh.id(lock)));
     }
 
-    /** The last case is the limit that guarantees.md names, and shows that the lie is heard at all. */
+    /** The last case is the limit that guarantees-v2.md names, and shows that the lie is heard at all. */
     @ParameterizedTest
     @CsvSource({"0, 6, false", "3, 3, false", "40, 1, false", "40, 3, false", "40, 4, true"})
     void aFalseBalanceIsTakenOnlyAfterSleepAndFromMostOfTheJury(int sleptHours, int liars, boolean isTaken) {
