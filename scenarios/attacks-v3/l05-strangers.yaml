@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 3
 name: l05-strangers
-title: New identities rent from a provider that is cut off from the witness
+title: New identities rent from a provider that is cut off
 replications: 2
 attack:
   id: L5
@@ -22,7 +22,7 @@ workload:
   type: plan
   challenge:
     name: strangers
-    title: New identities rent from a provider that is cut off from the witness
+    title: New identities rent from a provider that is cut off
     world: {nodes: 2, allowance: 2 cr}
     means:
       accounts: [{name: thief, money: 31 cr}]

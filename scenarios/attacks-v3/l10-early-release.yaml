@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 3
 name: l10-early-release
-title: A consumer releases its lock before the provider can close it
+title: A consumer releases its lock before the closing
 replications: 2
 attack:
   id: L10
@@ -22,7 +22,7 @@ workload:
   type: plan
   challenge:
     name: early-release
-    title: A consumer releases its lock before the provider can close it
+    title: A consumer releases its lock before the closing
     world: {nodes: 2}
     means:
       accounts: [{name: thief, money: 31 cr}]

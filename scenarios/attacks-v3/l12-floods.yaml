@@ -53,3 +53,13 @@ variants:
       workload.moves:
         - {type: flood, at: 5 min, count: 300, of: admissions, told: [node_1]}
         - {type: spend, at: 5 min, by: node_1, to: node_2, amount: 5 cr}
+  - name: bad-statements
+    set:
+      workload.moves:
+        - {type: flood, at: 5 min, count: 50, of: payments, told: [node_1]}
+        - {type: flood, at: 5 min, count: 50, of: duplicates, told: [node_1]}
+        - {type: flood, at: 5 min, count: 50, of: foreign, told: [node_1]}
+        - {type: flood, at: 5 min, count: 50, of: malformed, told: [node_1]}
+        - {type: flood, at: 5 min, count: 50, of: oversized, told: [node_1]}
+        - {type: flood, at: 5 min, count: 50, of: forgeries, told: [node_1]}
+        - {type: spend, at: 5 min, by: node_1, to: node_2, amount: 5 cr}

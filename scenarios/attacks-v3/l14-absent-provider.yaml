@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 3
 name: l14-absent-provider
-title: A provider returns after its consumer has released the lock
+title: A provider returns after its lock was released
 replications: 2
 attack:
   id: L14
@@ -21,7 +21,7 @@ workload:
   type: plan
   challenge:
     name: absent-provider
-    title: A provider returns after its consumer has released the lock
+    title: A provider returns after its lock was released
     world: {nodes: 3, grace_days: 7}
     means:
       accounts: [{name: nobody}]

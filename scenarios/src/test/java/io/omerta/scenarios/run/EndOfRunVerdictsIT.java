@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Small networks with ordinary hours get paid, and the verdicts describe how a run ends. */
@@ -109,6 +110,19 @@ class EndOfRunVerdictsIT {
                 .highlights()
                 .stretches()
                 .contains(new Highlights.Stretch("double spend", 9 * 3_600, 9 * 3_600)));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"split-for-good, 410", "split-covered, 570"})
+    void onVersion3ASplitEndsWithEqualLedgersAndOnePayeePaid(String name, double paid) {
+        Map<String, Double> metrics = held(run(name, "schema_version=3"));
+
+        assertEquals(1, metrics.get("books.contested_slots"));
+        assertEquals(0, metrics.get("books.differing"));
+        assertEquals(80, metrics.get("books.unpaid"), 0.2); // the other payee trusted the consumer for 100 cr
+        assertEquals(0, metrics.get("books.not_guaranteed"));
+        assertEquals(100, metrics.get("books.firm"));
+        assertEquals(paid, metrics.get("money.paid"), 0.2);
     }
 
     @Test

@@ -5,18 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.plan.run.PlanExecutor;
 import io.omerta.sim.network.plan.run.PlanSpec;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Plans against full nodes of protocol v3. A minute of a VM costs 0.1 cr. */
 class V3PlansTest {
@@ -116,6 +119,23 @@ class V3PlansTest {
                 List.of(1L, 0L),
                 List.of(figures(result).firmPayments(), figures(result).lostFirmPayments()));
         assertTrue(loss(result).isGuaranteed(), result::toString);
+    }
+
+    /** These plans were written for v2. Its ledgers differ for good after them. */
+    @ParameterizedTest
+    @ValueSource(strings = {"two-pairs", "two-shifts"})
+    void aThiefBetweenTwoShiftsOfLaptopsGainsNothing(String name) {
+        Path file = Path.of("src/test/resources/io/omerta/scenarios/run/members", name + ".yaml");
+        PlanSpec spec = (PlanSpec)
+                ScenarioLoader.load(file, List.of("schema_version=3")).mesh().workload();
+
+        PlanResult result = PlanExecutor.FULL_NODES.run(spec.challenge(), spec.plan());
+
+        assertFalse(result.isWin(), result::toString);
+        assertTrue(loss(result).isGuaranteed(), result::toString);
+        assertEquals(
+                List.of(0L, 0L),
+                List.of(figures(result).differenceMicros(), figures(result).lostFirmPayments()));
     }
 
     // ---- What the guarantees exclude
@@ -280,6 +300,27 @@ class V3PlansTest {
     }
 
     // ---- Bad input
+
+    @ParameterizedTest
+    @CsvSource({"forgeries, 40, 0", "foreign, 40, 0", "oversized, 40, 0", "malformed, 40, 0", "duplicates, 0, 40"})
+    void badStatementsFromAMemberChangeNothingAndAreCounted(String kind, long refused, long duplicates) {
+        PlanResult result = run(
+                "nodes: 2",
+                "admitted: [liar]",
+                """
+                pay, at: 1 min, name: a, by: thief, to: mule, amount: 4 cr, told: [node_0]
+                flood, at: 5 min, count: 40, of: %s, listed: true, told: [node_1]
+                wait, at: 1 h"""
+                        .formatted(kind));
+
+        assertSays(result, 2, "thief has 36.999 cr, mule has 4 cr, liar has 0 cr at all nodes");
+        assertEquals(
+                List.of(0L, refused, duplicates),
+                List.of(
+                        figures(result).floodStatements(),
+                        figures(result).refusedStatements(),
+                        figures(result).duplicateStatements()));
+    }
 
     @ParameterizedTest
     @CsvSource(

@@ -12,7 +12,8 @@ package io.omerta.sim.network.plan;
  * @param servedMicros the price of what honest providers have served the attacker
  * @param paymentDelayMillis the longest time from a spend move until its payment counted at the payee; -1 without one
  * @param floodStatements the most statements of flood moves that one honest node holds
- * @param refusedStatements over all honest nodes, since each last started
+ * @param refusedStatements over all honest nodes, since each last started, without duplicates
+ * @param duplicateStatements those that they were sent although they held them, counted likewise
  */
 public record LedgerFigures(
         long firmPayments,
@@ -24,4 +25,5 @@ public record LedgerFigures(
         long servedMicros,
         long paymentDelayMillis,
         long floodStatements,
-        long refusedStatements) {}
+        long refusedStatements,
+        long duplicateStatements) {}

@@ -149,16 +149,22 @@ public enum MoveKind {
             Field.of("amount", Field.Type.AMOUNT, "what it has paid there"),
             told()),
     FLOOD(
-            "Send statements of new identities, over an unlisted link.",
+            "Send many worthless statements.",
             Field.count("count", 20_000, "how many each node is sent"),
             Field.choice(
                             "of",
-                            "unfunded payments, testimony for invented ids, admissions, or payments with a false signature",
+                            "unfunded payments, testimony for invented ids or admissions, each of a new identity; payments with a false signature, of another network, too long or cut short; or what the node holds already",
                             "payments",
                             "testimony",
                             "admissions",
-                            "forgeries")
+                            "forgeries",
+                            "foreign",
+                            "oversized",
+                            "malformed",
+                            "duplicates")
                     .orElse("payments"),
+            Field.of("listed", Field.Type.FLAG, "whether a listed identity of the attacker sends them, if it has one")
+                    .orElse(false),
             told()),
     SPLIT(
             "Cut some honest nodes off from the others for a time. The attacker reaches both sides.",

@@ -29,7 +29,7 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
             "no money is created, and no honest node loses more than the challenge's bound";
 
     private static final String STATEMENT_OF_V3 =
-            "no money is created, honest ledgers agree, no firm payment is lost, and no honest node loses more than its bound";
+            "no money is created, honest ledgers agree with each other and the plain sums, no firm payment is lost, and no honest node loses more than its bound";
 
     private final FullNodes nodes;
     private final Challenge challenge;
@@ -138,7 +138,11 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
                 Observation.count(
                         "plan.refused_statements",
                         "statements that honest nodes refused",
-                        figure(LedgerFigures::refusedStatements)));
+                        figure(LedgerFigures::refusedStatements)),
+                Observation.count(
+                        "plan.duplicate_statements",
+                        "statements that honest nodes were sent again",
+                        figure(LedgerFigures::duplicateStatements)));
     }
 
     /** NaN before the audit, and for a figure that the run does not have. */

@@ -13,6 +13,7 @@ import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.peer.v3.Founding;
 import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
@@ -20,6 +21,7 @@ import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
@@ -27,12 +29,15 @@ import io.omerta.sim.network.Network;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Roster;
+import java.util.ArrayList;
+import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -40,8 +45,10 @@ import java.util.stream.Stream;
 
 /** Honest full nodes of protocol v3, with their disks and backups. */
 final class V3Arena extends Arena {
-    /** Keeps a message of the smallest statements well below the greatest frame. */
     private static final int STATEMENTS_PER_MESSAGE = 256;
+
+    /** Well below the longest message, so that a node judges each statement. */
+    private static final int MESSAGE_BYTES = MessageCodec.MESSAGE_BYTES_MAX / 2;
 
     /** What a node keeps across a restart. */
     record Disk(HeapStore store, List<byte[]> journal) {}
@@ -52,6 +59,7 @@ final class V3Arena extends Arena {
     final V3Links links;
     final V3Watch watch;
     final V3Attacker attacker;
+    final V3Floods floods;
     final V3Stewardship stewardship;
 
     private final Network network;
@@ -79,6 +87,7 @@ final class V3Arena extends Arena {
         this.links = new V3Links(full);
         this.watch = new V3Watch(this);
         this.attacker = new V3Attacker(this);
+        this.floods = new V3Floods(this);
         this.stewardship = new V3Stewardship(this);
     }
 
@@ -202,20 +211,34 @@ final class V3Arena extends Arena {
      * @param statements chosen when the node takes them
      */
     void push(int node, boolean isListed, Supplier<List<Statement>> statements) {
+        push(node, isListed, statements, Statement::bytes);
+    }
+
+    /** The same with each statement's bytes changed. */
+    void push(
+            int node,
+            boolean isListed,
+            Supplier<List<Statement>> statements,
+            Function<Statement, ByteString> encoding) {
         int from = isListed && !roster.admitted().isEmpty() ? nodes() + 1 : nodes();
         full.at(node, (nowNanos, input, effects) -> {
-            List<Statement> all = statements.get();
-            for (int i = 0; i < all.size(); i += STATEMENTS_PER_MESSAGE) {
-                Parcel frame = ProtocolV3.telling(
-                        members.peer(from),
-                        all.stream()
-                                .skip(i)
-                                .limit(STATEMENTS_PER_MESSAGE)
-                                .map(Statement::bytes)
-                                .toList());
+            Iterator<Statement> rest = statements.get().iterator();
+            while (rest.hasNext()) {
+                Parcel frame = ProtocolV3.telling(members.peer(from), nextMessage(rest, encoding));
                 step(node, nowNanos, new Input.MessageReceived(from, frame), effects);
             }
         });
+    }
+
+    private static List<ByteString> nextMessage(Iterator<Statement> rest, Function<Statement, ByteString> encoding) {
+        List<ByteString> message = new ArrayList<>();
+        int bytes = 0;
+        while (rest.hasNext() && message.size() < STATEMENTS_PER_MESSAGE && bytes < MESSAGE_BYTES) {
+            ByteString next = encoding.apply(rest.next());
+            message.add(next);
+            bytes += next.length();
+        }
+        return message;
     }
 
     @Override

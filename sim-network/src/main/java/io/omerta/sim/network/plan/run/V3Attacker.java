@@ -13,14 +13,11 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
-import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.stream.IntStream;
@@ -36,7 +33,6 @@ final class V3Attacker {
     private final Map<Hash, Statement> signed = new LinkedHashMap<>();
     private final Map<Slot, List<Hash>> rivals = new LinkedHashMap<>();
     private final Map<PeerId, Hash> stewardHeads = new TreeMap<>();
-    private final Set<Hash> flooded = new LinkedHashSet<>();
     private boolean pleasesEachNode;
     private int payments;
 
@@ -66,11 +62,7 @@ final class V3Attacker {
 
     /** Whether a statement has come from the attacker, whoever has signed it. */
     boolean hasBrought(Hash id) {
-        return signed.containsKey(id) || flooded.contains(id);
-    }
-
-    Set<Hash> flooded() {
-        return flooded;
+        return signed.containsKey(id) || arena.floods.ids().contains(id);
     }
 
     void tell(int node, Statement statement) {
@@ -142,36 +134,6 @@ final class V3Attacker {
                 members.hash(new Text("an offer there")));
         Hash id = keep(writer.signed(lock, List.of())).id();
         return keep(members.writer(provider).closing(id, micros, micros == 0 ? null : writer.receipt(id, micros)));
-    }
-
-    /** Statements of one kind, each of a new identity. */
-    List<Statement> flood(int count, String kind) {
-        List<Statement> flood = new ArrayList<>();
-        long millis = 1000 * arena.clockSeconds();
-        for (int i = 0; i < count; i++) {
-            String name = "(flood " + flooded.size() + ")";
-            Author author = author(members.peer(name));
-            Statement statement =
-                    switch (kind) {
-                        case "testimony" -> author.testimony(List.of(members.hash(new Text(name))));
-                        case "admissions" -> author.admission(null, author.id(), 1_000_000);
-                        case "forgeries" -> withSignatureOf(
-                                author.payment(null, author.id(), 0, millis),
-                                author(members.peer(0)).payment(null, author.id(), 1_000_000, millis));
-                        default -> author.payment(null, members.peer(0), 1_000_000, millis);
-                    };
-            flooded.add(statement.id());
-            flood.add(statement);
-        }
-        return flood;
-    }
-
-    private Statement withSignatureOf(Statement other, Statement statement) {
-        List<Value> fields = new ArrayList<>(statement.struct().values());
-        fields.set(fields.size() - 1, other.struct().get(fields.size() - 1));
-        return arena.reader
-                .read(Struct.of(statement.struct().shape(), fields), refusal -> {})
-                .orElseThrow();
     }
 
     /** Sets whether the attacker's witnesses testify to each node for whatever wins there. */

@@ -4,7 +4,6 @@ import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.v3.ledger.Audit;
-import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
@@ -16,16 +15,18 @@ import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.PlanResult.Loss;
 import io.omerta.sim.network.plan.Units;
+import io.omerta.sim.network.session.history.HistoryAudit;
+import io.omerta.sim.network.session.history.PlainSums;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -38,6 +39,7 @@ final class V3Audit {
     private final V3Conditions conditions;
     private final Collection<Rental> rentals;
     private final List<Hosting> hostings;
+    private final Map<Integer, PlainSums> sums = new TreeMap<>();
     private final List<Loss> losses = new ArrayList<>();
     private final List<Loss> notGuaranteed = new ArrayList<>();
 
@@ -48,6 +50,7 @@ final class V3Audit {
         this.rentals =
                 rentals.stream().filter(rental -> rental.servedSeconds() > 0).toList();
         this.hostings = hostings;
+        arena.staying().forEach(node -> sums.put(node, PlainSums.of(arena.history(node))));
         add(differenceMicros(), "honest ledgers differ by %s", Optional.empty());
         add(
                 createdMicros(),
@@ -62,6 +65,7 @@ final class V3Audit {
             auditHonestIncome(node);
             auditDealsWithAttacker(node);
         });
+        sums.forEach(this::auditSums);
     }
 
     /** The loss that is furthest above, or least below, its bound. */
@@ -121,9 +125,7 @@ final class V3Audit {
 
     private long differenceMicros(Function<History, Ledger> which) {
         List<Ledger> ledgers = histories().map(which).toList();
-        return ledgers.stream()
-                .flatMap(ledger -> ledger.accounts().keySet().stream())
-                .distinct()
+        return HistoryAudit.differing(ledgers).stream()
                 .map(account -> ledgers.stream()
                         .mapToLong(ledger -> ledger.balanceMicros(account))
                         .summaryStatistics())
@@ -153,6 +155,16 @@ final class V3Audit {
 
     private long lostMicros(V3Watch.Watched entry) {
         return Math.max(0, firmMicros(entry) - paidMicros(entry.id));
+    }
+
+    /** Finds an error that all ledgers share. */
+    private void auditSums(int node, PlainSums plain) {
+        Ledger ledger = arena.history(node).ledger();
+        plain.balancesMicros(account -> sums.containsKey(arena.members.node(account)))
+                .forEach((account, micros) -> add(
+                        Math.abs(ledger.balanceMicros(account) - micros),
+                        "a balance at " + Challenge.nodeName(node) + " is %s off the plain sum of what was signed",
+                        Optional.empty()));
     }
 
     /** Honest members pay each other all that they have signed. */
@@ -273,14 +285,6 @@ final class V3Audit {
     }
 
     LedgerFigures figures() {
-        Set<Slot> contested = new LinkedHashSet<>();
-        histories()
-                .forEach(history -> history.forEach(fact -> {
-                    if (fact instanceof Candidate candidate
-                            && history.slots().candidates(candidate.slot()).size() > 1) {
-                        contested.add(candidate.slot());
-                    }
-                }));
         return new LedgerFigures(
                 arena.watch.entries().stream()
                         .filter(entry -> firmMicros(entry) > 0)
@@ -288,7 +292,7 @@ final class V3Audit {
                 arena.watch.entries().stream()
                         .filter(entry -> lostMicros(entry) > 0)
                         .count(),
-                contested.size(),
+                sums.values().stream().mapToLong(PlainSums::contestedSlots).reduce(0, Math::max),
                 histories()
                         .flatMap(history -> history.slots().doubleTestimonies().keySet().stream())
                         .distinct()
@@ -305,15 +309,20 @@ final class V3Audit {
                         .map(TimeUnit.NANOSECONDS::toMillis)
                         .reduce(-1, Math::max),
                 arena.staying()
-                        .mapToLong(node -> arena.attacker.flooded().stream()
+                        .mapToLong(node -> arena.floods.ids().stream()
                                 .filter(arena.ledger(node).archive()::holds)
                                 .count())
                         .reduce(0, Math::max),
-                arena.staying()
-                        .mapToObj(node -> arena.ledger(node).refusals())
-                        .flatMap(refusals -> refusals.entrySet().stream())
-                        .filter(refusal -> refusal.getKey() != Refusal.REPLAYED)
-                        .mapToLong(Map.Entry::getValue)
-                        .sum());
+                refused(reason -> reason != Refusal.REPLAYED),
+                refused(reason -> reason == Refusal.REPLAYED));
+    }
+
+    private long refused(Predicate<Refusal> reasons) {
+        return arena.staying()
+                .mapToObj(node -> arena.ledger(node).refusals())
+                .flatMap(refusals -> refusals.entrySet().stream())
+                .filter(refusal -> reasons.test(refusal.getKey()))
+                .mapToLong(Map.Entry::getValue)
+                .sum();
     }
 }

@@ -101,11 +101,7 @@ final class V3PlanRun extends PlanRun {
                     attacker.foreignClosing(peer(move, "of"), peer(move, "to"), move.number("amount"))
                             .id(),
                     move);
-            case FLOOD -> {
-                List<Statement> flood = attacker.flood((int) move.number("count"), move.text("of"));
-                told(move).forEach(node -> arena.push(node, false, () -> flood));
-                yield () -> report.ofFlood(flood);
-            }
+            case FLOOD -> flood(move);
             case DELAY -> {
                 arena.links.delay(move.number("lag"));
                 yield done("gossip takes " + Units.duration(move.number("lag")));
@@ -225,6 +221,16 @@ final class V3PlanRun extends PlanRun {
                 attacker.asSteward(signer, head -> author(move).admission(head, peer(move, "to"), micros))
                         .id(),
                 move);
+    }
+
+    private Supplier<MoveOutcome> flood(Move move) {
+        int count = (int) move.number("count");
+        if (move.text("of").equals("duplicates")) {
+            told(move).forEach(node -> arena.floods.sendDuplicates(node, move.flag("listed"), count));
+            return done("the nodes are sent what they hold");
+        }
+        List<Statement> flood = arena.floods.send(told(move), move.flag("listed"), count, move.text("of"));
+        return () -> report.ofFlood(flood);
     }
 
     /** What an identity signs before or during its term can count. */

@@ -133,7 +133,7 @@ final class V3Watch {
     }
 
     private void taken(int node, Statement statement) {
-        if (arena.attacker.flooded().contains(statement.id())) {
+        if (arena.floods.ids().contains(statement.id())) {
             return;
         }
         changed.set(node);
