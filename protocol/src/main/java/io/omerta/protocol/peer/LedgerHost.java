@@ -31,6 +31,9 @@ final class LedgerHost implements ProtocolVersion {
     private static final long NEWS_TIMER = -5;
     private static final long MEMBERS_TIMER = -6;
 
+    /** A statement may name a time so far ahead that its nanoseconds would overflow. */
+    private static final long TICK_DELAY_MILLIS_MAX = 1_000L * 365 * MoneyTerms.DAY;
+
     private final PeerLedger ledger;
     private final MemberNode members;
     private final ComputePort machines;
@@ -193,7 +196,7 @@ final class LedgerHost implements ProtocolVersion {
         long dueMillis = ledger.tickDueMillis();
         if (isStarted && dueMillis != tickMillis && dueMillis != PeerLedger.NO_TICK) {
             tickMillis = dueMillis;
-            turn.startTimer(TICK_TIMER, Math.max(0, dueMillis - turn.nowMillis()));
+            turn.startTimer(TICK_TIMER, Math.max(0, Math.min(dueMillis - turn.nowMillis(), TICK_DELAY_MILLIS_MAX)));
         }
     }
 

@@ -28,13 +28,16 @@ public final class ProtocolV3 implements ProtocolVersion {
     /** After so long a payment or rental goes on without the exchange. A fork that follows convicts nobody. */
     static final long WAIT_MILLIS = 3_000;
 
-    /** Further inputs do not wait. */
-    private static final int WAITING_MAX = 256;
+    /** Of the owner's commands. Further ones do not wait. */
+    private static final int COMMANDS_MAX = 256;
+
+    /** The same for the requests of each other peer, so that a flood takes nobody else's place. */
+    private static final int REQUESTS_MAX = 16;
 
     private static final long TIMER = -7;
     private static final String LOCK = ShippedTransactions.MONEY_LOCK.id();
 
-    private record Waiting(PeerId peer, long sinceMillis, Consumer<PeerTurn> action) {}
+    private record Waiting(PeerId peer, boolean isCommand, long sinceMillis, Consumer<PeerTurn> action) {}
 
     private final V3Ledger ledger;
     private final PeerParts parts;
@@ -94,7 +97,7 @@ public final class ProtocolV3 implements ProtocolVersion {
         LedgerCommand command = LedgerCommand.of(input);
         if (command instanceof LedgerCommand.Pay pay) {
             ledger.reconcile(pay.payee());
-            await(pay.payee(), later -> ledger.obey(pay), turn);
+            await(pay.payee(), true, later -> ledger.obey(pay), turn);
         } else if (command != null) {
             ledger.obey(command);
         } else if (SessionCommand.of(input) instanceof SessionCommand.Trigger trigger
@@ -102,7 +105,7 @@ public final class ProtocolV3 implements ProtocolVersion {
                 && trigger.arguments().size() > 1
                 && trigger.arguments().get(1) instanceof PeerId provider) {
             ledger.reconcile(provider);
-            await(provider, later -> later.command(trigger), turn);
+            await(provider, true, later -> later.command(trigger), turn);
         } else {
             return false;
         }
@@ -123,16 +126,21 @@ public final class ProtocolV3 implements ProtocolVersion {
             return false;
         }
         Input request = new Input.MessageReceived(message.from(), frame.content());
-        await(from, later -> parts.sessions.on(later.nowNanos, request, later.ofSessions()), turn);
+        await(from, false, later -> parts.sessions.on(later.nowNanos, request, later.ofSessions()), turn);
         return true;
     }
 
-    private void await(PeerId peer, Consumer<PeerTurn> action, PeerTurn turn) {
-        if (waiting.size() == WAITING_MAX || !ledger.node().isReconcilingWith(peer)) {
+    private void await(PeerId peer, boolean isCommand, Consumer<PeerTurn> action, PeerTurn turn) {
+        long ofSameSender = waiting.stream()
+                .filter(each -> each.isCommand() == isCommand
+                        && (isCommand || each.peer().equals(peer)))
+                .count();
+        if (ofSameSender >= (isCommand ? COMMANDS_MAX : REQUESTS_MAX)
+                || !ledger.node().isReconcilingWith(peer)) {
             action.accept(turn);
             return;
         }
-        waiting.add(new Waiting(peer, turn.nowMillis(), action));
+        waiting.add(new Waiting(peer, isCommand, turn.nowMillis(), action));
         if (waiting.size() == 1) {
             turn.startTimer(TIMER, WAIT_MILLIS);
         }

@@ -9,6 +9,7 @@ import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.math.BigInteger;
 
 /** The ledger or the firm ledger, as owners and checks read it. The id of a payment may stand for that of a lock. */
 record Balances(History history, Ledger ledger) implements Settled {
@@ -49,16 +50,19 @@ record Balances(History history, Ledger ledger) implements Settled {
         }
         Fact.Entry link = ledger.link(lock);
         Account account = ledger.account(link.account());
-        long micros = account.balanceMicros();
+        BigInteger micros = BigInteger.valueOf(account.balanceMicros());
         boolean isLater = true;
         for (Item item : ledger.chain(link.account(), Long.MAX_VALUE)) {
             isLater &= !item.entry().equals(link);
             boolean counts = item.position() <= account.counted();
             if (isLater == counts) {
-                long cost = item.costMicros() + history.terms().feeMicros();
-                micros += counts ? cost : -cost;
+                BigInteger cost = BigInteger.valueOf(item.costMicros())
+                        .add(BigInteger.valueOf(history.terms().feeMicros()));
+                micros = counts ? micros.add(cost) : micros.subtract(cost);
             }
         }
-        return micros;
+        return micros.max(BigInteger.valueOf(Long.MIN_VALUE))
+                .min(BigInteger.valueOf(Long.MAX_VALUE))
+                .longValue();
     }
 }

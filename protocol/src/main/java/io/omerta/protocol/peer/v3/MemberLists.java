@@ -171,12 +171,13 @@ final class MemberLists {
         } else if (command instanceof MemberCommand.SetGrant) {
             admitted = members.listed();
         }
-        Members inForce = node.history().members();
+        // The list may still wait for statements that it names. The admissions then count once those have arrived.
+        Members newest = newest().members();
         for (PeerId member : admitted) {
-            if (inForce.steward().equals(self)
+            if (newest.steward().equals(self)
                     && members.mayHaveGrant(member)
-                    && node.history().ledger().account(member).grantMicros() < inForce.grantMicros()) {
-                node.admit(member, inForce.grantMicros(), clock.millis());
+                    && node.history().ledger().account(member).grantMicros() < newest.grantMicros()) {
+                node.admit(member, newest.grantMicros(), clock.millis());
             }
         }
     }

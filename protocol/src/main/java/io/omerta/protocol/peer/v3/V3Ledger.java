@@ -52,6 +52,7 @@ public final class V3Ledger implements PeerLedger {
     private final LedgerNode node;
     private final Deals deals;
     private final MemberLists lists;
+    private final Restoring restoring;
     private final Sales sales;
     private final V3Natives natives;
 
@@ -69,6 +70,7 @@ public final class V3Ledger implements PeerLedger {
                 setup.reader(), identity.signer(), setup.store(), setup.founder(), limits, this::send));
         this.deals = new Deals(setup.store());
         this.lists = new MemberLists(self, node, setup, clock);
+        this.restoring = new Restoring(self, node, setup.store(), clock);
         this.sales = new Sales(setup, node, deals, trust, observer, clock);
         this.natives = new V3Natives(identity, sales);
         node.observe(statement -> {
@@ -118,6 +120,7 @@ public final class V3Ledger implements PeerLedger {
         } else if (command instanceof LedgerCommand.Grant grant) {
             node.admit(grant.member(), grant.micros(), nowMillis);
         } else if (command instanceof LedgerCommand.ConfirmRestore) {
+            restoring.end();
             node.confirmRestore(nowMillis);
         } else if (command instanceof LedgerCommand.AbandonLostHeads) {
             lists.abandonLostHeads();
@@ -194,24 +197,19 @@ public final class V3Ledger implements PeerLedger {
     private void begin() {
         isActing = true;
         trust.start(setup.introducedMicros(), clock.seconds());
-        List<PeerId> known =
-                setup.store().<String, List<PeerId>>summary(V3Setup.RESTORED).remove(V3Setup.RESTORED);
-        if (known != null) {
-            node.restored(known);
-            node.restored(lists.members().listed());
-            node.restored(node.history().members().witnesses());
-        }
+        restoring.begin(lists.members().listed());
         lists.follow();
     }
 
     @Override
     public long tickDueMillis() {
-        return isActing ? node.wakeMillis() : clock.millis();
+        return isActing ? Math.min(node.wakeMillis(), restoring.dueMillis()) : clock.millis();
     }
 
     @Override
     public void tick(long nowMillis) {
         node.wake(nowMillis);
+        restoring.tick();
     }
 
     @Override
@@ -233,6 +231,7 @@ public final class V3Ledger implements PeerLedger {
     @Override
     public void join(PeerId neighbour, long nowMillis) {
         lists.join(neighbour);
+        restoring.join(neighbour);
         node.linkUp(neighbour, nowMillis);
     }
 
@@ -268,6 +267,7 @@ public final class V3Ledger implements PeerLedger {
     public void follow(Membership members) {
         lists.set(members);
         if (isActing) {
+            restoring.listed(members.listed());
             lists.follow();
         }
     }
@@ -282,7 +282,11 @@ public final class V3Ledger implements PeerLedger {
 
     @Override
     public ListProposal.Answer propose(ListProposal proposal) {
-        return lists.propose(proposal);
+        ListProposal.Answer answer = lists.propose(proposal);
+        if (answer instanceof ListProposal.Amended) {
+            restoring.end();
+        }
+        return answer;
     }
 
     @Override

@@ -13,7 +13,6 @@ import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 
@@ -39,9 +38,6 @@ public record V3Setup(
         implements LedgerSetup {
     /** A year; the price of a longer time could overflow. */
     public static final int MEMBER_HOURS_MAX = 366 * 24;
-
-    /** Names the table, and its only row, with the peers that a restored node knows. */
-    static final String RESTORED = "host.restored";
 
     /** @throws IllegalArgumentException if a number is out of range */
     public V3Setup {
@@ -79,7 +75,7 @@ public record V3Setup(
      * has reconciled with these peers and the listed members, or its owner {@link LedgerCommand.ConfirmRestore confirms}.
      */
     public static void markRestored(Store store, Collection<PeerId> knownPeers) {
-        store.<String, List<PeerId>>summary(RESTORED).put(RESTORED, List.copyOf(knownPeers));
+        Restoring.mark(store, knownPeers);
     }
 
     public V3Setup withIntroduced(SortedMap<PeerId, Long> micros) {

@@ -2,6 +2,7 @@ package io.omerta.protocol.peer.v3;
 
 import static java.util.Objects.requireNonNull;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.gossip.ConflictProof;
@@ -204,13 +205,14 @@ final class Resident {
             Resident receiver = town.get(to);
             Parcel sent = town.encodes ? new Parcel.Bytes(payload.bytes()) : payload;
             assertEquals(payload.length(), sent.length());
-            if (!town.isCut.test(Resident.this, receiver)) {
+            if (!town.isCut.test(Resident.this, receiver) && !town.isLost.test(Resident.this, sent)) {
                 town.after(40, () -> receiver.take(new Input.MessageReceived(index, sent)));
             }
         }
 
         @Override
         public void startTimer(long timer, long delayNanos) {
+            assertTrue(delayNanos >= 0 && nowNanos() + delayNanos > 0, "a timer has overflowed");
             Object started = new Object();
             timers.put(timer, started);
             town.after(delayNanos / Town.NANOS_PER_MILLI, () -> {

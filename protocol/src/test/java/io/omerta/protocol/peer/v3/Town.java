@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
+import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
@@ -63,6 +64,9 @@ final class Town {
     boolean encodes;
 
     BiPredicate<Resident, Resident> isCut = (from, to) -> false;
+    /** Sees each frame with its sender, and says whether it is lost. */
+    BiPredicate<Resident, Parcel> isLost = (from, frame) -> false;
+
     long nowMillis = 1_700_000_000_000L;
     long events;
 
@@ -113,6 +117,15 @@ final class Town {
         }
         town.run(5);
         return town;
+    }
+
+    /** By the frame's tag. */
+    static boolean isOfSession(Parcel frame) {
+        return frame.bytes()[0] == 1;
+    }
+
+    static boolean isOfLedger(Parcel frame) {
+        return frame.bytes()[0] == 7;
     }
 
     Resident get(int index) {

@@ -59,6 +59,7 @@ public final class Exchange {
     private long listNumber;
     private long questions;
     private boolean hasNews;
+    private long actedMillis = Long.MIN_VALUE;
     private long batchMillis = Long.MIN_VALUE;
     private long announceMillis = NEVER;
     private long safetyNetMillis = NEVER;
@@ -233,6 +234,10 @@ public final class Exchange {
 
     /** Sends what is due, and returns when it must be called again; {@link Long#MAX_VALUE} if only an input can bring work. */
     public long act(long nowMillis) {
+        if (nowMillis < actedMillis) {
+            moveDeadlines(nowMillis);
+        }
+        actedMillis = nowMillis;
         if (nowMillis >= safetyNetMillis) {
             safetyNetMillis = NEVER;
             neighbours().forEach(link -> reconcile(link.peer, nowMillis));
@@ -255,6 +260,22 @@ public final class Exchange {
             next = Math.min(next, link.askAgainMillis);
         }
         return next;
+    }
+
+    /** The clock was set back, which must not lengthen any wait. */
+    private void moveDeadlines(long nowMillis) {
+        announceMillis = atMost(announceMillis, nowMillis + ANNOUNCE_MILLIS);
+        safetyNetMillis = atMost(safetyNetMillis, nowMillis + SAFETY_NET_MILLIS);
+        recent.backdate(nowMillis);
+        for (Link link : links.values()) {
+            link.graftedUntilMillis = atMost(link.graftedUntilMillis, nowMillis + GRAFT_MILLIS);
+            link.askAgainMillis =
+                    atMost(link.askAgainMillis, nowMillis + (link.ask == null ? SAFETY_NET_MILLIS : ANSWER_MILLIS));
+        }
+    }
+
+    private static long atMost(long deadlineMillis, long latestMillis) {
+        return deadlineMillis == NEVER ? NEVER : Math.min(deadlineMillis, latestMillis);
     }
 
     // ---- Pushing and announcing

@@ -32,6 +32,11 @@ final class Recent {
         end++;
     }
 
+    /** Treats what was taken after a time as taken then. */
+    void backdate(long millis) {
+        ring.replaceAll(taken -> new Taken(taken.id(), taken.from(), Math.min(taken.millis(), millis)));
+    }
+
     /** The number after the last one that was taken up to a time. */
     long endAt(long millis) {
         long number = end;

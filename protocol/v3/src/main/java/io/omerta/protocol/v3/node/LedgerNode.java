@@ -59,7 +59,7 @@ public final class LedgerNode {
     private final Steward steward;
     private final Map<Role, Duty> duties = new LinkedHashMap<>();
     private final Map<Role, Boolean> abstentions;
-    private final Visitors visitors = new Visitors();
+    private final Visitors visitors;
     private final Provider provider;
     private final WitnessChoice witnessChoice;
     private final Restore restore;
@@ -84,7 +84,8 @@ public final class LedgerNode {
         this.newest = new NewestList(history.members());
         this.exchange = new Exchange(self, archive, newest::isListed, wiring);
         this.intake = new Intake(self, network, store, history, archive, newest::isListed, wiring);
-        this.payer = new Payer(author, store, history);
+        this.visitors = new Visitors(newest::isListed);
+        this.payer = new Payer(author, store, history, archive);
         this.steward = new Steward(author, store, history, archive, this::maySign);
         duties.put(Role.PAYER, payer);
         duties.put(Role.WITNESS, new Witness(author, store, history, this::maySign));
@@ -103,9 +104,7 @@ public final class LedgerNode {
     }
 
     public void wake(long nowMillis) {
-        for (PeerId gone = visitors.nextGone(nowMillis); gone != null; gone = visitors.nextGone(nowMillis)) {
-            unlink(gone, nowMillis);
-        }
+        endVisits(nowMillis);
         intake.act(nowMillis);
         long next;
         do {
@@ -152,6 +151,8 @@ public final class LedgerNode {
             return;
         }
         visitors.note(peer, nowMillis);
+        // Not left to the next wake: a message that cannot be read brings none.
+        endVisits(nowMillis);
     }
 
     /** Takes statements that a session has fetched from a peer, as if that had pushed them. */
@@ -207,7 +208,7 @@ public final class LedgerNode {
     /**
      * Says that the store comes from a backup; call it before any other input. A steward then signs no list, testimony or seal until it
      * has reconciled with these peers and follows their member list, since it could otherwise seal a rival of what it has forgotten.
-     * Payments need not wait.
+     * Payments need not wait. Further calls add peers.
      */
     public void restored(Collection<PeerId> knownPeers) {
         knownPeers.stream().filter(peer -> !peer.equals(self)).forEach(restore::waitFor);
@@ -297,7 +298,9 @@ public final class LedgerNode {
 
     /** Notes a receipt that a session has signed, so that the lock is released for no less. */
     public void receiptSigned(Hash lock, long totalMicros) {
-        payer.receiptSigned(lock, totalMicros);
+        if (payer.receiptSigned(lock, totalMicros)) {
+            wakeMillis = 0;
+        }
     }
 
     // ---- Providing
@@ -339,7 +342,7 @@ public final class LedgerNode {
      */
     public Hash admit(PeerId member, long grantMicros, long nowMillis) {
         require(
-                steward.isInOffice(),
+                isSteward(),
                 "only the steward admits members, and that is "
                         + history.members().steward());
         return publishNow(steward.admission(member, grantMicros, nowMillis), nowMillis);
@@ -429,12 +432,23 @@ public final class LedgerNode {
         return witnessChoice.silent(nowMillis);
     }
 
+    /** Whether the list in force or the newest one names this node as the steward. */
+    public boolean isSteward() {
+        return steward.isInOffice() || newest.steward().equals(self);
+    }
+
     /** The peers that a restored steward still waits for. */
     public List<PeerId> unheardPeers() {
         return restore.unheard();
     }
 
     // ---- Between the parts
+
+    private void endVisits(long nowMillis) {
+        for (PeerId gone = visitors.nextGone(nowMillis); gone != null; gone = visitors.nextGone(nowMillis)) {
+            unlink(gone, nowMillis);
+        }
+    }
 
     private void unlink(PeerId peer, long nowMillis) {
         exchange.linkDown(peer);
@@ -446,7 +460,7 @@ public final class LedgerNode {
     }
 
     private boolean maySign() {
-        return !(waitsForPeers() && (steward.isInOffice() || newest.steward().equals(self)));
+        return !(waitsForPeers() && isSteward());
     }
 
     private Hash publishNow(Statement statement, long nowMillis) {

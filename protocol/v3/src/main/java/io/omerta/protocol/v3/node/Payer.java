@@ -2,6 +2,7 @@ package io.omerta.protocol.v3.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
@@ -13,6 +14,7 @@ import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.statement.Author;
+import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
@@ -36,20 +38,23 @@ final class Payer implements Duty {
 
     private final Author author;
     private final History history;
+    private final Archive archive;
     private final Set<Slot> changed = new LinkedHashSet<>();
 
     /** When to look at each payment or lock again. */
     private final Map<Hash, Long> watched;
 
-    /** The highest total that this node has signed a receipt for, for each lock without an outcome. */
+    /** The highest total that this node has signed a receipt for, for each lock that it may have to release. */
     private final Map<Hash, Long> receipts;
 
     private final Table<Hash, Long> lastTopUpMillis;
-    private long nextMillis = Long.MIN_VALUE;
+    private long nextMillis;
+    private long lastMillis = Long.MAX_VALUE;
 
-    Payer(Author author, Store store, History history) {
+    Payer(Author author, Store store, History history, Archive archive) {
         this.author = author;
         this.history = history;
+        this.archive = archive;
         this.watched = store.summary("payer.watched");
         this.receipts = store.summary("payer.receipts");
         this.lastTopUpMillis = store.history("payer.top_ups");
@@ -70,12 +75,28 @@ final class Payer implements Duty {
         return history.ledger().head(author.id());
     }
 
-    void receiptSigned(Hash lock, long totalMicros) {
-        if (history.fact(lock) instanceof Lock own
-                && own.account().equals(author.id())
-                && history.slots().winner(Slot.outcomeOf(own)) == null) {
-            receipts.merge(lock, Math.max(0, Math.min(totalMicros, own.amountMicros())), Math::max);
+    /** Returns whether the lock was released for less: a node that starts late does that before its sessions have resumed. */
+    boolean receiptSigned(Hash lock, long totalMicros) {
+        if (!(history.fact(lock) instanceof Lock own) || !own.account().equals(author.id())) {
+            return false;
         }
+        long total = Math.max(0, Math.min(totalMicros, own.amountMicros()));
+        if (!needsRelease(own, total)) {
+            return false;
+        }
+        receipts.merge(lock, total, Math::max);
+        boolean isReleased = history.slots().winner(Slot.outcomeOf(own)) != null;
+        if (isReleased) {
+            slotChanged(Slot.outcomeOf(own));
+        }
+        return isReleased;
+    }
+
+    /** Whether the provider has not closed a lock, and no release has this total or more. */
+    private boolean needsRelease(Lock lock, long totalMicros) {
+        return history.slots().candidates(Slot.outcomeOf(lock)).stream()
+                .allMatch(outcome -> ((Outcome) outcome).totalMicros() < totalMicros
+                        && archive.statement(outcome.id()).kind() == Kind.RELEASE);
     }
 
     @Override
@@ -87,6 +108,12 @@ final class Payer implements Duty {
 
     @Override
     public long act(Consumer<Statement> publish, long nowMillis) {
+        if (nowMillis < lastMillis) {
+            // A start, or the clock was set back.
+            watched.replaceAll((id, millis) -> nowMillis);
+            nextMillis = nowMillis;
+        }
+        lastMillis = nowMillis;
         if (changed.isEmpty() && nowMillis < nextMillis) {
             return nextMillis;
         }
@@ -121,12 +148,12 @@ final class Payer implements Duty {
         if (!(origin instanceof Lock lock)) {
             return Millis.NEVER;
         }
-        if (history.slots().winner(Slot.outcomeOf(lock)) == null
-                && history.terms().has(Rule.RELEASE)) {
+        long signedMicros = receipts.getOrDefault(lock.id(), 0L);
+        if (needsRelease(lock, signedMicros) && history.terms().has(Rule.RELEASE)) {
             if (nowMillis < lock.dueSeconds() * Millis.SECOND) {
                 return lock.dueSeconds() * Millis.SECOND;
             }
-            publish.accept(author.release(lock.id(), receipts.getOrDefault(lock.id(), 0L)));
+            publish.accept(author.release(lock.id(), signedMicros));
         }
         receipts.remove(lock.id());
         return topUp(lock, publish, nowMillis);

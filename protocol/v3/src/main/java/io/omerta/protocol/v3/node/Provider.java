@@ -250,8 +250,12 @@ final class Provider {
 
     private long review(Hash id, Sale before, long nowMillis) {
         long since = history.ledger().counts(id) ? Math.min(before.countsSinceMillis(), nowMillis) : Millis.NEVER;
-        Sale sale =
-                new Sale(before.consumer(), before.askedMillis(), since, before.memberMicros(), before.otherMicros());
+        Sale sale = new Sale(
+                before.consumer(),
+                Math.min(before.askedMillis(), nowMillis),
+                since,
+                before.memberMicros(),
+                before.otherMicros());
         if (!sale.equals(before)) {
             sales.put(id, sale);
         }

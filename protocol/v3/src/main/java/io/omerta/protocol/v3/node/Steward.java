@@ -84,7 +84,9 @@ final class Steward implements Duty {
             throw new IllegalArgumentException("the grant can only rise: it is " + before.grantMicros()
                     + " micro-credits, and " + grantMicros + " were given");
         }
-        if (isInOffice() && !witnesses.equals(before.witnesses())) {
+        if (!witnesses.equals(before.witnesses())) {
+            // A node that is only now appointed has taken no notes. Its seals count from this list on.
+            changed.addAll(history.slots().unsealed());
             review(nowMillis);
             seal(publish, nowMillis);
         }
@@ -114,6 +116,11 @@ final class Steward implements Duty {
             return Millis.NEVER;
         }
         review(nowMillis);
+        if (splits.values().stream().anyMatch(split -> split.sinceMillis() > nowMillis)) {
+            // The clock was set back.
+            splits.replaceAll(
+                    (slot, split) -> new Split(split.testimonies(), Math.min(split.sinceMillis(), nowMillis)));
+        }
         long dueMillis = decided.isEmpty() ? Millis.NEVER : nowMillis;
         for (Split split : splits.values()) {
             dueMillis = Math.min(dueMillis, split.sinceMillis() + SPLIT_MILLIS);
