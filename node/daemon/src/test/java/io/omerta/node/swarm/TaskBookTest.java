@@ -30,6 +30,27 @@ class TaskBookTest {
     }
 
     @Test
+    void aJournalFromBeforeNoticesOpensAndThenKeepsThem() throws IOException {
+        TaskState.Run run = new TaskState.Run(1, "a", "p", 1, JobAction.Checkpoint.RESUME, true);
+        TaskState.Run closing = new TaskState.Run(1, "a", "p", 1, JobAction.Checkpoint.RESUME, true, true);
+        try (TaskBook book = open(
+                """
+                {"tally":{"provider":"p","millis":-1,"failures":1,"wrong":0}}
+                {"state":{"task":0,"attempts":1,"begun":1,"triesUsed":0,"lostAt":[],"checkpointBy":["p"],"runs":[{"attempt":1,\
+                "vm":"a","provider":"p","order":1,"checkpoint":"RESUME","hasAdvanced":true}],"results":[],"end":null}}
+                """)) {
+            assertEquals(List.of(run), book.state(0).runs());
+            book.save(new TaskState(0, 1, 1, 0, List.of(), List.of("p"), List.of(closing), List.of(), null));
+            book.count(ProviderTally.Entry.notice("p"));
+            book.sync();
+        }
+        try (TaskBook book = open("")) {
+            assertEquals(List.of(closing), book.state(0).runs());
+            assertEquals(List.of(new ProviderSummary("p", 0, 1, 0, 0, 1)), book.providers());
+        }
+    }
+
+    @Test
     void anEarlierJournalKeepsItsEndsInOrderItsTriesAndItsQueues() throws IOException {
         List<TaskState> states;
         try (TaskBook book = open(

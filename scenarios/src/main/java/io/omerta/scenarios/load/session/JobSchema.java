@@ -3,6 +3,7 @@ package io.omerta.scenarios.load.session;
 import io.omerta.protocol.job.JobSettings;
 import io.omerta.sim.network.workload.BadProviders;
 import io.omerta.sim.network.workload.JobRules;
+import io.omerta.sim.network.workload.JobSharing;
 import io.omerta.sim.network.workload.SessionsSpec.Job;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Fields;
@@ -18,6 +19,7 @@ import io.omerta.sim.schema.Range;
 import io.omerta.sim.schema.TextSchema;
 import java.util.List;
 import java.util.Objects;
+import java.util.concurrent.TimeUnit;
 
 /** Declares a batch job, its scheduling options and its bad providers. */
 final class JobSchema {
@@ -27,6 +29,9 @@ final class JobSchema {
         SPARE_TRIES,
         REPEATS,
         VERIFICATION,
+        TURNS,
+        NOTICES,
+        NOTICE_RECORD,
         ALL;
 
         boolean covers(Off rule) {
@@ -91,7 +96,7 @@ final class JobSchema {
             "breaks_after",
             QuantitySchema.durationAtLeast(1),
             "2 min",
-            "Mean life of a VM at a provider that breaks off; exponentially distributed.");
+            "Mean life of a VM at a provider that breaks off or abuses notices; exponentially distributed.");
     private static final Key<BadProviders> BAD = Key.optional(
             "bad_providers",
             ObjectSchema.of(
@@ -101,6 +106,54 @@ final class JobSchema {
                             fields.get(SHARE), fields.get(KINDS), fields.get(SLOWDOWN), fields.get(BREAKS_AFTER))),
             "all providers are good",
             "Providers that follow the payment protocol but serve the job badly.");
+
+    private static final Key<Long> AT =
+            Key.withDefault("at", QuantitySchema.durationAtLeast(0), "0 s", "When the job is submitted.");
+    private static final Key<List<JobSharing.Other>> OTHERS = Key.withDefault(
+            "others",
+            new ListSchema<>(
+                    "jobs",
+                    ObjectSchema.of(
+                            "a further job",
+                            List.of(CONSUMER, AT, TASKS, WORK, AT_ONCE),
+                            fields -> new JobSharing.Other(
+                                    fields.get(CONSUMER),
+                                    fields.get(AT),
+                                    fields.get(TASKS).intValue(),
+                                    fields.get(WORK),
+                                    fields.get(AT_ONCE).intValue())),
+                    0,
+                    1_000),
+            "[]",
+            "Further jobs that compete for the providers, like the first in all other keys. A consumer's jobs start in the"
+                    + " order of their submission.");
+    private static final Key<Long> TURNS = Key.optional(
+            "turns",
+            QuantitySchema.durationAtLeast(TimeUnit.SECONDS.toNanos(1)),
+            "no turns",
+            "How long a VM runs before its provider asks it to make way, after its task, for a consumer who waits.");
+    private static final Key<Long> NOTICE = Key.withDefault(
+            "notice",
+            QuantitySchema.durationAtLeast(0),
+            "25 s",
+            "Time from a provider's notice until it ends the VM. A task has a third of it, at most 30 s, to save a checkpoint.");
+    private static final Key<Long> LENT = Key.required(
+            "after",
+            QuantitySchema.durationAtLeast(TimeUnit.SECONDS.toNanos(1)),
+            "Mean time for which a provider offers its VM; exponentially distributed.");
+    private static final Key<Long> KEPT =
+            Key.required("for", QuantitySchema.durationAtLeast(0), "How long its owner then keeps the computer.");
+
+    private record TakenBack(long lentNanos, long keptNanos) {}
+
+    private static final Key<TakenBack> TAKEN_BACK = Key.optional(
+            "taken_back",
+            ObjectSchema.of(
+                    "the owners' use",
+                    List.of(LENT, KEPT),
+                    fields -> new TakenBack(fields.get(LENT), fields.get(KEPT))),
+            "never",
+            "The providers' owners take their computers back from time to time, with a notice.");
 
     static final Key<Job> JOB = Key.optional(
             "job",
@@ -119,7 +172,11 @@ final class JobSchema {
                             VERIFY,
                             REPEAT,
                             WITHOUT,
-                            BAD),
+                            BAD,
+                            OTHERS,
+                            TURNS,
+                            NOTICE,
+                            TAKEN_BACK),
                     fields -> new Job(
                             fields.get(CONSUMER),
                             fields.get(TASKS).intValue(),
@@ -149,6 +206,20 @@ final class JobSchema {
                 without.covers(Off.VERIFICATION) ? 0 : verify,
                 repeat.contains("slow"),
                 repeat.contains("failed"),
-                !without.covers(Off.REROUTING));
+                !without.covers(Off.REROUTING),
+                sharing(fields, without));
+    }
+
+    private static JobSharing sharing(Fields fields, Off without) {
+        long turnNanos = Objects.requireNonNullElse(fields.find(TURNS), 0L);
+        TakenBack takenBack = Objects.requireNonNullElse(fields.find(TAKEN_BACK), new TakenBack(0, 0));
+        return new JobSharing(
+                fields.get(OTHERS),
+                without.covers(Off.TURNS) ? 0 : turnNanos,
+                fields.get(NOTICE),
+                takenBack.lentNanos(),
+                takenBack.keptNanos(),
+                !without.covers(Off.NOTICES),
+                !without.covers(Off.NOTICE_RECORD));
     }
 }

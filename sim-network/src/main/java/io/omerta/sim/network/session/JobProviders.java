@@ -9,10 +9,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
-/** The providers that a job's consumer knows, and what is wrong with each. The bad ones of a smaller share are bad in a larger one too. */
+/** The providers that the first job's consumer knows, and what is wrong with each. The bad ones of a smaller share are bad in a larger one too. */
 final class JobProviders {
     private final BadProviders bad;
-    private final List<Integer> offering;
     private final Map<Integer, BadProviders.Kind> kinds = new TreeMap<>();
     private final RandomStream lives;
 
@@ -25,13 +24,16 @@ final class JobProviders {
         for (int i = 0; i < count; i++) {
             kinds.put(order[i], bad.kinds().get(i % bad.kinds().size()));
         }
-        this.offering = known.stream()
-                .filter(provider -> kinds.get(provider) != BadProviders.Kind.ABSENT)
+    }
+
+    List<Integer> offering(List<Integer> known) {
+        return known.stream()
+                .filter(provider -> !is(provider, BadProviders.Kind.ABSENT))
                 .toList();
     }
 
-    List<Integer> offering() {
-        return offering;
+    boolean abusesNotices(int provider) {
+        return is(provider, BadProviders.Kind.ABUSES_NOTICES);
     }
 
     private boolean is(int provider, BadProviders.Kind kind) {
@@ -39,14 +41,24 @@ final class JobProviders {
     }
 
     double slowdown(int provider) {
+        if (abusesNotices(provider)) {
+            return Double.POSITIVE_INFINITY;
+        }
         return is(provider, BadProviders.Kind.SLOW) ? bad.slowdown() : 1;
     }
 
     /** Draws the life of a new VM; {@link Long#MAX_VALUE} unless its provider breaks off. */
     long lifeNanos(int provider) {
-        return is(provider, BadProviders.Kind.BREAKS_OFF)
-                ? (long) (lives.nextExponential() * bad.lifeNanos())
-                : Long.MAX_VALUE;
+        return draw(is(provider, BadProviders.Kind.BREAKS_OFF));
+    }
+
+    /** Draws when a new VM gets notice; {@link Long#MAX_VALUE} unless its provider abuses notices. */
+    long untilNoticeNanos(int provider) {
+        return draw(abusesNotices(provider));
+    }
+
+    private long draw(boolean ends) {
+        return ends ? (long) (lives.nextExponential() * bad.lifeNanos()) : Long.MAX_VALUE;
     }
 
     TaskResult.Kind outcome(int provider) {

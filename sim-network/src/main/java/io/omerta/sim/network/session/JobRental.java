@@ -1,7 +1,9 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.Hash;
+import org.jspecify.annotations.Nullable;
 
 /** One VM of a simulated job, from its first lock until its last session is paid. */
 final class JobRental {
@@ -11,6 +13,9 @@ final class JobRental {
     final RentalSessions sessions;
     boolean isUp;
     boolean isReleased;
+
+    @Nullable
+    Notice notice;
 
     /** The end that the scheduler has asked for. Locks are renewed up to it. */
     long endNanos;

@@ -1,20 +1,18 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.job.JobEvent;
-import io.omerta.protocol.job.ProviderRecord;
-import io.omerta.protocol.job.VmOffer;
 import io.omerta.protocol.machine.Outcome;
+import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.SessionPayment;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.workload.SessionsSpec;
-import io.omerta.sim.network.workload.SessionsSpec.Job;
 import java.util.ArrayDeque;
-import java.util.BitSet;
 import java.util.Collection;
 import java.util.Deque;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
@@ -32,6 +30,8 @@ final class JobRentals {
     interface Listener {
         void up(JobRental rental);
 
+        void noticed(JobRental rental);
+
         void lost(JobRental rental);
 
         void tell(JobEvent event);
@@ -43,40 +43,35 @@ final class JobRentals {
     private final SessionOwners owners;
     private final MachineLives machines;
     private final MachineReach reach;
+    private final JobAccount account;
+    private final JobPlaces places;
+    private final String prefix;
     private final JobMetrics metrics;
     private final Listener listener;
     private final long amountMicros;
     private final long marginNanos;
     private final Deque<Integer> wanted = new ArrayDeque<>();
     private final Map<String, JobRental> open = new LinkedHashMap<>();
-    private final BitSet busy = new BitSet();
 
     /** By each of their sessions that is not paid for yet. */
     private final Map<Hash, JobRental> unpaid = new LinkedHashMap<>();
 
-    private @Nullable Hash locking;
     private int count;
 
-    JobRentals(
-            int node,
-            SessionsSpec spec,
-            Job job,
-            EventKernel kernel,
-            SessionOwners owners,
-            MachineLives machines,
-            MachineReach reach,
-            JobMetrics metrics,
-            Listener listener) {
-        this.node = node;
-        this.spec = spec;
-        this.kernel = kernel;
-        this.owners = owners;
-        this.machines = machines;
-        this.reach = reach;
+    JobRentals(JobWorld world, JobAccount account, JobRun.Order order, JobMetrics metrics, Listener listener) {
+        this.node = account.node;
+        this.account = account;
+        this.spec = world.spec();
+        this.kernel = world.network().kernel();
+        this.owners = world.owners();
+        this.machines = world.machines();
+        this.reach = world.reach();
+        this.places = world.places();
         this.metrics = metrics;
         this.listener = listener;
+        this.prefix = order.number() + ".vm";
         this.amountMicros = spec.arrivals().amountMicros();
-        this.marginNanos = job.rules().microsMax() < Long.MAX_VALUE ? AHEAD_NANOS : 0;
+        this.marginNanos = order.job().rules().microsMax() < Long.MAX_VALUE ? AHEAD_NANOS : 0;
     }
 
     /** How long one lock lasts, in time or in money. */
@@ -85,9 +80,9 @@ final class JobRentals {
                 (3_600e9 * amountMicros / spec.arrivals().hourlyRateMicros()));
     }
 
-    VmOffer offer(int provider, ProviderRecord record) {
-        String id = Integer.toString(provider);
-        return new VmOffer(id, id, busy.get(provider) ? 0 : 1, amountMicros, false, record);
+    /** The providers at which it is about to take a place. */
+    List<String> wanted() {
+        return wanted.stream().map(String::valueOf).toList();
     }
 
     Collection<JobRental> open() {
@@ -151,7 +146,7 @@ final class JobRentals {
     /** Makes the next lock: for a VM that is needed beyond its present one, or else for a new VM. */
     void lock(ToLongFunction<JobRental> neededMillis) {
         for (JobRental rental : open.values()) {
-            if (locking == null
+            if (account.locking == null
                     && rental.isInUse()
                     && rental.sessions.isDue(
                             SessionWorkload.clockMillis(kernel.now()), neededMillis.applyAsLong(rental))
@@ -159,18 +154,20 @@ final class JobRentals {
                 locks(rental.sessions.renew(amountMicros), rental);
             }
         }
-        while (locking == null && !wanted.isEmpty()) {
+        while (account.locking == null && !wanted.isEmpty()) {
             int provider = wanted.remove();
-            if (owners.canAfford(node, amountMicros)) {
+            if (places.free(provider, node) == 0) {
+                listener.tell(new JobEvent.NotRented(Integer.toString(provider), false, "it is taken"));
+            } else if (owners.canAfford(node, amountMicros)) {
                 Hash session = owners.lock(node, provider, amountMicros);
                 JobRental rental = new JobRental(
-                        "vm" + count++,
+                        prefix + count++,
                         session,
                         provider,
                         new RentalSessions(session, node, provider, owners, machines, reach));
                 rental.microsMax = amountMicros;
                 open.put(rental.id, rental);
-                busy.set(provider);
+                places.take(provider, node, rental.id, new Tenancy(rental));
                 locks(session, rental);
             } else {
                 listener.tell(new JobEvent.NotRented(Integer.toString(provider), true, NO_MONEY));
@@ -178,8 +175,35 @@ final class JobRentals {
         }
     }
 
+    private final class Tenancy implements JobPlaces.Tenant {
+        private final JobRental rental;
+
+        Tenancy(JobRental rental) {
+            this.rental = rental;
+        }
+
+        @Override
+        public void noticed(@Nullable Notice notice) {
+            rental.notice = notice;
+            if (rental.isInUse()) {
+                listener.noticed(rental);
+            }
+        }
+
+        @Override
+        public void ended(Notice notice) {
+            if (rental.isUp) {
+                machines.breakOff(rental.session, 0);
+                noticed(notice);
+            } else if (!rental.isReleased) {
+                release(rental);
+                listener.tell(new JobEvent.NotRented(Integer.toString(rental.provider), false, "it was taken back"));
+            }
+        }
+    }
+
     private void locks(Hash session, JobRental rental) {
-        locking = session;
+        account.locking = session;
         unpaid.put(session, rental);
         rental.lockEndNanos = kernel.now() + lockNanos();
     }
@@ -205,6 +229,7 @@ final class JobRentals {
                 long micros = SessionPayment.micros(outcome.next());
                 rental.paidMicros += micros;
                 metrics.paidMicros += micros;
+                places.paid(rental.provider, micros);
                 close(key.session());
             }
             default -> {
@@ -218,6 +243,7 @@ final class JobRentals {
         rental.isUp = true;
         rental.endNanos = kernel.now() + Math.max(0, lockNanos() - marginNanos);
         metrics.booted++;
+        places.runs(rental.provider, rental.id);
         if (rental.isReleased) {
             release(rental);
         } else {
@@ -226,8 +252,8 @@ final class JobRentals {
     }
 
     private void locked(Hash session) {
-        if (locking != null && locking.equals(session)) {
-            locking = null;
+        if (account.locking != null && account.locking.equals(session)) {
+            account.locking = null;
         }
     }
 
@@ -242,7 +268,7 @@ final class JobRentals {
         ended(rental); // a closing may be the first news that a VM is gone
         if (!unpaid.containsValue(rental)) {
             open.remove(rental.id);
-            busy.clear(rental.provider);
+            places.gone(rental.provider, rental.id);
             metrics.machineNanos += machines.workedNanos(rental.session);
         }
     }

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The progress of a simulated job's attempts, and the checkpoints that its consumer holds. An attempt advances while its VM works. */
 final class JobWork {
@@ -21,6 +22,15 @@ final class JobWork {
 
     /** @param error what a provider has falsified; empty for nothing */
     record Progress(long leftNanos, String error) {}
+
+    /**
+     * An attempt that has been signalled.
+     *
+     * @param nanos until it has exited or is killed
+     * @param progress what it saves; null for nothing
+     * @param unsavedNanos its work since its last regular checkpoint
+     */
+    record Saving(Run run, long nanos, @Nullable Progress progress, long unsavedNanos) {}
 
     private final Job job;
     private final MachineLives machines;
@@ -98,14 +108,50 @@ final class JobWork {
         return run.from.error.isEmpty() ? providers.error(run.rental.provider) : run.from.error;
     }
 
-    /** Stores the latest checkpoint, if there is one. */
+    /** Stores the latest checkpoint, if there is a new one. */
     Optional<JobEvent> fetchCheckpoint(Run run) {
         long count = checkpointsSoFar(run);
         if (count == 0) {
             return Optional.empty();
         }
-        checkpoints.put(run.start.task(), new Progress(run.from.leftNanos - count * job.checkpointNanos(), error(run)));
-        return Optional.of(new JobEvent.Checkpointed(run.rental.id, run.start.task(), run.start.attempt()));
+        return store(run, new Progress(run.from.leftNanos - count * job.checkpointNanos(), error(run)));
+    }
+
+    private Optional<JobEvent> store(Run run, Progress progress) {
+        return progress.equals(checkpoints.put(run.start.task(), progress))
+                ? Optional.empty()
+                : Optional.of(new JobEvent.Checkpointed(run.rental.id, run.start.task(), run.start.attempt()));
+    }
+
+    /** A task with checkpoints saves one more, if the grace is long enough. Any other exits at once. */
+    Saving interrupt(Run run, long graceNanos) {
+        long regular = checkpointsSoFar(run);
+        long unsavedNanos = unsavedNanos(run);
+        stop(run);
+        if (job.checkpointNanos() == 0 || fails(run) || run.start.checkpoint() == JobAction.Checkpoint.READ_ONLY) {
+            return new Saving(run, 0, null, unsavedNanos);
+        }
+        boolean isInTime = job.savingNanos() <= graceNanos;
+        long lastNanos =
+                Math.min(job.checkpointNanos(), (long) (unsavedNanos / providers.slowdown(run.rental.provider)));
+        long doneNanos = regular * job.checkpointNanos() + (isInTime ? lastNanos : 0);
+        long nanos = Math.min(job.savingNanos(), graceNanos);
+        metrics.savingNanos += nanos;
+        return new Saving(
+                run,
+                nanos,
+                doneNanos == 0 ? null : new Progress(Math.max(1, run.from.leftNanos - doneNanos), error(run)),
+                isInTime && lastNanos > 0 ? 0 : unsavedNanos);
+    }
+
+    /** The time of a {@link Saving} is over. */
+    Optional<JobEvent> saved(Saving saving, boolean arrives) {
+        metrics.lostNanos += arrives ? saving.unsavedNanos : unsavedNanos(saving.run);
+        return arrives && saving.progress != null ? store(saving.run, saving.progress) : Optional.empty();
+    }
+
+    private long unsavedNanos(Run run) {
+        return workedNanos(run) - (long) (checkpointsSoFar(run) * stepNanos(run));
     }
 
     /** The digest of a right result is empty. */
@@ -125,7 +171,7 @@ final class JobWork {
     void lose(Run run) {
         stop(run);
         metrics.lost++;
-        metrics.lostNanos += workedNanos(run) - (long) (checkpointsSoFar(run) * stepNanos(run));
+        metrics.lostNanos += unsavedNanos(run);
     }
 
     void stop(Run run) {

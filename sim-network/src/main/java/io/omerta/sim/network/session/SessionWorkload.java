@@ -73,8 +73,8 @@ public final class SessionWorkload implements Workload {
     private final TrafficMetrics traffic = new TrafficMetrics(HEADER_BYTES);
     private final RentalFailures failures;
 
-    /** What one consumer has to do, if there is a job. */
-    private final @Nullable JobOwner job;
+    /** What consumers have to do, if there is a job. */
+    private final @Nullable SimulatedJobs job;
 
     private boolean ended;
 
@@ -124,7 +124,9 @@ public final class SessionWorkload implements Workload {
                 commands);
         leaveNodes(choice, network);
         MachineReach reach = new MachineReach(network, population);
-        this.job = task == null || machines == null ? null : job(task, machines, reach, streams);
+        this.job = task == null || machines == null
+                ? null
+                : new SimulatedJobs(spec, task, network, population, owners, machines, reach, streams);
         Absences absences = new Absences(nodes.nodes());
         this.failures = new RentalFailures(network, population, absences);
         V3Nodes third = setups == null || spec.ledger() == null
@@ -232,14 +234,6 @@ public final class SessionWorkload implements Workload {
         }
     }
 
-    private JobOwner job(SessionsSpec.Job task, MachineLives machines, MachineReach reach, RandomStreams streams) {
-        int consumer = nodes.indexOf(task.consumer());
-        JobOwner owner = new JobOwner(consumer, spec, task, network, population, owners, machines, reach, streams);
-        network.addLifecycle(owner);
-        owners.leave(consumer, owner);
-        return owner;
-    }
-
     private boolean isHonest(int node) {
         return watch.isHonest(node);
     }
@@ -306,6 +300,9 @@ public final class SessionWorkload implements Workload {
         host.start();
         starts.schedule();
         daily.start();
+        if (job != null) {
+            job.start();
+        }
         owners.begin();
         version.start();
     }

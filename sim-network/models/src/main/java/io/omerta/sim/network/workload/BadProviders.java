@@ -9,7 +9,7 @@ import org.apiguardian.api.API;
  * @param share of the providers that the consumer knows, drawn at random
  * @param kinds given to them in turn
  * @param slowdown how many times as long a slow one takes
- * @param lifeNanos mean time after which one breaks off
+ * @param lifeNanos mean time after which one breaks off, or gives notice
  */
 @API(status = API.Status.STABLE)
 public record BadProviders(double share, List<Kind> kinds, double slowdown, long lifeNanos) {
@@ -27,7 +27,9 @@ public record BadProviders(double share, List<Kind> kinds, double slowdown, long
         /** Gives the same wrong outputs as the others of this kind. */
         COLLUDES,
         /** Offers nothing: the control with the good providers alone. */
-        ABSENT
+        ABSENT,
+        /** Runs no task, and takes each VM back with a notice after having been paid for a while. */
+        ABUSES_NOTICES
     }
 
     public BadProviders {
