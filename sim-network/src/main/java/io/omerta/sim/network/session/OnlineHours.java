@@ -61,6 +61,15 @@ record OnlineHours(long joinNanos, long fromNanos, long lengthNanos, int days) {
         return closed;
     }
 
+    /** Time until the computer is on; 0 if it is. */
+    long untilOnNanos(long nowNanos) {
+        long time = nowNanos;
+        while (!isOn(time)) {
+            time += unchangedNanos(time);
+        }
+        return time - nowNanos;
+    }
+
     /** Time until {@link #isOn} may change; above 0. */
     long unchangedNanos(long nowNanos) {
         if (nowNanos < joinNanos) {

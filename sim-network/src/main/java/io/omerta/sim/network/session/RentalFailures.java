@@ -21,9 +21,6 @@ import java.util.function.IntFunction;
 
 /** Finds out why a rental failed. A consumer only sees silence or a refusal; the simulator also knows the network and the provider. */
 final class RentalFailures {
-    /** CLOCK_SKEW of the transactions: by more, offers have expired and locks have not started. */
-    private static final long SKEW_NANOS = VirtualTime.MINUTE;
-
     /** The reason that transaction 00 gives. */
     private static final String NO_MONEY = "the account cannot spend so much";
 
@@ -33,13 +30,17 @@ final class RentalFailures {
     private final SessionPopulation population;
     private final Absences absences;
 
+    /** If clocks differ by more, offers have expired and locks have not started. */
+    private final int skewMinutes;
+
     /** By provider, those of the last minute. */
     private final Map<Integer, List<Declined>> declined = new LinkedHashMap<>();
 
     private IntFunction<Optional<PeerLedger>> money = node -> Optional.empty();
     private String wrongClock = "";
 
-    RentalFailures(Network network, SessionPopulation population, Absences absences) {
+    RentalFailures(Network network, SessionPopulation population, Absences absences, int version) {
+        this.skewMinutes = version < 3 ? 1 : 5;
         this.network = network;
         this.population = population;
         this.absences = absences;
@@ -87,7 +88,7 @@ final class RentalFailures {
     /** Why a provider has just refused a consumer, if that is known. */
     Optional<String> ofProvider(int provider, PeerId consumer) {
         int other = population.addressOr(consumer, provider);
-        if (Math.abs(errorNanos(provider) - errorNanos(other)) >= SKEW_NANOS) {
+        if (Math.abs(errorNanos(provider) - errorNanos(other)) >= skewMinutes * VirtualTime.MINUTE) {
             int node = Math.abs(errorNanos(provider)) > Math.abs(errorNanos(other)) ? provider : other;
             wrongClock = LedgerAudit.clockError(network, node);
             return Optional.of(wrongClock);
@@ -108,6 +109,7 @@ final class RentalFailures {
                 : List.of(Notice.warning(
                         WarningId.CLOCK_SKEW,
                         "clocks",
-                        "rentals failed because " + wrongClock + "; clocks must agree within a minute"));
+                        "rentals failed because " + wrongClock + "; clocks must agree within "
+                                + (skewMinutes == 1 ? "a minute" : skewMinutes + " minutes")));
     }
 }

@@ -137,12 +137,15 @@ public final class SessionEconomy {
         return longest;
     }
 
-    /** @param earned whether trust is what sessions earn */
-    List<Observation> observations(boolean earned) {
+    /**
+     * @param earned whether trust is what sessions earn
+     * @param feesMicros what the ledger has burnt, besides the settlements
+     */
+    List<Observation> observations(boolean earned, long feesMicros) {
         List<Observation> seen = new ArrayList<>(List.of(
                 new Observation("money.paid", "paid to providers", "cr", paid()),
-                new Observation("money.burnt", "burnt", "cr", burnt()),
-                new Observation("money.supply", "money supply", "cr", supply()),
+                new Observation("money.burnt", "burnt", "cr", burnt() + feesMicros / MICROS),
+                new Observation("money.supply", "money supply", "cr", supply() - feesMicros / MICROS),
                 new Observation("money.hours", "VM hours paid for", "h", paidSeconds / 3600.0)));
         if (earned) {
             seen.add(new Observation("trust.providers", "mean trust of providers", "", meanTrust()));

@@ -144,7 +144,7 @@ final class SessionOwners {
                     population.peer(provider),
                     new Value.Int(amountMicros),
                     new Value.Int(spec.arrivals().hourlyRateMicros()),
-                    new Value.Timestamp(lockEndMillis()),
+                    new Value.Timestamp(lockEndMillis() + suspendedMillis(consumer)),
                     ValueList.of(population.meters()));
             return session;
         }
@@ -158,6 +158,15 @@ final class SessionOwners {
                 new Value.Int(amountMicros),
                 new Value.Int(spec.arrivals().hourlyRateMicros()));
         return session;
+    }
+
+    /** A command waits until its node resumes. Before version 3 the lock's time runs meanwhile, and their traces are pinned. */
+    private long suspendedMillis(int consumer) {
+        long nowNanos = TimeUnit.MILLISECONDS.toNanos(nowMillis.getAsLong() - SessionPopulation.EPOCH_MILLIS);
+        return spec.version() < 3
+                ? 0
+                : TimeUnit.NANOSECONDS.toMillis(
+                        population.members().hours(consumer).untilOnNanos(nowNanos));
     }
 
     /** When a lock of version 2 ends that is made now. */

@@ -35,6 +35,11 @@ interface SessionVersion {
         return List.of();
     }
 
+    /** What the ledger has burnt, besides the settlements. */
+    default long feesMicros() {
+        return 0;
+    }
+
     default List<Panel> panels() {
         return List.of();
     }

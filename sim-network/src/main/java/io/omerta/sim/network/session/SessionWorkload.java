@@ -128,7 +128,7 @@ public final class SessionWorkload implements Workload {
                 ? null
                 : new SimulatedJobs(spec, task, network, population, owners, machines, reach, streams);
         Absences absences = new Absences(nodes.nodes());
-        this.failures = new RentalFailures(network, population, absences);
+        this.failures = new RentalFailures(network, population, absences, spec.version());
         V3Nodes third = setups == null || spec.ledger() == null
                 ? null
                 : new V3Nodes(spec, spec.ledger(), population, nodes, setups);
@@ -335,7 +335,8 @@ public final class SessionWorkload implements Workload {
                 "",
                 starts.unaffordable()));
         observations.addAll(version.observations(starts));
-        observations.addAll(economy.observations(spec.knowledge() == SessionsSpec.Knowledge.CURRENT));
+        observations.addAll(
+                economy.observations(spec.knowledge() == SessionsSpec.Knowledge.CURRENT, version.feesMicros()));
         observations.addAll(watch.locks().observations());
         observations.addAll(watch.refusals().ofCrowds());
         if (job != null) {

@@ -201,6 +201,11 @@ final class SessionsV3 implements SessionVersion {
     }
 
     @Override
+    public long feesMicros() {
+        return watch.feesMicros();
+    }
+
+    @Override
     public List<Panel> panels() {
         return watch.panels();
     }

@@ -1,8 +1,10 @@
 package io.omerta.sim.network.session.history;
 
+import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.kernel.EventKernel;
@@ -16,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.IntPredicate;
@@ -221,6 +224,20 @@ public final class HistoryWatch {
                         "earnings lost outside the assumptions of the guarantees",
                         "cr",
                         audit.notGuaranteedMicros() / 1e6));
+    }
+
+    /** The fees of all entries that count, in the honest ledger that has the most. */
+    public long feesMicros() {
+        return IntStream.range(0, nodes.count())
+                .mapToObj(nodes::ledger)
+                .flatMap(Optional::stream)
+                .map(LedgerNode::history)
+                .mapToLong(history -> history.terms().feeMicros()
+                        * history.ledger().accounts().values().stream()
+                                .mapToLong(Account::counted)
+                                .sum())
+                .max()
+                .orElse(0);
     }
 
     private static long inDebt(History history) {

@@ -1,0 +1,143 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.sim.record.Outcome;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Histories that are hard for protocol v2, run on v3. */
+class ConvergingLedgersTest {
+    private static final String OFFICE =
+            """
+            schema_version: 3
+            replications: 1
+            duration: 40 h
+            network: {preset: omerta, nodes: 4, loss: off, overlay: {type: complete}}
+            workload:
+              type: sessions
+              session_duration: 10 min
+              locks: [{at: 10 h, consumer: node_3, provider: node_0, amount: 3 cr}]
+              metered: {lock_duration: 1 h}
+            """;
+
+    private static RunOutcome run(String name, String... overrides) {
+        return EndOfRunVerdictsIT.run(
+                name,
+                Stream.concat(Stream.of("schema_version=3"), Stream.of(overrides))
+                        .toArray(String[]::new));
+    }
+
+    private static Map<String, Double> converged(RunOutcome run) {
+        Map<String, Double> metrics = Runs.metrics(run);
+        run.result().verdicts().forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
+        for (String property : List.of("books-converge", "plain-sums", "money-conserved", "bounded-losses")) {
+            assertEquals(Outcome.HELD, Runs.verdict(run, property).outcome());
+        }
+        assertEquals(100, metrics.get("books.confirmed"));
+        assertEquals(0, metrics.get("books.differing"));
+        return metrics;
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "long-split, 8",
+        "evening-member, 3",
+        "founder-clock, 4",
+        "long-rental, 5",
+        "office-closed, 2",
+        "three-week-holiday, 46",
+        "two-cut-off, 6"
+    })
+    void honestMembersAreServedAndPaid(String name, int rentals) {
+        Map<String, Double> metrics = converged(run(name, "variants=[]"));
+
+        assertEquals(rentals, metrics.get("sessions.served"));
+        assertEquals(0, metrics.get("sessions.failed"));
+        assertEquals(0, metrics.get("books.unpaid"));
+        assertEquals(100, metrics.get("books.firm"));
+    }
+
+    @Test
+    void afterTheStewardHasLeftPaymentsCountButAreNotFirm() {
+        Map<String, Double> metrics = converged(run("founder-leaves"));
+
+        assertEquals(8, metrics.get("sessions.served"));
+        assertEquals(20, metrics.get("books.not_firm"), 0.01);
+    }
+
+    @Test
+    void laptopsAreServedByEveryProviderThatIsOn() {
+        RunOutcome run = run("three-founder-laptops");
+
+        converged(run);
+        assertEquals(Set.of("", "the provider is offline"), Set.copyOf(SessionReasonsTest.reasons(run)));
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"split-for-good", "split-covered"})
+    void ofADoubleSpendAcrossAPartitionOnePayeeHasTheMoney(String name) {
+        Map<String, Double> metrics = converged(run(name));
+
+        assertEquals(1, metrics.get("books.contested_slots"));
+        assertEquals(80, metrics.get("books.unpaid"), 0.2);
+        assertEquals(0, metrics.get("books.not_guaranteed"));
+    }
+
+    /** The rental runs into the split, so that one side has the provider's closing and the other the consumer's release. */
+    @Test
+    void rivalOutcomesOfALockCreateNoMoney() {
+        assertEquals(1, converged(run("long-split")).get("books.contested_slots"));
+    }
+
+    @Test
+    void aClockThatIsTooFarAheadIsNamed() {
+        RunOutcome run = run("founder-clock", "duration=4 h", "faults[0].offset=10 min");
+
+        assertEquals(Set.of("the clock of node_0 is 600 s fast"), Set.copyOf(SessionReasonsTest.reasons(run)));
+        assertTrue(run.result().warnings().toString().contains("within 5 minutes"));
+    }
+
+    @Test
+    void aNewcomersFirstRentalBeginsWithinASecond() {
+        Map<String, Double> metrics = converged(Runs.run(Runs.scenario(
+                OFFICE,
+                "workload.metered.joins=[{nodes: [node_3], at: 9 h, inviter: node_1}]",
+                "workload.locks+={at: 9.5 h, consumer: node_1, provider: node_3, amount: 3 cr}",
+                "workload.locks[0].amount=0.1 cr",
+                "workload.locks[0].provider=node_2")));
+
+        assertEquals(2, metrics.get("sessions.served"));
+        assertTrue(metrics.get("locks.p99") < 1 && metrics.get("metering.first_second") < 1, metrics::toString);
+    }
+
+    @Test
+    void aLockOfASuspendedConsumerLastsFromWhenItResumes() {
+        Map<String, Double> metrics = converged(Runs.run(
+                Runs.scenario(OFFICE, "workload.metered.office_hours=[{nodes: [node_3], from: 14 h, until: 20 h}]")));
+
+        assertEquals(1.0 / 6, metrics.get("money.hours"), 0.01);
+    }
+
+    @Test
+    void theFeeOfALockIsBurnt() {
+        Map<String, Double> metrics = converged(Runs.run(Runs.scenario(OFFICE, "workload.balance=10 cr")));
+
+        assertEquals(0.001, metrics.get("money.burnt"), 1e-9);
+        assertEquals(39.999, metrics.get("money.supply"), 1e-9);
+    }
+
+    @Test
+    void anIdleNetworkAndItsAuditHaveNoEvents() {
+        assertEquals(
+                Runs.metrics(Runs.run(Runs.scenario(OFFICE, "duration=20 d"))).get("run.events"),
+                Runs.metrics(Runs.run(Runs.scenario(OFFICE, "duration=60 d"))).get("run.events"));
+    }
+}
