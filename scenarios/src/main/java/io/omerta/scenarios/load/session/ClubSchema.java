@@ -1,6 +1,9 @@
 package io.omerta.scenarios.load.session;
 
+import io.omerta.protocol.money.MoneyRule;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v3.node.TrustLimits;
+import io.omerta.protocol.v3.statement.Network;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.club.ClubSpec;
 import io.omerta.sim.schema.BooleanSchema;
@@ -18,6 +21,7 @@ import io.omerta.sim.schema.UnionSchema;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 
 /** Declares the club workload. */
 final class ClubSchema {
@@ -62,7 +66,8 @@ final class ClubSchema {
             "owners_intervene",
             new BooleanSchema(),
             "false",
-            "Whether an owner trusts a connected member once the node has warned for two days that it knows none of its neighbours.");
+            "Whether an owner trusts a connected member once the node has warned for two days that it knows none of its neighbours."
+                    + " In v3: whether two clubs in three replace witnesses and stewards that are gone.");
     private static final Key<ClubSpec.FormerKeys> FORMER_KEYS = Key.withDefault(
             "former_keys_admit",
             ChoiceSchema.of(ClubSpec.FormerKeys.class),
@@ -73,6 +78,51 @@ final class ClubSchema {
             new QuantitySchema(Dimension.DURATION, 15 * VirtualTime.SECOND, VirtualTime.HOUR, false),
             "10 min",
             "Time between announcements of a node's chain, which only restores read. A live node's 15 s make a run several times slower.");
+
+    private static final Key<Long> VERSION = Key.optional(
+            "version",
+            new IntegerSchema(2, 3),
+            "3 with schema_version 3, otherwise 2",
+            "Protocol version of the nodes. A variant may set the other one, to compare.");
+
+    private static final Key<Double> SEPARATION = chance(
+            "separation", "0", "up to half of the members are away, or cut off from the others, for 15 to 60 days");
+    private static final Key<Double> STEWARD_DEPARTURE = chance(
+            "steward_departure", "0", "the first steward leaves for good at any moment, if the others stay linked");
+    private static final Key<Double> ROLLBACK = chance(
+            "rollback",
+            "0",
+            "a member puts back a backup of its running node; most of both moments fall into a rental");
+    private static final Key<Double> WRONG_CLOCK =
+            chance("wrong_clock", "0", "a member's clock is off by 20 s to 30 d, for an hour to five days");
+    private static final Key<ClubSpec.Hardships> HARDSHIPS = Key.optional(
+            "hardships",
+            ObjectSchema.of(
+                    "hardships",
+                    List.of(SEPARATION, STEWARD_DEPARTURE, ROLLBACK, WRONG_CLOCK),
+                    fields -> new ClubSpec.Hardships(
+                            fields.get(SEPARATION),
+                            fields.get(STEWARD_DEPARTURE),
+                            fields.get(ROLLBACK),
+                            fields.get(WRONG_CLOCK))),
+            "none",
+            "Further mishaps, for protocol v3.");
+
+    private static final Key<Double> NEWCOMER_GRANT =
+            chance("newcomer_grant", "0", "a newcomer is admitted with the founders' 100 cr, and so can be a witness");
+    private static final ClubSpec.Ledger USUAL_LEDGER =
+            new ClubSpec.Ledger(0, TrustLimits.MEMBER_HOURS * VirtualTime.HOUR, List.of());
+    private static final Key<ClubSpec.Ledger> LEDGER = Key.optional(
+            "ledger",
+            ObjectSchema.of(
+                    "protocol v3 settings",
+                    List.of(NEWCOMER_GRANT, LedgerSchema.MEMBER_TRUST, LedgerSchema.WITHOUT),
+                    fields -> new ClubSpec.Ledger(
+                            fields.get(NEWCOMER_GRANT),
+                            fields.get(LedgerSchema.MEMBER_TRUST),
+                            fields.get(LedgerSchema.WITHOUT))),
+            "the defaults of its keys",
+            "Settings for the ledger of protocol v3.");
 
     static final UnionSchema.Kind<ClubSpec> KIND = new UnionSchema.Kind<>(
             "club",
@@ -96,7 +146,10 @@ final class ClubSchema {
                                     FORMER_KEYS,
                                     MeteredSchema.GRACE,
                                     MeteredSchema.WITHOUT,
-                                    CHAIN_GOSSIP),
+                                    CHAIN_GOSSIP,
+                                    VERSION,
+                                    HARDSHIPS,
+                                    LEDGER),
                             ClubSchema::bind)
                     .checking(ClubSchema::check));
 
@@ -108,6 +161,13 @@ final class ClubSchema {
 
     private static void check(Fields fields) {
         MeteredSchema.checkGrace(fields);
+        if (version(fields) == 3) {
+            checkVersion3(fields);
+        } else if (!Objects.requireNonNullElse(fields.find(HARDSHIPS), ClubSpec.Hardships.NONE)
+                .equals(ClubSpec.Hardships.NONE)) {
+            fields.problem(
+                    HARDSHIPS, "only a club of protocol v3 has hardships", "remove them, or use schema_version: 3");
+        }
         for (Key<Double> key : List.of(EXPULSION, HANDOVER)) {
             Double chance = fields.find(key);
             if (chance != null && chance > 0 && Objects.equals(false, fields.find(MEMBER_LIST))) {
@@ -125,7 +185,44 @@ final class ClubSchema {
         }
     }
 
+    private static int version(Fields fields) {
+        Long given = fields.find(VERSION);
+        return given != null ? given.intValue() : Math.max(2, fields.reading().version());
+    }
+
+    private static void checkVersion3(Fields fields) {
+        LedgerSchema.refuseOfVersion2(
+                fields,
+                MEMBER_LIST,
+                Objects.equals(false, fields.find(MEMBER_LIST)),
+                "all money comes from admissions");
+        Long gossipNanos = fields.find(CHAIN_GOSSIP);
+        LedgerSchema.refuseOfVersion2(
+                fields,
+                CHAIN_GOSSIP,
+                gossipNanos != null && gossipNanos != 10 * VirtualTime.MINUTE,
+                "a restore does not read the node's chain");
+        List<MoneyRule> without = Objects.requireNonNullElse(fields.find(MeteredSchema.WITHOUT), List.of());
+        if (!LedgerSchema.SHARED_RULES.containsAll(without)) {
+            fields.problem(
+                    MeteredSchema.WITHOUT,
+                    "protocol v3 shares only these rules with v2: "
+                            + LedgerSchema.SHARED_RULES.stream()
+                                    .map(ChoiceSchema::word)
+                                    .collect(Collectors.joining(", ")),
+                    "turn its own rules off in workload.ledger.without");
+        }
+        Long graceNanos = fields.find(MeteredSchema.GRACE);
+        if (graceNanos != null && graceNanos < Network.GRACE_DAYS_MIN * VirtualTime.DAY) {
+            fields.problem(
+                    MeteredSchema.GRACE,
+                    "the grace period of protocol v3 is at least " + Network.GRACE_DAYS_MIN + " days",
+                    "write " + Network.GRACE_DAYS_MIN + " d, or remove it");
+        }
+    }
+
     private static ClubSpec bind(Fields fields) {
+        int version = version(fields);
         return new ClubSpec(
                 fields.get(MEMBERS).intValue(),
                 fields.get(DAYS).intValue(),
@@ -146,9 +243,11 @@ final class ClubSchema {
                 fields.get(MeteredSchema.WITHOUT),
                 fields.get(CHAIN_GOSSIP) / VirtualTime.MILLISECOND,
                 ProtocolParameters.compile(
-                        2,
+                        version,
                         null,
                         new TreeMap<>(),
-                        ShippedTransactions.ofVersion(2).size()));
+                        ShippedTransactions.ofVersion(version).size()),
+                Objects.requireNonNullElse(fields.find(HARDSHIPS), ClubSpec.Hardships.NONE),
+                version == 3 ? Objects.requireNonNullElse(fields.find(LEDGER), USUAL_LEDGER) : null);
     }
 }

@@ -26,7 +26,8 @@ final class MoneyLines {
                     listed == null ? "all but strangers and faulty nodes" : nodes(listed),
                     lines);
         } else if (workload instanceof ClubSpec club) {
-            add(club.graceDays(), "off", club.hasMemberList() ? "signed by the first founder" : "none", lines);
+            String witnesses = club.isVersion3() ? "1, 4 or 7 members with a grant, the steward first" : "off";
+            add(club.graceDays(), witnesses, club.hasMemberList() ? "signed by the first founder" : "none", lines);
         }
     }
 

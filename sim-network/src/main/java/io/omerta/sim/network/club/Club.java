@@ -13,6 +13,7 @@ import io.omerta.protocol.peer.AddressBook;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.Engine;
 import io.omerta.protocol.session.Programs;
+import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
@@ -60,15 +61,24 @@ final class Club implements AuditedNodes {
                 .runBy(Engine.FAST);
         this.reader = new StatementReader(identities.hasher(), identities.verifier());
         Map<PeerId, Long> grants = new TreeMap<>();
+        HeapStore shared = new HeapStore();
+        ClubSpec.Ledger ledger = spec.ledger();
         for (int node = 0; node < plan.size(); node++) {
             members.add(new Member(
                     node,
                     identities.of(node),
                     identities.of((long) plan.size() + node),
-                    streams.stream("club.patience", node).nextBoolean()));
+                    streams.stream("club.patience", node).nextBoolean(),
+                    shared.sibling()));
             numbers.put(peer(node), node);
             if (node < plan.founders()) {
                 grants.put(peer(node), GRANT_MICROS);
+            }
+            if (ledger == null) {
+                member(node).grantMicros = grants.getOrDefault(peer(node), 0L);
+            } else {
+                member(node).isGranted = node < plan.founders()
+                        || streams.stream("club.grant", node).nextBernoulli(ledger.newcomerGrant());
             }
         }
         Set<MoneyRule> rules = EnumSet.allOf(MoneyRule.class);

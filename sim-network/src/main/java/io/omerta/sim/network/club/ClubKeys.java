@@ -7,54 +7,78 @@ import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.members.SharedKey;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.ByteString;
+import java.nio.ByteBuffer;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Stream;
 
-/** The network keys of a club's nodes. Once a minute it does what their meshes do, by the decisions of {@link KeyAccess}. */
+/** The network keys of a club's nodes. At each wake-up it does what their meshes do, by the decisions of {@link KeyAccess}. */
 final class ClubKeys {
     private static final SharedKey FIRST = new SharedKey(ByteString.of(new byte[SharedKey.BYTES]));
 
     private final Club club;
     private final ClubTrade trade;
     private final ClubTrade.Commands commands;
-    private final Appointment appointment;
     private final KeyAccess[] access;
-    private final KeyAccess[] backups;
+
+    /** By node and minute. */
+    private final Map<List<Integer>, KeyAccess> backups = new LinkedHashMap<>();
+
     private final BitSet closing = new BitSet();
     private final BitSet defiant = new BitSet();
+    private Appointment appointment;
+    private int appointments;
 
     ClubKeys(Club club, ClubTrade trade, ClubTrade.Commands commands) {
         this.club = club;
         this.trade = trade;
         this.commands = commands;
         this.appointment = new Appointment(club.peer(ClubPlan.STEWARD), FIRST.id());
-        this.access = club.plan.members().mapToObj(node -> invited(node, FIRST)).toArray(KeyAccess[]::new);
-        this.backups = access.clone();
+        this.access = club.plan
+                .members()
+                .mapToObj(node -> invited(node, appointment, FIRST))
+                .toArray(KeyAccess[]::new);
     }
 
+    /** The latest. */
     Appointment appointment() {
         return appointment;
+    }
+
+    /** The one that a node's owner has accepted. */
+    Appointment appointment(int node) {
+        return access[node].list().appointment().orElseThrow();
+    }
+
+    /** A member changes the network key by hand, and is the steward of those that take its invite. */
+    void appoint(int node) {
+        SharedKey key = new SharedKey(ByteString.of(
+                ByteBuffer.allocate(SharedKey.BYTES).putInt(++appointments).array()));
+        appointment = new Appointment(club.peer(node), key.id());
+        access[node] = invited(node, appointment, key);
     }
 
     KeyAccess of(int node) {
         return access[node];
     }
 
-    private KeyAccess invited(int node, SharedKey key) {
-        return new KeyAccess(club.member(node).identity, Membership.under(appointment), List.of(key), List.of());
+    private KeyAccess invited(int node, Appointment under, SharedKey key) {
+        return new KeyAccess(club.member(node).identity, Membership.under(under), List.of(key), List.of());
     }
 
     void takeInvite(int node, int inviter) {
-        access[node] = invited(node, access[inviter].key());
+        access[node] = invited(node, appointment(inviter), access[inviter].key());
     }
 
-    void backUp(int node) {
-        backups[node] = access[node];
+    void backUp(int node, int minute) {
+        backups.put(List.of(node, minute), access[node]);
     }
 
-    void restoreBackup(int node) {
-        access[node] = backups[node];
+    void restoreBackup(int node, int minute) {
+        access[node] = Objects.requireNonNull(backups.get(List.of(node, minute)));
     }
 
     /** From now on a node ignores lists, and trades with whoever lets it. */
@@ -66,7 +90,9 @@ final class ClubKeys {
     void follow(int node) {
         Peer peer = club.member(node).peer;
         KeyAccess before = access[node];
-        if (peer == null || peer.members().number() <= before.list().number()) {
+        if (peer == null
+                || peer.members().number() <= before.list().number()
+                || !peer.members().appointment().equals(before.list().appointment())) {
             return;
         }
         KeyAccess next = with(node, peer.members(), List.of());

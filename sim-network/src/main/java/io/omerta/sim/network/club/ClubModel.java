@@ -4,8 +4,6 @@ import io.omerta.protocol.host.HostLimits;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.members.MemberCommand;
-import io.omerta.protocol.peer.PeerCommand;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
@@ -13,8 +11,7 @@ import io.omerta.sim.network.host.HostListener;
 import io.omerta.sim.network.host.SimHost;
 import io.omerta.sim.network.host.SimHostOptions;
 import io.omerta.sim.network.session.SessionWorkload;
-import io.omerta.sim.network.session.ledger.TrueLedger;
-import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Panel;
@@ -22,50 +19,40 @@ import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayDeque;
-import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** Runs one club: switches its computers on and off by the plan, and connects those that can reach each other. */
 final class ClubModel implements ReplicationModel {
     /** IP, UDP, and the transport's sequence number and tag. */
     private static final int HEADER_BYTES = 60;
 
-    /** As often as a live node checks. */
-    private static final int INVARIANTS_MINUTES = 60;
-
     private final Club club;
     private final ClubPlan plan;
     private final Network network;
-    private final TrueLedger truth;
+    private final Computers computers;
     private final ClubTrade trade;
     private final ClubKeys keys;
     private final ClubSteward steward;
     private final MembershipAudit membership;
-    private final V2Owners owners;
-    private final ClubAudit audit;
     private final SimHost host;
+    private final Agenda agenda;
+    private final ClubVersion version;
     private final Deque<ClubPlan.Event> events;
     private final Deque<ClubPlan.Wish> wishes;
-    private final BitSet off = new BitSet();
-    private final BitSet suspended = new BitSet();
-    private final int tick;
 
-    ClubModel(ClubSpec spec, Network network, RandomStreams streams) {
-        this.network = network;
-        this.club = new Club(spec, network, streams);
+    ClubModel(ClubSpec spec, WorkloadContext context) {
+        this.network = context.network();
+        this.club = new Club(spec, network, context.streams());
         this.plan = club.plan;
         this.events = new ArrayDeque<>(plan.events());
         this.wishes = new ArrayDeque<>(plan.wishes());
-        this.truth = new TrueLedger(club, club.reader);
+        this.computers = new Computers(club, this::command);
         this.trade = new ClubTrade(club, this::command);
         this.keys = new ClubKeys(club, trade, this::command);
-        this.steward = new ClubSteward(club, keys, trade, this::command, streams);
-        this.owners = new V2Owners(club, steward, this::command);
+        this.steward = new ClubSteward(club, keys, trade, this::command, context.streams());
         this.membership = new MembershipAudit(club, keys, steward);
-        this.audit = new ClubAudit(club, trade, truth, membership);
         long epochNanos = SessionWorkload.clockMillis(0) * VirtualTime.MILLISECOND;
         this.host = new SimHost(
                 network,
@@ -73,14 +60,18 @@ final class ClubModel implements ReplicationModel {
                 this::node,
                 new SimHostOptions(HostLimits.DEFAULT, HEADER_BYTES, 0, epochNanos, true, true, false),
                 HostListener.NONE);
-        this.tick = network.kernel().eventType("club: minute", (target, source, a, b, c, body) -> tick());
+        this.agenda = new Agenda(network.kernel(), plan.lastMinute(), this::wake);
+        ClubParts parts = new ClubParts(club, agenda, this::command, computers, trade, keys, steward, membership);
+        ClubSpec.Ledger ledger = spec.ledger();
+        this.version = ledger == null ? new V2Club(parts) : new V3Club(parts, ledger, context);
         network.addLifecycle(new NodeLifecycle() {
             @Override
             public void onCrash(int node, boolean durableStateLost) {
                 if (node < plan.size()) {
-                    plan.members().forEach(other -> connect(node, other, false));
+                    plan.members().forEach(other -> computers.connect(node, other, false));
                     if (durableStateLost) {
                         club.member(node).restoreKeys();
+                        club.member(node).lossMinutes.add(club.minute());
                     }
                 }
             }
@@ -94,9 +85,9 @@ final class ClubModel implements ReplicationModel {
         Member member = club.member(node);
         trade.restarted(node);
         if (club.spec.hasMemberList()) {
-            command(node, new MemberCommand.Follow(keys.appointment()).toInput(), 0);
+            command(node, new MemberCommand.Follow(keys.appointment(node)).toInput(), 0);
         }
-        return new ClubNode(club, member, new MemberWatch(club, member, trade, truth), trade.vms(member));
+        return version.node(member);
     }
 
     private void command(int node, Input.Command command, long delayNanos) {
@@ -105,50 +96,37 @@ final class ClubModel implements ReplicationModel {
 
     @Override
     public void start() {
-        plan.members().forEach(this::switchOff);
-        network.kernel().schedule(0, 0, tick, 0, 0, 0, 0, null);
+        plan.members().forEach(computers::switchOff);
+        agenda.wakeAt(0);
     }
 
-    private void tick() {
-        int minute = club.minute();
+    private void wake(int minute) {
         while (!events.isEmpty() && events.element().minute() <= minute) {
-            happen(events.remove());
+            ClubPlan.Event event = events.remove();
+            if (event.delayMillis() == 0) {
+                happen(event);
+            } else {
+                long nanos = club.nowNanos() + event.delayMillis() * VirtualTime.MILLISECOND;
+                network.kernel().scheduleControl(nanos, "club: mishap", () -> happen(event));
+            }
         }
+        version.prepare(minute);
         for (int node = 0; node < plan.size(); node++) {
-            followPlan(node, minute);
+            computers.followPlan(node, minute);
             if (network.isAwake(node)) {
                 keys.follow(node);
             }
             for (int other = 0; other < node; other++) {
-                connect(
-                        node,
-                        other,
-                        network.isAwake(node)
-                                && network.isAwake(other)
-                                && network.getsThrough(node, other)
-                                && network.getsThrough(other, node)
-                                && meet(node, other));
+                computers.connect(node, other, computers.reachEachOther(node, other) && meet(node, other));
             }
         }
-        if (club.spec.hasMemberList()) {
-            steward.act(minute);
-        }
-        owners.act(minute);
+        version.advise(minute);
         while (!wishes.isEmpty() && wishes.element().minute() <= minute) {
             trade.rent(wishes.remove());
         }
-        if (minute % INVARIANTS_MINUTES == 0 || minute == plan.auditMinute()) {
-            club.requireInvariants();
-        }
-        if (minute == plan.auditMinute()) {
-            audit.readLedgers();
-        } else if (minute > plan.auditMinute()) {
-            audit.spend();
-        }
+        version.audit(minute);
         if (finished()) {
             network.kernel().stop();
-        } else {
-            network.kernel().schedule(club.nowNanos() + VirtualTime.MINUTE, 0, tick, 0, 0, 0, 0, null);
         }
     }
 
@@ -167,7 +145,7 @@ final class ClubModel implements ReplicationModel {
         if (inviter >= 0 && !steward.isUnwanted(member.node)) {
             Member host = club.member(inviter);
             member.inviter = inviter;
-            member.anchors = Optional.ofNullable(host.peer)
+            member.anchors = Optional.ofNullable(club.spec.isVersion3() ? null : host.peer)
                     .flatMap(peer -> peer.inviteAnchors(anchor -> host.neighbours.get(club.node(anchor))));
             keys.takeInvite(member.node, inviter);
         }
@@ -178,20 +156,28 @@ final class ClubModel implements ReplicationModel {
         switch (event.kind()) {
             case JOINS -> invite(member, event.other());
             case BACKS_UP -> {
-                member.backUp();
-                keys.backUp(member.node);
+                member.backUp(event.minute());
+                keys.backUp(member.node, event.minute());
             }
-            case HOLIDAY, IS_EXPELLED, BECOMES_STEWARD -> {}
-            case LEAVES, POWER_CUT -> switchOff(member.node);
+            case HOLIDAY,
+                    IS_CUT_OFF,
+                    HAS_WRONG_CLOCK,
+                    IS_EXPELLED,
+                    BECOMES_STEWARD,
+                    IS_APPOINTED,
+                    IS_REPLACED_AS_WITNESS -> {}
+            case LEAVES, POWER_CUT -> computers.switchOff(member.node);
             case RESTORES_BACKUP -> {
-                switchOff(member.node);
-                member.restoreBackup();
-                keys.restoreBackup(member.node);
+                computers.switchOff(member.node);
+                member.restoreBackup(event.other());
+                member.lossMinutes.add(event.minute());
+                keys.restoreBackup(member.node, event.other());
                 membership.lostDisk(member.node);
             }
             case RESTORES_KEYS -> {
-                switchOff(member.node);
+                computers.switchOff(member.node);
                 member.restoreKeys();
+                member.lossMinutes.add(event.minute());
                 invite(member, event.other());
                 member.hasNewInvite = member.inviter == event.other();
                 membership.lostDisk(member.node);
@@ -199,57 +185,9 @@ final class ClubModel implements ReplicationModel {
         }
     }
 
-    private void followPlan(int node, int minute) {
-        if (club.member(node).wantsRestart) {
-            club.member(node).wantsRestart = false;
-            switchOff(node);
-        } else if (plan.isOnline(node, minute)) {
-            switchOn(node);
-        } else if (plan.habit(node).shutsDown()) {
-            switchOff(node);
-        } else if (!off.get(node) && !suspended.get(node)) {
-            suspended.set(node);
-            network.control().pause(node);
-        }
-    }
-
-    private void switchOn(int node) {
-        if (suspended.get(node)) {
-            suspended.clear(node);
-            network.control().resume(node);
-        }
-        if (off.get(node)) {
-            off.clear(node);
-            network.control().restart(node);
-        }
-    }
-
-    private void switchOff(int node) {
-        if (!off.get(node)) {
-            off.set(node);
-            network.control().crash(node, false);
-        }
-    }
-
-    private void connect(int one, int other, boolean isConnected) {
-        if (club.member(one).neighbours.get(other) != isConnected) {
-            tell(one, other, isConnected);
-            tell(other, one, isConnected);
-        }
-    }
-
-    private void tell(int node, int other, boolean isConnected) {
-        club.member(node).neighbours.set(other, isConnected);
-        PeerId peer = club.peer(other);
-        command(
-                node,
-                (isConnected ? new PeerCommand.NeighbourJoined(peer) : new PeerCommand.NeighbourLeft(peer)).toInput(),
-                0);
-    }
-
     @Override
     public boolean finished() {
-        return audit.isOver();
+        return version.isOver();
     }
 
     @Override
@@ -259,17 +197,12 @@ final class ClubModel implements ReplicationModel {
 
     @Override
     public List<ReplicationFindings.Check> checks() {
-        return audit.checks();
+        return version.checks();
     }
 
     @Override
     public List<Observation> observations() {
-        return Stream.of(
-                        audit.observations(),
-                        new ClubReport(club, trade, steward).observations(),
-                        owners.observations())
-                .flatMap(List::stream)
-                .toList();
+        return version.observations();
     }
 
     @Override

@@ -26,6 +26,10 @@ final class ClubPlan {
 
     private static final int ORDINARY_DAYS = 3;
     private static final int SPENDING_DAYS = 6;
+
+    /** The audit of a v3 club waits so long for its ledgers to settle. */
+    private static final int SETTLING_DAYS = 14;
+
     private static final int FOUNDERS_MAX = 3;
     private static final int JITTER = 20;
     private static final double SKIPPED_DAYS = 0.1;
@@ -39,16 +43,25 @@ final class ClubPlan {
         RESTORES_BACKUP,
         RESTORES_KEYS,
         IS_EXPELLED,
-        BECOMES_STEWARD
+        BECOMES_STEWARD,
+        IS_CUT_OFF,
+        HAS_WRONG_CLOCK,
+        IS_APPOINTED,
+        IS_REPLACED_AS_WITNESS
     }
 
     /**
      * A restore starts with the loss of the disk.
      *
      * @param until when the member is back, or its meeting ends
-     * @param other whose invite it uses, or the time of the restored backup; otherwise -1
+     * @param other whose invite it uses, the time of the restored backup, or the seconds by which its clock is fast; otherwise -1
+     * @param delayMillis after the start of the minute
      */
-    record Event(int minute, int until, int member, Kind kind, int other) {}
+    record Event(int minute, int until, int member, Kind kind, int other, int delayMillis) {
+        Event(int minute, int until, int member, Kind kind, int other) {
+            this(minute, until, member, kind, other, 0);
+        }
+    }
 
     /** A rental that a member wants, if it has the money. */
     record Wish(int minute, int consumer, int provider, int length) {}
@@ -63,6 +76,7 @@ final class ClubPlan {
     private final List<Event> events = new ArrayList<>();
     private final List<Wish> wishes = new ArrayList<>();
     private final List<Event> intentions = new ArrayList<>();
+    private final List<Event> cutOff = new ArrayList<>();
     private final int[] joined;
     private final int calmMinute;
     private final int auditMinute;
@@ -76,16 +90,25 @@ final class ClubPlan {
         staying.set(0, size());
         members().forEach(member -> habits.add(linkedHabit()));
         int[] holidays = members().map(member -> holidayLength()).toArray();
-        this.calmMinute =
-                Math.max(spec.days() * DAY, Arrays.stream(holidays).max().orElse(0) + 4 * DAY);
+        Hardships hardships = new Hardships(spec.hardships(), streams);
+        int longestAbsence = Arrays.stream(holidays).reduce(hardships.separationMinutes(), Math::max);
+        this.calmMinute = Math.max(spec.days() * DAY, longestAbsence + 4 * DAY);
         this.auditMinute = afterOrdinaryDays();
         habits.forEach(habit -> online.add(calendar(habit)));
         members().forEach(this::join);
         members().forEach(member -> takeHoliday(member, holidays[member]));
+        hardships.separation(size(), completeMinute(), calmMinute).forEach(this::add);
         members().forEach(this::mayLeave);
+        stewardLeaves(hardships.stewardDeparture(calmMinute));
         members().forEach(this::mayLoseDisk);
         mayCutPower();
         members().forEach(this::wish);
+        for (int member = 0; member < size(); member++) {
+            hardships.wrongClock(member, joined[member], calmMinute).forEach(this::add);
+            if (staying.get(member)) {
+                hardships.rollback(member, joined[member], calmMinute, wishes).forEach(this::add);
+            }
+        }
         members().forEach(member -> intend(member, streams.stream("club.steward", member)));
         events.sort(Comparator.comparingInt(Event::minute));
         wishes.sort(Comparator.comparingInt(Wish::minute));
@@ -122,12 +145,14 @@ final class ClubPlan {
     private BitSet calendar(Habit habit) {
         BitSet on = new BitSet();
         if (habit.computer() == Habit.Computer.SERVER) {
-            on.set(0, endMinute());
+            on.set(0, lastMinute());
             return on;
         }
-        for (int day = 0; habit.start(day) < endMinute(); day++) {
-            int from = habit.start(day) + between(-JITTER, JITTER);
-            int until = habit.start(day) + habit.length() + between(-JITTER, JITTER);
+        for (int day = 0; habit.start(day) < lastMinute(); day++) {
+            // The days that only v3 has take no draws, so that a seed gives the same club in both versions.
+            boolean varies = habit.start(day) < endMinute();
+            int from = habit.start(day) + (varies ? between(-JITTER, JITTER) : 0);
+            int until = habit.start(day) + habit.length() + (varies ? between(-JITTER, JITTER) : 0);
             boolean isSkipped = until < calmMinute && random.nextBernoulli(SKIPPED_DAYS);
             if (habit.isUsedOn(firstWeekday + day) && !isSkipped) {
                 on.set(Math.max(0, from), until);
@@ -167,13 +192,22 @@ final class ClubPlan {
                 int minute = between(completeMinute() + DAY / 2, calmMinute);
                 absent(new Event(
                         member == STEWARD ? Math.max(minute, admittedMinute()) : minute,
-                        endMinute() + DAY,
+                        lastMinute() + DAY,
                         member,
                         Kind.LEAVES,
                         -1));
             } else {
                 staying.set(member);
             }
+        }
+    }
+
+    private void stewardLeaves(int minute) {
+        BitSet rest = staying();
+        rest.clear(STEWARD);
+        if (minute >= 0 && staying.get(STEWARD) && rest.cardinality() >= 2 && areLinked(rest)) {
+            staying.clear(STEWARD);
+            absent(new Event(minute, lastMinute() + DAY, STEWARD, Kind.LEAVES, -1));
         }
     }
 
@@ -217,7 +251,18 @@ final class ClubPlan {
 
     private void absent(Event event) {
         events.add(event);
-        online.get(event.member).clear(event.minute, event.until);
+        online.get(event.member).clear(event.minute + (event.delayMillis > 0 ? 1 : 0), event.until);
+    }
+
+    private void add(Event hardship) {
+        switch (hardship.kind) {
+            case HOLIDAY, RESTORES_BACKUP -> absent(hardship);
+            case IS_CUT_OFF -> {
+                cutOff.add(hardship);
+                events.add(hardship);
+            }
+            default -> events.add(hardship);
+        }
     }
 
     /** People rent from whoever is online, and do not know when that one will go. */
@@ -279,11 +324,23 @@ final class ClubPlan {
         return online.get(member).get(minute);
     }
 
-    /** Whether both are online for all of a period. */
+    /** The next minute at which a member's computer goes on or off. */
+    int nextSwitch(int member, int minute) {
+        BitSet hours = online.get(member);
+        int next = hours.get(minute) ? hours.nextClearBit(minute) : hours.nextSetBit(minute);
+        return next < 0 ? Integer.MAX_VALUE : next;
+    }
+
+    /** Whether both are online, and not cut off from each other, for all of a period. */
     boolean areOnline(int one, int other, int from, int until) {
         return from >= 0
                 && online.get(one).nextClearBit(from) >= until
-                && online.get(other).nextClearBit(from) >= until;
+                && online.get(other).nextClearBit(from) >= until
+                && isCutOff(one, from, until) == isCutOff(other, from, until);
+    }
+
+    private boolean isCutOff(int member, int from, int until) {
+        return cutOff.stream().anyMatch(event -> event.member == member && event.minute < until && from < event.until);
     }
 
     int size() {
@@ -307,6 +364,15 @@ final class ClubPlan {
         return joined[member];
     }
 
+    /** Whether a member has been gone for some minutes, by an event of a kind. */
+    boolean hasBeenAway(int member, Kind kind, int minutes, int minute) {
+        return events.stream()
+                .anyMatch(event -> event.member == member
+                        && event.kind == kind
+                        && event.minute + minutes <= minute
+                        && minute < event.until);
+    }
+
     /** The members that never leave. */
     BitSet staying() {
         return (BitSet) staying.clone();
@@ -325,11 +391,26 @@ final class ClubPlan {
         return Collections.unmodifiableList(wishes);
     }
 
+    /** When trade and mishaps end. */
+    int calmMinute() {
+        return calmMinute;
+    }
+
     int auditMinute() {
         return auditMinute;
     }
 
     int endMinute() {
         return auditMinute + SPENDING_DAYS * DAY;
+    }
+
+    /** Until when a v3 club's ledgers may settle. */
+    int settledMinute() {
+        return auditMinute + SETTLING_DAYS * DAY;
+    }
+
+    /** No club runs longer. */
+    int lastMinute() {
+        return endMinute() + (spec.isVersion3() ? SETTLING_DAYS * DAY : 0);
     }
 }

@@ -1,29 +1,31 @@
 package io.omerta.sim.network.club;
 
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.CountPanel;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
+import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /** The metrics, charts and tables that describe a club and its rentals. */
 record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
     List<Observation> observations() {
-        return club.spec.mishaps().changeMembership()
-                ? Stream.concat(ofTrade().stream(), ofMembership()).toList()
-                : ofTrade();
+        // A restored v3 node pays at once.
+        Stream<Observation> ofTrade = ofTrade().stream()
+                .filter(seen -> !(club.spec.isVersion3() && seen.name().equals("rentals.postponed")));
+        return Stream.concat(ofTrade, club.spec.mishaps().changeMembership() ? ofMembership() : Stream.empty())
+                .toList();
     }
 
     private Stream<Observation> ofMembership() {
-        int last = steward.done().stream()
-                .filter(event -> event.kind() == ClubPlan.Kind.BECOMES_STEWARD)
-                .mapToInt(ClubPlan.Event::member)
-                .reduce(ClubPlan.STEWARD, (earlier, later) -> later);
         return Stream.of(
                 Observation.count("club.expulsions", "expulsions", count(ClubPlan.Kind.IS_EXPELLED)),
                 Observation.count(
@@ -31,7 +33,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                 Observation.count(
                         "club.stewards_lost",
                         "stewards that left without a successor",
-                        club.plan.staying().get(last) ? 0 : 1),
+                        club.plan.staying().get(steward.inOffice()) ? 0 : 1),
                 Observation.count("rentals.cut_short", "rentals that an expulsion ended", (double)
                         trade.rentals().stream().filter(deal -> deal.isCutShort).count()));
     }
@@ -74,6 +76,69 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                         "earnings of all members",
                         "cr",
                         rentals.stream().mapToLong(deal -> deal.earnedMicros).sum() / 1e6));
+    }
+
+    List<Observation> ofVersion3() {
+        List<Deal> served =
+                trade.rentals().stream().filter(deal -> deal.isServed).toList();
+        double[] firstSeconds = IntStream.range(club.plan.founders(), club.count())
+                .mapToObj(newcomer -> served.stream()
+                        .filter(deal -> deal.consumer == newcomer)
+                        .findFirst())
+                .flatMap(Optional::stream)
+                .mapToDouble(deal -> secondsUntil(deal.begunNanos, deal))
+                .sorted()
+                .toArray();
+        double[] firmSeconds = served.stream()
+                .filter(deal -> deal.firmNanos >= 0)
+                .mapToDouble(deal -> secondsUntil(deal.firmNanos, deal))
+                .sorted()
+                .toArray();
+        return List.of(
+                Observation.count(
+                        "rentals.wrong_clock",
+                        "funded rentals that were not served while a party's clock was wrong",
+                        (double) trade.rentals().stream()
+                                .filter(deal -> !deal.isServed && hasWrongClock(deal))
+                                .count()),
+                Observation.count("rentals.first", "newcomers that were served", firstSeconds.length),
+                Observation.count(
+                        "rentals.first_at_once", "newcomers whose first VM was started within a second", (double)
+                                Arrays.stream(firstSeconds)
+                                        .filter(seconds -> seconds <= 1)
+                                        .count()),
+                new Observation(
+                        "rentals.first_delay",
+                        "median time until the provider starts a newcomer's first VM",
+                        "s",
+                        median(firstSeconds)),
+                new Observation(
+                        "firm.delay",
+                        "median time until a lock is firm for its provider, of those that became firm",
+                        "s",
+                        median(firmSeconds)),
+                Observation.count(
+                        "club.appointments", "stewards that the members appointed", count(ClubPlan.Kind.IS_APPOINTED)),
+                Observation.count(
+                        "club.witnesses_replaced",
+                        "witnesses that a steward replaced",
+                        count(ClubPlan.Kind.IS_REPLACED_AS_WITNESS)));
+    }
+
+    private boolean hasWrongClock(Deal deal) {
+        return club.plan.events().stream()
+                .anyMatch(event -> event.kind() == ClubPlan.Kind.HAS_WRONG_CLOCK
+                        && deal.involves(event.member())
+                        && event.minute() <= deal.minute
+                        && deal.minute < event.until());
+    }
+
+    private static double median(double[] sorted) {
+        return sorted.length == 0 ? Double.NaN : (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
+    }
+
+    private static double secondsUntil(long nanos, Deal deal) {
+        return (nanos - deal.minute * VirtualTime.MINUTE) / 1e9;
     }
 
     private double count(ClubPlan.Kind kind) {
@@ -138,6 +203,11 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
             case LEAVES -> "leaves for good";
             case IS_EXPELLED -> "is expelled by " + club.name(event.other());
             case BECOMES_STEWARD -> "takes over the member list from " + club.name(event.other());
+            case IS_APPOINTED -> "is appointed in place of the steward " + club.name(event.other());
+            case IS_REPLACED_AS_WITNESS -> "is taken off the witnesses by " + club.name(event.other());
+            case IS_CUT_OFF -> "is on the smaller side of a partition";
+            case HAS_WRONG_CLOCK -> "has a clock that is " + Math.abs(event.other()) + " s "
+                    + (event.other() > 0 ? "fast" : "slow");
             case POWER_CUT -> "loses power";
             case RESTORES_BACKUP -> "loses its disk and restores the backup";
             case RESTORES_KEYS -> "loses its disk and restores its keys with an invite of " + club.name(event.other());

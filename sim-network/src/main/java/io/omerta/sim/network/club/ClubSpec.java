@@ -1,11 +1,13 @@
 package io.omerta.sim.network.club;
 
 import io.omerta.protocol.money.MoneyRule;
+import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.SessionProtocol;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A small network of honest full nodes, drawn anew for each replication from the daily hours and mishaps of its members.
@@ -15,10 +17,12 @@ import java.util.List;
  * @param overlapMinutes on a working day, between two members that count as linked
  * @param rentalsPerDay that a member wants, on average
  * @param hasMemberList whether the first founder admits the others
- * @param ownersIntervene whether the owner of a node that meets only unknown peers trusts one of them
+ * @param ownersIntervene whether the owner of a node that meets only unknown peers trusts one of them; in v3, whether owners replace
+ *     witnesses and stewards that are gone
  * @param formerKeys whom a replaced network key lets in
  * @param without ledger rules that are off, for controls
  * @param chainGossipMillis time between two announcements of a node's chain
+ * @param ledger null for protocol v2, which has no hardships either
  */
 public record ClubSpec(
         int membersMin,
@@ -32,7 +36,9 @@ public record ClubSpec(
         int graceDays,
         List<MoneyRule> without,
         long chainGossipMillis,
-        SessionProtocol protocol)
+        SessionProtocol protocol,
+        Hardships hardships,
+        @Nullable Ledger ledger)
         implements ModelledWorkload {
     /** All running members are neighbours, so the work grows with the square of their number. */
     public static final int MEMBERS_MAX = 50;
@@ -59,8 +65,30 @@ public record ClubSpec(
         }
     }
 
+    /** Probabilities: the first two for the whole club, the others for each member. */
+    public record Hardships(double separation, double stewardDeparture, double rollback, double wrongClock) {
+        public static final Hardships NONE = new Hardships(0, 0, 0, 0);
+    }
+
+    /**
+     * The settings of protocol v3.
+     *
+     * @param newcomerGrant the probability that a newcomer is admitted with the founders' grant
+     * @param memberTrustNanos of VM time for which a provider trusts a listed member
+     * @param without defences that are off, for controls
+     */
+    public record Ledger(double newcomerGrant, long memberTrustNanos, List<Rule> without) {
+        public Ledger {
+            without = List.copyOf(without);
+        }
+    }
+
     public ClubSpec {
         without = List.copyOf(without);
+    }
+
+    public boolean isVersion3() {
+        return ledger != null;
     }
 
     @Override
@@ -80,6 +108,6 @@ public record ClubSpec(
 
     @Override
     public ReplicationModel model(WorkloadContext context) {
-        return new ClubModel(this, context.network(), context.streams());
+        return new ClubModel(this, context);
     }
 }

@@ -11,11 +11,12 @@ import java.util.BitSet;
 import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
+import java.util.stream.Stream;
 
 /** The owner of whichever node is the steward: admits newcomers, and expels and hands over as the plan intends. */
 final class ClubSteward {
     /** How often the steward looks for newcomers. A restored one first has so long to get its last list back. */
-    private static final int ADMISSION_MINUTES = 5;
+    static final int ADMISSION_MINUTES = 5;
 
     private final Club club;
     private final ClubKeys keys;
@@ -35,7 +36,7 @@ final class ClubSteward {
         this.intentions = new ArrayList<>(club.plan.intentions());
     }
 
-    /** The expulsions and handovers that a steward has ordered. */
+    /** What stewards have ordered, and how they came into office. */
     List<ClubPlan.Event> done() {
         return Collections.unmodifiableList(done);
     }
@@ -45,49 +46,75 @@ final class ClubSteward {
         return unwanted.get(member);
     }
 
-    /** To be called each minute. After a restore, two nodes may each take themselves for the steward. */
-    void act(int minute) {
-        for (int node = 0; node < club.count() && minute % ADMISSION_MINUTES == 0; node++) {
-            Member member = club.member(node);
-            Peer peer = member.peer;
-            if (peer != null
-                    && peer.members().steward().equals(Optional.of(club.peer(node)))
-                    && member.obstacle.isEmpty()
-                    && !member.neighbours.isEmpty()
-                    && minute >= member.restoredMinute + ADMISSION_MINUTES
-                    && !hasHandedOver(node)) {
-                admit(node, peer.members(), minute);
-                for (ClubPlan.Event intention : List.copyOf(intentions)) {
-                    if (minute >= intention.minute()
-                            && minute < intention.until()
-                            && carryOut(intention, node, peer.members())) {
-                        done.add(new ClubPlan.Event(minute, minute, intention.member(), intention.kind(), node));
-                        break;
-                    }
-                }
+    /** Whom the members take for their steward, whatever a restored node says. */
+    int inOffice() {
+        return done.stream()
+                .filter(ClubSteward::changesSteward)
+                .mapToInt(ClubPlan.Event::member)
+                .reduce(ClubPlan.STEWARD, (earlier, later) -> later);
+    }
+
+    private static boolean changesSteward(ClubPlan.Event event) {
+        return event.kind() == ClubPlan.Kind.BECOMES_STEWARD || event.kind() == ClubPlan.Kind.IS_APPOINTED;
+    }
+
+    /** Notes a further act of an owner for the club's history. */
+    void note(ClubPlan.Kind kind, int member, int by) {
+        done.add(new ClubPlan.Event(club.minute(), club.minute(), member, kind, by));
+    }
+
+    /** Returns whether the steward has given a command. */
+    boolean act(int minute) {
+        int node = inOffice();
+        Member member = club.member(node);
+        Peer peer = member.peer;
+        if (peer == null
+                || !peer.members().steward().equals(Optional.of(club.peer(node)))
+                || !member.obstacle.isEmpty()
+                || member.neighbours.isEmpty()
+                || minute < member.restoredMinute + ADMISSION_MINUTES) {
+            return false;
+        }
+        boolean hasAdmitted = admit(node, peer.members(), minute);
+        for (ClubPlan.Event intention : List.copyOf(intentions)) {
+            if (minute >= intention.minute()
+                    && minute < intention.until()
+                    && carryOut(intention, node, peer.members())) {
+                note(intention.kind(), intention.member(), node);
+                return true;
             }
         }
+        return hasAdmitted;
     }
 
-    /** An owner remembers that, whatever a restored node says. */
-    private boolean hasHandedOver(int node) {
-        return done.stream()
-                .filter(event -> event.kind() == ClubPlan.Kind.BECOMES_STEWARD)
-                .reduce((earlier, later) -> later)
-                .filter(last -> last.member() != node)
-                .isPresent();
-    }
-
-    private void admit(int steward, Membership list, int minute) {
-        List<PeerId> newcomers = club.plan
+    private boolean admit(int steward, Membership list, int minute) {
+        List<Member> newcomers = club.plan
                 .members()
                 .filter(node -> club.plan.joinMinute(node) <= minute && !unwanted.get(node))
-                .mapToObj(club::peer)
-                .filter(member -> !list.isListed(member))
+                .filter(node -> !list.isListed(club.peer(node)))
+                .mapToObj(club::member)
                 .toList();
-        if (!newcomers.isEmpty()) {
-            commands.give(steward, new MemberCommand.Admit(newcomers).toInput(), 0);
+        if (!club.spec.isVersion3()) {
+            return admit(steward, newcomers.stream(), true);
         }
+        boolean setsGrant = list.grantMicros() < Club.GRANT_MICROS;
+        if (setsGrant) {
+            commands.give(steward, new MemberCommand.SetGrant(Club.GRANT_MICROS).toInput(), 0);
+        }
+        List<Member> present = newcomers.stream()
+                .filter(member -> !club.plan.hasBeenAway(member.node, ClubPlan.Kind.LEAVES, 0, minute))
+                .toList();
+        boolean withGrants = admit(steward, present.stream().filter(member -> member.isGranted), true);
+        boolean without = admit(steward, present.stream().filter(member -> !member.isGranted), false);
+        return setsGrant || withGrants || without;
+    }
+
+    private boolean admit(int steward, Stream<Member> members, boolean withGrant) {
+        List<PeerId> peers = members.map(member -> club.peer(member.node)).toList();
+        if (!peers.isEmpty()) {
+            commands.give(steward, new MemberCommand.Admit(peers, withGrant).toInput(), 0);
+        }
+        return !peers.isEmpty();
     }
 
     /** An expulsion stays intended, so that it is repeated if a lost disk has undone it. */

@@ -70,8 +70,8 @@ final class ClubTrade {
                 postponed++;
                 return;
             }
-            long untilMillis =
-                    SessionWorkload.clockMillis(club.nowNanos() + (length + WAIT_MINUTES) * VirtualTime.MINUTE);
+            long nowNanos = club.spec.isVersion3() ? club.network.clockNanos(wish.consumer()) : club.nowNanos();
+            long untilMillis = SessionWorkload.clockMillis(nowNanos + (length + WAIT_MINUTES) * VirtualTime.MINUTE);
             begin(
                     wish.consumer(),
                     wish.provider(),
@@ -89,7 +89,7 @@ final class ClubTrade {
     /** A restored node that lacks answers asks its owner, who waits or confirms the risk. */
     boolean decidesToPay(int node) {
         Member member = club.member(node);
-        if (member.peer != null && Recovery.isAsking(member.peer)) {
+        if (!club.spec.isVersion3() && member.peer != null && Recovery.isAsking(member.peer)) {
             if (member.isPatient && club.minute() < member.restoredMinute + PATIENCE_MINUTES) {
                 return false;
             }
@@ -105,12 +105,14 @@ final class ClubTrade {
 
     /** The most that a lock costs besides its amount. */
     long chargeMicros() {
-        return club.terms.stampMicros() + MoneyLock.CABAL * club.terms.feeMicros();
+        return club.spec.isVersion3()
+                ? V3Club.CHARGE_MICROS
+                : club.terms.stampMicros() + MoneyLock.CABAL * club.terms.feeMicros();
     }
 
     /** By the owner's own count: a node's ledger must not decide which rentals are tried. */
     private long fundedMicros(int member) {
-        long micros = club.terms.grantsMicros().getOrDefault(club.peer(member), 0L) - chargeMicros();
+        long micros = club.member(member).grantMicros - chargeMicros();
         for (Deal deal : deals.values()) {
             boolean isOld = deal.closedMinute <= club.minute() - Habit.DAY;
             if (deal.provider == member && isOld) {
@@ -133,6 +135,7 @@ final class ClubTrade {
                 micros,
                 length);
         deals.put(deal.session, deal);
+        club.member(provider).sales.add(deal);
         for (int party : List.of(consumer, provider)) {
             if (!club.member(party).obstacle.isEmpty()) {
                 deal.hinder((party == consumer ? "the consumer" : "the provider") + " waits: "
@@ -174,6 +177,7 @@ final class ClubTrade {
             case "00@2 Provider DECLINED" -> deal.hinder("the provider declined the lock");
             case "01@2 Provider STARTING" -> {
                 deal.isVmRunning = true;
+                deal.begunNanos = club.nowNanos();
                 trigger(
                         deal.provider,
                         key,
@@ -196,7 +200,7 @@ final class ClubTrade {
                             List.of(new Value.EnumMember("DONE")));
                 }
             }
-            case "02@2 Provider CLOSED" -> {
+            case "02@2 Provider CLOSED", "02@3 Provider CLOSED" -> {
                 deal.closedMinute = Math.min(deal.closedMinute, club.minute());
                 if (machine.variable("closing") instanceof Struct closing
                         && closing.get("total") instanceof Value.Int total) {

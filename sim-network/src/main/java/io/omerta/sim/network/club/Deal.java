@@ -2,6 +2,8 @@ package io.omerta.sim.network.club;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A rental or a payment between two members, as far as it has come. */
@@ -19,7 +21,17 @@ final class Deal {
     MoneyLock lock;
 
     boolean isServed;
+
+    /** When the provider started the VM. */
+    long begunNanos;
+
     boolean isVmRunning;
+
+    /** When the lock became firm in its provider's ledger; -1 until then, and in v2. */
+    long firmNanos = -1;
+
+    /** Who the witnesses were then. */
+    List<PeerId> witnesses = List.of();
 
     /** Whether an expulsion has ended it. */
     boolean isCutShort;

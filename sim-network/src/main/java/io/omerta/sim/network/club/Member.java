@@ -3,12 +3,18 @@ package io.omerta.sim.network.club;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.session.SessionWorkload;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /** What outlasts a restart of a member's node: its keys, its disk and backup, and what has happened to it. */
@@ -21,6 +27,12 @@ final class Member {
     final boolean isPatient;
 
     final BitSet neighbours = new BitSet();
+
+    /** What others have asked of it. */
+    final List<Deal> sales = new ArrayList<>();
+
+    /** When it lost a disk. */
+    final List<Integer> lossMinutes = new ArrayList<>();
 
     /** Whose invite it has used last; -1 for none. */
     int inviter = -1;
@@ -52,9 +64,25 @@ final class Member {
     boolean isConvicted;
     int restoredMinute;
 
-    private List<byte[]> backup = List.of();
+    /** Whether the steward of a v3 club admits it with a grant. */
+    boolean isGranted;
 
-    Member(int node, NodeIdentity identity, NodeIdentity vm, boolean isPatient) {
+    /** The grant that its owner has seen. */
+    long grantMicros;
+
+    /** The ledger of a v3 node. */
+    HeapStore store;
+
+    /** When that store took each statement about money. */
+    Map<Hash, Long> takenNanos = new LinkedHashMap<>();
+
+    private record Backup(List<byte[]> journal, HeapStore store, Map<Hash, Long> takenNanos) {}
+
+    /** By the minute in which each was made. */
+    private final Map<Integer, Backup> backups = new TreeMap<>();
+
+    Member(int node, NodeIdentity identity, NodeIdentity vm, boolean isPatient, HeapStore store) {
+        this.store = store;
         this.node = node;
         this.identity = identity;
         this.vm = vm;
@@ -62,20 +90,27 @@ final class Member {
         this.chain = Chain.begin(SessionWorkload.clockMillis(0), identity.signer(), identity.hasher());
     }
 
-    void backUp() {
-        backup = List.copyOf(journal);
+    void backUp(int minute) {
+        backups.put(minute, new Backup(List.copyOf(journal), store.copy(), new LinkedHashMap<>(takenNanos)));
     }
 
-    void restoreBackup() {
-        journal = new ArrayList<>(backup);
-        compactedEntries = 0;
-        isCopy = true;
-        peer = null;
+    void restoreBackup(int minute) {
+        restore(Objects.requireNonNull(backups.get(minute)));
     }
 
     void restoreKeys() {
-        backup = List.of();
+        Backup empty = new Backup(List.of(), store.sibling(), Map.of());
+        backups.replaceAll((minute, lost) -> empty);
         chain = Chain.begin(0, identity.signer(), identity.hasher());
-        restoreBackup();
+        restore(empty);
+    }
+
+    private void restore(Backup backup) {
+        journal = new ArrayList<>(backup.journal);
+        store = backup.store.copy();
+        takenNanos = new LinkedHashMap<>(backup.takenNanos);
+        compactedEntries = 0;
+        isCopy = true;
+        peer = null;
     }
 }

@@ -5,19 +5,15 @@ import io.omerta.protocol.gossip.GossipItem;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.Step;
-import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
-import io.omerta.protocol.wire.PeerId;
-import io.omerta.protocol.wire.Struct;
-import io.omerta.sim.network.session.ledger.TrueLedger;
 
 /** Reports what a member's peer does to its owner and to the audit. */
-record MemberWatch(Club club, Member member, ClubTrade trade, TrueLedger truth) implements PeerObserver {
+record MemberWatch(Member member, ClubTrade trade, MoneyObserver ofMoney) implements PeerObserver {
     @Override
     public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
         stepsOf(session).stepped(Step.of(outcome.next(), input, outcome));
@@ -56,24 +52,4 @@ record MemberWatch(Club club, Member member, ClubTrade trade, TrueLedger truth) 
 
     @Override
     public void proved(ConflictProof proof) {}
-
-    @Override
-    public MoneyObserver ofMoney() {
-        return new MoneyObserver() {
-            @Override
-            public void heard(Struct statement) {
-                truth.received(member.node, statement, club.nowNanos());
-            }
-
-            @Override
-            public void declined(PeerId consumer, Decline reason) {
-                trade.declined(member.node, club.node(consumer), reason);
-            }
-
-            @Override
-            public void lied(PeerId liar) {
-                club.member(club.node(liar)).isConvicted = true;
-            }
-        };
-    }
 }

@@ -3,17 +3,19 @@ package io.omerta.sim.network.club;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.sim.network.session.check.Findings;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.Comparator;
+import java.util.List;
 
 /** Judges who is connected to whom in a club with expulsions. It reads the peers' lists, not the decisions that it judges. */
 final class MembershipAudit {
     /** One minute to see a new list, and one to close rentals. */
     private static final int CLOSING_MINUTES = 2;
 
-    final Findings connections = new Findings();
-    final Findings isolation = new Findings();
+    private final Findings connections = new Findings();
+    private final Findings isolation = new Findings();
 
     private final Club club;
     private final ClubKeys keys;
@@ -33,6 +35,24 @@ final class MembershipAudit {
         this.haveMet = new boolean[club.count()][club.count()];
     }
 
+    /** Those that the club's mishaps give a meaning. */
+    List<ClubProperty> properties() {
+        List<ClubProperty> properties = new ArrayList<>();
+        if (club.spec.mishaps().changeMembership()) {
+            properties.add(new ClubProperty(
+                    "members-connected",
+                    "members that stay keep their connections, and end with the same list and key",
+                    connections));
+        }
+        if (club.spec.mishaps().expulsion() > 0) {
+            properties.add(new ClubProperty(
+                    "expelled-isolated",
+                    "an expelled member reaches nobody who has the list, and lacks the new key",
+                    isolation));
+        }
+        return properties;
+    }
+
     private Membership list(int node) {
         Peer peer = club.member(node).peer;
         return peer == null ? Membership.NONE : peer.members();
@@ -45,7 +65,7 @@ final class MembershipAudit {
         });
     }
 
-    /** To be called each minute, both ways, for running nodes that can reach each other. */
+    /** To be called at each wake-up, both ways, for running nodes that can reach each other. */
     void met(int node, int other, boolean areNeighbours) {
         Membership list = list(node);
         if (list.expelled().contains(club.peer(other)) && !steward.isUnwanted(node)) {

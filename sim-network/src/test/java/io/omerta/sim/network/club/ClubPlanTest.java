@@ -17,6 +17,10 @@ import org.junit.jupiter.api.Test;
 
 class ClubPlanTest {
     private static ClubPlan plan(long seed, int nodes, int days, double chance) {
+        return plan(seed, nodes, days, chance, ClubSpec.Hardships.NONE);
+    }
+
+    private static ClubPlan plan(long seed, int nodes, int days, double chance, ClubSpec.Hardships hardships) {
         return new ClubPlan(
                 new ClubSpec(
                         2,
@@ -30,7 +34,9 @@ class ClubPlanTest {
                         14,
                         List.of(),
                         15_000,
-                        new SessionProtocol(List.of(), 0, ChangedTransactions.NONE)),
+                        new SessionProtocol(List.of(), 0, ChangedTransactions.NONE),
+                        hardships,
+                        null),
                 nodes,
                 new RandomStreams(seed));
     }
@@ -62,9 +68,28 @@ class ClubPlanTest {
     }
 
     @Test
+    void hardshipsEndBeforeTheCalmDaysAndASeparationLastsFifteenToSixtyDays() {
+        for (long seed = 1; seed <= 60; seed++) {
+            ClubPlan plan = plan(seed, 7, 4, 0, new ClubSpec.Hardships(1, 1, 1, 1));
+            List<ClubPlan.Event> apart = plan.events().stream()
+                    .filter(event -> event.kind() == ClubPlan.Kind.IS_CUT_OFF || event.kind() == ClubPlan.Kind.HOLIDAY)
+                    .toList();
+            int days = (apart.get(0).until() - apart.get(0).minute()) / Habit.DAY;
+
+            assertTrue(days >= 15 && days < 60 && 2 * apart.size() <= plan.size(), "seed " + seed);
+            assertTrue(plan.staying().cardinality() >= 2 && plan.areLinked(plan.staying()), "seed " + seed);
+            assertTrue(
+                    plan.events().stream()
+                            .allMatch(event ->
+                                    event.kind() == ClubPlan.Kind.LEAVES || event.until() <= plan.calmMinute()),
+                    "seed " + seed);
+        }
+    }
+
+    @Test
     void clubsHaveEveryMishapAndManyAreNeverOnlineTogether() {
         List<ClubPlan> plans = LongStream.rangeClosed(1, 50)
-                .mapToObj(seed -> plan(seed, 7, 8, 0.2))
+                .mapToObj(seed -> plan(seed, 7, 8, 0.2, new ClubSpec.Hardships(0.2, 0.2, 0.2, 0.2)))
                 .toList();
         long apart = plans.stream()
                 .filter(plan -> IntStream.range(plan.auditMinute() - 3 * Habit.DAY, plan.auditMinute())
@@ -72,7 +97,7 @@ class ClubPlanTest {
                 .count();
 
         assertEquals(
-                EnumSet.allOf(ClubPlan.Kind.class),
+                EnumSet.complementOf(EnumSet.of(ClubPlan.Kind.IS_APPOINTED, ClubPlan.Kind.IS_REPLACED_AS_WITNESS)),
                 plans.stream()
                         .flatMap(plan -> Stream.concat(plan.events().stream(), plan.intentions().stream()))
                         .map(ClubPlan.Event::kind)

@@ -2,10 +2,8 @@ package io.omerta.sim.network.session.history;
 
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
-import io.omerta.protocol.v3.ledger.Slot;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.util.ArrayList;
+import io.omerta.sim.network.session.history.SignedSums.Transfer;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -18,13 +16,8 @@ import java.util.function.Predicate;
  * the ledger equals them.
  */
 public final class PlainSums {
-    private record Transfer(PeerId payer, PeerId payee, long costMicros, long paysMicros) {}
-
     private final History history;
-    private final List<Fact.Entry> entries = new ArrayList<>();
-    private final Map<Slot, Integer> candidates = new LinkedHashMap<>();
-    private final Map<Hash, Long> highestMicros = new LinkedHashMap<>();
-    private final Map<PeerId, Long> admittedMicros = new LinkedHashMap<>();
+    private final SignedSums signed = new SignedSums();
     private final Set<PeerId> admittedByOthers = new LinkedHashSet<>();
 
     private PlainSums(History history) {
@@ -38,27 +31,16 @@ public final class PlainSums {
     }
 
     private void note(Fact fact) {
-        if (fact instanceof Fact.Candidate candidate) {
-            candidates.merge(candidate.slot(), 1, Integer::sum);
-        }
-        if (fact instanceof Fact.Entry entry) {
-            entries.add(entry);
-        }
-        if (fact instanceof Fact.Outcome outcome) {
-            highestMicros.merge(outcome.lock().id(), outcome.totalMicros(), Math::max);
-        } else if (fact instanceof Fact.TopUp topUp) {
-            highestMicros.merge(topUp.lock(), topUp.totalMicros(), Math::max);
-        } else if (fact instanceof Fact.Admission admission) {
-            admittedMicros.merge(admission.member(), admission.grantMicros(), Math::max);
-            if (!admission.steward().equals(history.members().steward())) {
-                admittedByOthers.add(admission.member());
-            }
+        signed.add(fact);
+        if (fact instanceof Fact.Admission admission
+                && !admission.steward().equals(history.members().steward())) {
+            admittedByOthers.add(admission.member());
         }
     }
 
     /** The slots with rivals. */
     public long contestedSlots() {
-        return candidates.values().stream().filter(count -> count > 1).count();
+        return signed.contestedSlots();
     }
 
     /**
@@ -69,12 +51,11 @@ public final class PlainSums {
      */
     public Map<PeerId, Long> balancesMicros(Predicate<PeerId> hasMended) {
         Map<PeerId, Long> sums = grantsLessFees();
-        List<Transfer> transfers = new ArrayList<>();
-        entries.forEach(entry -> add(entry, transfers));
-        transfers.forEach(transfer -> add(sums, transfer.payer, -transfer.costMicros));
+        List<Transfer> transfers = signed.transfers();
+        transfers.forEach(transfer -> add(sums, transfer.payer(), -transfer.costsMicros()));
 
         Set<PeerId> unsure = new LinkedHashSet<>();
-        candidates.forEach((slot, count) -> {
+        signed.candidates().forEach((slot, count) -> {
             // A third outcome may wait for a day, since a lock is topped up only so often.
             if ((count > 1 && !hasMended.test(slot.account())) || (count > 2 && slot.isOutcome())) {
                 unsure.add(slot.account());
@@ -84,14 +65,14 @@ public final class PlainSums {
         do {
             sure = new LinkedHashMap<>(sums);
             for (Transfer transfer : transfers) {
-                add(sure, transfer.payee, unsure.contains(transfer.payer) ? 0 : transfer.paysMicros);
+                add(sure, transfer.payee(), unsure.contains(transfer.payer()) ? 0 : transfer.paysMicros());
             }
         } while (unsure.addAll(overdrawn(sure)));
 
         sure.keySet().removeAll(unsure);
         for (Transfer transfer : transfers) {
-            if (transfer.paysMicros > 0 && unsure.contains(transfer.payer)) {
-                sure.remove(transfer.payee);
+            if (transfer.paysMicros() > 0 && unsure.contains(transfer.payer())) {
+                sure.remove(transfer.payee());
             }
         }
         return sure;
@@ -100,33 +81,20 @@ public final class PlainSums {
     /** Two figures come from the ledger: which admissions of former stewards count, and how long a forked chain is. */
     private Map<PeerId, Long> grantsLessFees() {
         Map<PeerId, Long> sums = new LinkedHashMap<>();
-        admittedMicros.forEach((member, micros) -> sums.put(
-                member,
-                admittedByOthers.contains(member)
-                        ? history.ledger().account(member).grantMicros()
-                        : Math.min(micros, history.members().grantMicros())));
-        Map<PeerId, Long> lengths = new LinkedHashMap<>();
-        entries.forEach(entry -> add(lengths, entry.account(), 1));
-        candidates.forEach((slot, count) -> {
-            if (count > 1 && !slot.isOutcome()) {
-                lengths.put(
-                        slot.account(), history.ledger().account(slot.account()).length());
-            }
-        });
-        lengths.forEach((account, length) ->
-                add(sums, account, -length * history.terms().feeMicros()));
-        return sums;
-    }
-
-    private void add(Fact.Entry entry, List<Transfer> transfers) {
-        if (entry instanceof Fact.Payment payment) {
-            transfers.add(
-                    new Transfer(payment.account(), payment.payee(), payment.amountMicros(), payment.amountMicros()));
-        } else if (entry instanceof Fact.Lock lock) {
-            boolean isOpen = !candidates.containsKey(Slot.outcomeOf(lock));
-            long paid = isOpen ? 0 : Math.min(lock.amountMicros(), highestMicros.getOrDefault(lock.id(), 0L));
-            transfers.add(new Transfer(lock.account(), lock.payee(), isOpen ? lock.amountMicros() : paid, paid));
+        signed.grantsMicros()
+                .forEach((member, micros) -> sums.put(
+                        member,
+                        admittedByOthers.contains(member)
+                                ? history.ledger().account(member).grantMicros()
+                                : Math.min(micros, history.members().grantMicros())));
+        for (PeerId account : signed.entries().keySet()) {
+            add(
+                    sums,
+                    account,
+                    -signed.entriesWithFee(account, history.ledger())
+                            * history.terms().feeMicros());
         }
+        return sums;
     }
 
     private static List<PeerId> overdrawn(Map<PeerId, Long> sums) {

@@ -27,7 +27,7 @@ import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** A member's node from one start to the next. Like a live node, it runs a {@link ChainRecovery} first and then the {@link Peer}. */
-final class ClubNode implements Machine {
+final class V2Node implements Machine {
     private static final int COMPACTED_FROM_ENTRIES = 1_000;
 
     /** A recovery polls twice a second. One that waits for hours is polled ever less often, down to this. */
@@ -44,7 +44,7 @@ final class ClubNode implements Machine {
     private @Nullable Peer peer;
     private long changedNanos;
 
-    ClubNode(Club club, Member member, PeerObserver observer, ComputePort vms) {
+    V2Node(Club club, Member member, PeerObserver observer, ComputePort vms) {
         this.club = club;
         this.member = member;
         this.observer = observer;

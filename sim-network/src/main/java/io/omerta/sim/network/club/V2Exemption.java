@@ -7,7 +7,7 @@ import java.util.Optional;
 import java.util.stream.IntStream;
 
 /** A case that the guarantees exclude. What it costs is reported with its amount, and does not make a club bad. */
-enum Exemption {
+enum V2Exemption {
     /** The restored node then signed a conflicting lock. */
     RISKY_RESTORE("risky restores that the owner confirmed"),
     /** The provider left for good, or lost its disk, before another member had the closing. */
@@ -22,12 +22,12 @@ enum Exemption {
 
     final String label;
 
-    Exemption(String label) {
+    V2Exemption(String label) {
         this.label = label;
     }
 
     /** The exemption that covers a rental, going by what the members did. */
-    static Optional<Exemption> of(Deal deal, MoneyLock lock, Club club) {
+    static Optional<V2Exemption> of(Deal deal, MoneyLock lock, Club club) {
         ClubPlan plan = club.plan;
         if (club.member(deal.consumer).hasConfirmedRisk && club.member(deal.consumer).isConvicted) {
             return Optional.of(RISKY_RESTORE);

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
  * Judges a club after its ordinary days. Members are never all online, so each ledger is read as its node last had it. Then each member
  * pays its whole true balance to another, which must confirm it: equal ledgers do not show a frozen account.
  */
-final class ClubAudit {
+final class V2Audit {
     private static final double MICROS = 1e6;
 
     /** A payment is made when both have been online for a while, and stay for some minutes. */
@@ -41,7 +41,7 @@ final class ClubAudit {
     private final BitSet expelled = new BitSet();
     private final Findings agreement = new Findings();
     private final Findings earnings = new Findings();
-    private final Map<Exemption, Long> exemptMicros = new EnumMap<>(Exemption.class);
+    private final Map<V2Exemption, Long> exemptMicros = new EnumMap<>(V2Exemption.class);
 
     /** By member that has yet to spend it. */
     private final Map<Integer, Long> unspentMicros = new TreeMap<>();
@@ -50,7 +50,7 @@ final class ClubAudit {
     private int spent;
     private boolean hasRead;
 
-    ClubAudit(Club club, ClubTrade trade, TrueLedger truth, MembershipAudit membership) {
+    V2Audit(Club club, ClubTrade trade, TrueLedger truth, MembershipAudit membership) {
         this.membership = membership;
         this.club = club;
         this.trade = trade;
@@ -82,19 +82,19 @@ final class ClubAudit {
                             .toArray());
         }
         long[] free = truth.freeMicros(staying, club.nowNanos(), club.nowNanos() - VirtualTime.DAY);
-        Map<Deal, Exemption> exempt = new LinkedHashMap<>();
+        Map<Deal, V2Exemption> exempt = new LinkedHashMap<>();
         for (Deal deal : trade.rentals()) {
             MoneyLock lock = deal.lock;
             if (lock != null) {
-                Exemption.of(deal, lock, club).ifPresent(exemption -> exempt.put(deal, exemption));
+                V2Exemption.of(deal, lock, club).ifPresent(exemption -> exempt.put(deal, exemption));
                 // An expelled provider may be unable to claim, which excuses no error in any ledger.
-                judgeClaim(deal, lock, expelled.get(deal.provider) ? Exemption.MID_SESSION : exempt.get(deal));
+                judgeClaim(deal, lock, expelled.get(deal.provider) ? V2Exemption.MID_SESSION : exempt.get(deal));
             }
         }
         club.plan.members().forEach(account -> judgeAccount(account, free[account], errors, exempt));
     }
 
-    private void judgeClaim(Deal deal, MoneyLock lock, @Nullable Exemption exemption) {
+    private void judgeClaim(Deal deal, MoneyLock lock, @Nullable V2Exemption exemption) {
         long unclaimed = Math.max(0, deal.earnedMicros - truth.claimedMicros(lock.id(), club.nowNanos(), staying));
         if (exemption != null) {
             exemptMicros.merge(exemption, unclaimed, Long::sum);
@@ -107,7 +107,8 @@ final class ClubAudit {
         }
     }
 
-    private void judgeAccount(int account, long trueMicros, Map<Integer, long[]> errors, Map<Deal, Exemption> exempt) {
+    private void judgeAccount(
+            int account, long trueMicros, Map<Integer, long[]> errors, Map<Deal, V2Exemption> exempt) {
         List<Deal> covered =
                 exempt.keySet().stream().filter(deal -> deal.involves(account)).toList();
         long slack = covered.stream()
@@ -127,7 +128,7 @@ final class ClubAudit {
         // A departure makes the true amount uncertain, but gives ledgers no reason to differ.
         if (slack > 0
                 && !errors.isEmpty()
-                && covered.stream().allMatch(deal -> exempt.get(deal) == Exemption.MID_SESSION)) {
+                && covered.stream().allMatch(deal -> exempt.get(deal) == V2Exemption.MID_SESSION)) {
             agreement.expect(
                     range.getMin() == range.getMax(),
                     club.nowNanos(),
@@ -142,7 +143,7 @@ final class ClubAudit {
                 .ifPresent(exemption -> exemptMicros.merge(exemption, excused, Long::sum));
         long spendable = trueMicros - excused - trade.chargeMicros();
         if (isConvictedByChoice(account)) {
-            exemptMicros.merge(Exemption.RISKY_RESTORE, Math.max(0, spendable), Long::sum);
+            exemptMicros.merge(V2Exemption.RISKY_RESTORE, Math.max(0, spendable), Long::sum);
         } else if (staying.get(account) && spendable > 0) {
             unspentMicros.put(account, spendable);
         }
@@ -166,7 +167,7 @@ final class ClubAudit {
                 spent++;
             } else if (isConvictedByChoice(payer)) {
                 unspentMicros.remove(payer);
-                exemptMicros.merge(Exemption.RISKY_RESTORE, micros, Long::sum);
+                exemptMicros.merge(V2Exemption.RISKY_RESTORE, micros, Long::sum);
             }
         }
     }
@@ -227,18 +228,7 @@ final class ClubAudit {
                         "nobody-convicted",
                         "no member is convicted, unless its owner confirmed a risky restore",
                         convictions)));
-        if (club.spec.mishaps().changeMembership()) {
-            checks.add(check(
-                    "members-connected",
-                    "members that stay keep their connections, and end with the same list and key",
-                    membership.connections));
-        }
-        if (club.spec.mishaps().expulsion() > 0) {
-            checks.add(check(
-                    "expelled-isolated",
-                    "an expelled member reaches nobody who has the list, and lacks the new key",
-                    membership.isolation));
-        }
+        membership.properties().forEach(property -> checks.add(property.check(isOver())));
         return checks;
     }
 
@@ -253,11 +243,7 @@ final class ClubAudit {
     }
 
     private Check check(String id, String statement, Findings findings) {
-        Check check = new Check(id, statement, findings.violations() == 0, findings.toString());
-        if (!isOver()) {
-            return check.idle("the run ended before the club was judged; remove \"duration\"");
-        }
-        return findings.checked() > 0 ? check : check.idle("the club had no case to check");
+        return new ClubProperty(id, statement, findings).check(isOver());
     }
 
     List<Observation> observations() {
@@ -265,7 +251,7 @@ final class ClubAudit {
         double good = checks().stream().allMatch(Check::held) ? 1 : 0;
         seen.add(new Observation("club.good", "clubs in which all properties hold", "", isOver() ? good : Double.NaN)
                 .as(MetricKind.YES_NO));
-        for (Exemption exemption : Exemption.values()) {
+        for (V2Exemption exemption : V2Exemption.values()) {
             seen.add(new Observation(
                     "not_guaranteed." + exemption.name().toLowerCase(Locale.ROOT),
                     "not guaranteed: " + exemption.label,

@@ -1,0 +1,98 @@
+package io.omerta.scenarios.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.sim.record.Outcome;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Clubs of protocol v3 end with plain sums. More of them: {@code omerta run scenarios/network/clubs-v3.yaml --replications 1000}. */
+class V3ClubsIT {
+    private static RunOutcome run(String scenario, String... overrides) {
+        return Runs.run(ScenarioLoader.load(Path.of("network", scenario + ".yaml"), List.of(overrides)));
+    }
+
+    private static RunOutcome club(String scenario, long seed, String... overrides) {
+        return run(
+                scenario,
+                Stream.concat(Stream.of("seed=" + seed, "replications=1"), Stream.of(overrides))
+                        .toArray(String[]::new));
+    }
+
+    private static Map<String, Double> metricsOfGood(RunOutcome run) {
+        run.result().verdicts().forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
+        Map<String, Double> metrics = Runs.metrics(run);
+        assertEquals(1, metrics.get("club.good"));
+        return metrics;
+    }
+
+    @Test
+    void twentyClubsAreGood() {
+        RunOutcome run = run("clubs-v3");
+        Map<String, Double> means = metricsOfGood(run);
+
+        assertEquals(20, run.traces().size());
+        assertTrue(means.get("rentals.served") > 0.97 * means.get("rentals.funded"), means::toString);
+        assertTrue(means.get("rentals.first_at_once") > means.get("rentals.first") / 2, means::toString);
+        for (String metric : List.of("club.restores", "club.departures", "club.stewards_lost", "club.appointments")) {
+            assertTrue(means.get(metric) > 0, metric);
+        }
+    }
+
+    /**
+     * Under v2 the first gives its server 1.84 cr too much, and the second loses 6.99 cr. The first server's disk takes a release with
+     * it, for a receipt of 0.1 cr that the provider never got. The provider's closing pays all that it earned.
+     */
+    @ParameterizedTest
+    @CsvSource({"1287197702827023253, 0.1", "-8469794182251427775, 0"})
+    void aServerThatIsAwayForWeeksEndsWithTrueBalances(long seed, double lostCredits) {
+        Map<String, Double> metrics = metricsOfGood(club("clubs", seed, "schema_version=3"));
+
+        assertEquals(1, metrics.get("firm.share"));
+        metrics.forEach((name, value) -> {
+            if (name.startsWith("not_guaranteed.")) {
+                assertEquals(name.endsWith("lost_statement") ? lostCredits : 0, value, 1e-9, name);
+            }
+        });
+    }
+
+    @Test
+    void aPartitionThatNeverHealsIsNoticed() {
+        RunOutcome run = club(
+                "clubs",
+                1,
+                "schema_version=3",
+                "network.nodes=2",
+                "workload.fewest_members=2",
+                "workload.departure=0",
+                "faults=[{type: partition, at: 2 d, groups: [[node_0], [node_1]]}]");
+
+        assertEquals(Outcome.VIOLATED, Runs.verdict(run, "ledgers-agree").outcome());
+        assertEquals(Outcome.VIOLATED, Runs.verdict(run, "balances-spendable").outcome());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "clubs-v3 | workload.member_list=false | has no meaning in protocol v3",
+                "clubs-v3 | workload.chain_gossip=15 s | has no meaning in protocol v3",
+                "clubs-v3 | workload.grace=1 d | at least 7 days",
+                "clubs-v3 | workload.version=2 | only a club of protocol v3 has hardships"
+            })
+    void aKeyOfTheOtherVersionIsRefused(String scenario, String setting, String message) {
+        String refusal = assertThrows(InvalidInputException.class, () -> run(scenario, setting))
+                .getMessage();
+
+        assertTrue(refusal.contains(message), refusal);
+    }
+}

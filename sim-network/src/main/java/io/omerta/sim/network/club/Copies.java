@@ -1,0 +1,88 @@
+package io.omerta.sim.network.club;
+
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.statement.Kind;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.sim.kernel.VirtualTime;
+import java.util.BitSet;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Every admission, entry and outcome that a member of a v3 club has signed, and who has a copy. The loss of all copies is excused only
+ * if their holders never had the chance to pass one on.
+ */
+final class Copies implements Computers.Partings {
+    /** A holder that had a neighbour for so long had the chance. */
+    private static final long PASSING_NANOS = 2 * VirtualTime.MINUTE;
+
+    private final Club club;
+    private final Map<Hash, Fact> signed = new LinkedHashMap<>();
+    private final Map<Hash, Long> releasesDueSeconds = new LinkedHashMap<>();
+    private final Set<Hash> withheld = new LinkedHashSet<>();
+
+    Copies(Club club) {
+        this.club = club;
+    }
+
+    void taken(Member member, Statement statement) {
+        if (statement.kind() == Kind.TESTIMONY) {
+            return;
+        }
+        Fact fact = statement.fact(signed::get);
+        if (fact == null) {
+            throw new IllegalStateException(club.name(member.node) + " has taken the invalid " + statement);
+        }
+        signed.putIfAbsent(fact.id(), fact);
+        if (statement.kind() != Kind.SEAL) {
+            member.takenNanos.put(fact.id(), club.nowNanos());
+        }
+        if (statement.kind() == Kind.RELEASE) {
+            releasesDueSeconds.put(fact.id(), ((Fact.Outcome) fact).lock().dueSeconds());
+        }
+    }
+
+    @Override
+    public void parted(int from, int to, long sinceNanos) {
+        long latestNanos = club.nowNanos() - PASSING_NANOS;
+        if (sinceNanos > latestNanos) {
+            return;
+        }
+        // A node rightly refuses a release that is not due by its own clock.
+        long itsSeconds = club.clockSeconds(club.network.clockNanos(to) - PASSING_NANOS);
+        Map<Hash, Long> theirs = club.member(to).takenNanos;
+        club.member(from).takenNanos.forEach((id, nanos) -> {
+            if (nanos <= latestNanos
+                    && !theirs.containsKey(id)
+                    && releasesDueSeconds.getOrDefault(id, Long.MIN_VALUE) <= itsSeconds) {
+                withheld.add(id);
+            }
+        });
+    }
+
+    @Nullable
+    Fact fact(Hash id) {
+        return signed.get(id);
+    }
+
+    /** Whether a node had the chance to pass a statement on, and did not. */
+    boolean wasWithheld(Hash id) {
+        return withheld.contains(id);
+    }
+
+    /** Each after those that it names. */
+    List<Fact> all() {
+        return signed.values().stream()
+                .filter(fact -> !(fact instanceof Fact.Seal))
+                .toList();
+    }
+
+    boolean isHeld(Fact fact, BitSet members) {
+        return members.stream().anyMatch(node -> club.member(node).takenNanos.containsKey(fact.id()));
+    }
+}

@@ -1,0 +1,331 @@
+package io.omerta.sim.network.club;
+
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Ledger;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.session.check.Findings;
+import io.omerta.sim.network.session.history.PlainSums;
+import io.omerta.sim.network.session.history.SignedSums;
+import io.omerta.sim.network.session.history.SignedSums.Transfer;
+import java.util.BitSet;
+import java.util.EnumMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/** What the ledgers of a v3 club's remaining members show at one moment. Each is read as its node last had it. */
+final class LedgerVerdict {
+    /** A provider that runs for so long after the end of a lock has closed it. */
+    private static final int CLOSING_MINUTES = 30;
+
+    final Findings agreement = new Findings();
+    final Findings sums = new Findings();
+    final Findings earnings = new Findings();
+    final Findings firmness = new Findings();
+    final Map<Excuse, Long> excusedMicros = new EnumMap<>(Excuse.class);
+
+    private final Club club;
+    private final Copies copies;
+    private final BitSet staying;
+    private final List<Deal> rentals;
+    private final int first;
+    private final History history;
+
+    /** Of the statements that have survived. */
+    private final SignedSums signed = new SignedSums();
+
+    private long paidMicros;
+    private long firmMicros;
+
+    /** @param staying each has started on its present disk */
+    LedgerVerdict(Club club, Copies copies, BitSet staying, List<Deal> rentals) {
+        this.club = club;
+        this.copies = copies;
+        this.staying = staying;
+        this.rentals = rentals;
+        this.first = staying.nextSetBit(0);
+        this.history = node(first).history();
+        List<Fact> all = copies.all();
+        all.stream().filter(fact -> copies.isHeld(fact, staying)).forEach(signed::add);
+        judgeLosses(all);
+        judgeEarnings();
+        if (judgeAgreement()) {
+            judgeSums();
+            judgeFirmness();
+        }
+    }
+
+    boolean holds() {
+        return Stream.of(agreement, sums, earnings, firmness).allMatch(findings -> findings.violations() == 0);
+    }
+
+    /** NaN if nothing was paid. */
+    double firmShare() {
+        return (double) firmMicros / (double) paidMicros;
+    }
+
+    /** Restores have caused them, since nobody lies. */
+    long contestedSlots() {
+        return signed.contestedSlots();
+    }
+
+    /** What a member can be expected to spend. */
+    long balanceMicros(int member) {
+        return node(member).history().ledger().balanceMicros(club.peer(member));
+    }
+
+    private LedgerNode node(int member) {
+        return V3Club.ledger(club.member(member)).orElseThrow();
+    }
+
+    private Membership list(int member) {
+        return Objects.requireNonNull(club.member(member).peer).members();
+    }
+
+    // ---- What has survived
+
+    private void judgeLosses(List<Fact> all) {
+        for (Fact fact : all) {
+            if (copies.wasWithheld(fact.id()) && !copies.isHeld(fact, staying)) {
+                expect(sums, false, () -> "statement " + fact.id() + " is lost, although its holder had a neighbour");
+            }
+        }
+        SignedSums ever = new SignedSums();
+        all.forEach(ever::add);
+        for (Transfer transfer : ever.transfers()) {
+            excuse(
+                    Excuse.LOST_STATEMENT,
+                    transfer.paysMicros() - signed.paysMicros(transfer.origin().id()));
+        }
+        ever.grantsMicros()
+                .forEach((account, micros) -> excuse(
+                        Excuse.LOST_STATEMENT, micros - signed.grantsMicros().getOrDefault(account, 0L)));
+        for (Deal deal : rentals) {
+            MoneyLock lock = deal.lock;
+            long unclaimed = lock == null ? 0 : deal.earnedMicros - ever.paysMicros(lock.id());
+            if (lock != null && unclaimed > 0 && couldNotClose(deal, lock)) {
+                excuse(Excuse.LOST_RECEIPT, unclaimed);
+            } else if (deal.earnedMicros > 0) {
+                expect(
+                        earnings,
+                        unclaimed <= 0,
+                        () -> "nobody has signed for " + credits(unclaimed) + " that " + club.name(deal.provider)
+                                + " earned in minute " + deal.minute);
+            }
+        }
+    }
+
+    /** Whether the provider was expelled, or left or lost its disk before it had run for a while after the end of the lock. */
+    private boolean couldNotClose(Deal deal, MoneyLock lock) {
+        int end = deal.minute + (int) ((lock.endSeconds() - lock.startSeconds()) / 60);
+        Member provider = club.member(deal.provider);
+        return (!staying.get(deal.provider) && club.plan.staying().get(deal.provider))
+                || Stream.concat(
+                                provider.lossMinutes.stream(),
+                                club.plan.events().stream()
+                                        .filter(event ->
+                                                event.member() == deal.provider && event.kind() == ClubPlan.Kind.LEAVES)
+                                        .map(ClubPlan.Event::minute))
+                        .anyMatch(loss -> loss >= deal.minute
+                                && IntStream.range(end, loss - CLOSING_MINUTES)
+                                        .noneMatch(from -> club.plan.areOnline(
+                                                deal.provider, deal.provider, from, from + CLOSING_MINUTES)));
+    }
+
+    /** A lock that nobody closes must not hold its amount for ever. */
+    private void judgeEarnings() {
+        long overdueSeconds = club.clockSeconds(club.nowNanos()) - 3 * 60L * Habit.DAY;
+        for (Transfer transfer : signed.transfers()) {
+            if (transfer.origin() instanceof Fact.Lock lock && stays(lock.account())) {
+                expect(
+                        earnings,
+                        transfer.outcomes() > 0 || lock.dueSeconds() > overdueSeconds,
+                        () -> name(lock.account()) + " has not released a lock that is overdue");
+            }
+        }
+    }
+
+    // ---- Equal ledgers
+
+    /** Returns whether one ledger can stand for all. */
+    private boolean judgeAgreement() {
+        boolean hasConflict = staying.stream().anyMatch(member -> list(member).hasConflict());
+        long excused = 0;
+        for (int member : staying.stream().skip(1).toArray()) {
+            History other = node(member).history();
+            String pair = club.name(first) + " and " + club.name(member);
+            if (hasConflict && !other.members().equals(history.members())) {
+                excused = Math.max(excused, difference(history.ledger(), other.ledger()));
+                continue;
+            }
+            expect(
+                    agreement,
+                    other.members().equals(history.members())
+                            && list(member).appointment().equals(list(first).appointment())
+                            && (hasConflict
+                                    || list(member).number() == list(first).number()),
+                    () -> pair + " follow different member lists");
+            expect(
+                    agreement,
+                    node(member).archive().digest().equals(node(first).archive().digest()),
+                    () -> pair + " hold different statements");
+            long counted = difference(history.ledger(), other.ledger());
+            expect(agreement, counted == 0, () -> "the ledgers of " + pair + " differ by " + credits(counted));
+            long firm = difference(history.firm(), other.firm());
+            expect(agreement, firm == 0, () -> "the firm ledgers of " + pair + " differ by " + credits(firm));
+        }
+        excuse(Excuse.CONFLICTING_LISTS, excused);
+        return agreement.violations() == 0 && excused == 0;
+    }
+
+    private long difference(Ledger one, Ledger other) {
+        return accounts().stream()
+                .mapToLong(account -> Math.abs(one.balanceMicros(account) - other.balanceMicros(account)))
+                .sum();
+    }
+
+    // ---- Plain sums
+
+    private void judgeSums() {
+        Ledger ledger = history.ledger();
+        Map<PeerId, Long> plain = new TreeMap<>(signed.grantsMicros());
+        for (Transfer each : signed.transfers()) {
+            Transfer transfer = stays(each.payer()) ? each : ofAbsentPayer(each);
+            plain.merge(transfer.payer(), -transfer.costsMicros(), Long::sum);
+            plain.merge(transfer.payee(), transfer.paysMicros(), Long::sum);
+        }
+        for (PeerId account : accounts()) {
+            long entries = signed.entriesWithFee(account, ledger);
+            expect(
+                    sums,
+                    entries <= signed.entries().getOrDefault(account, 0L),
+                    () -> name(account) + " pays too many fees");
+            plain.merge(account, -entries * history.terms().feeMicros(), Long::sum);
+        }
+        long debt = plain.values().stream()
+                .mapToLong(micros -> Math.max(0, -micros))
+                .sum();
+        if (debt == 0) {
+            plain.forEach(this::expectBalance);
+            return;
+        }
+        excuse(Excuse.NEGATIVE_SUM, debt);
+        expect(
+                sums,
+                staying.cardinality() < club.count() || club.plan.members().anyMatch(this::hasLostDisk),
+                () -> "accounts are overdrawn by " + credits(debt) + ", although nobody has lost anything");
+        // A debt excuses only the debtors and their payees.
+        PlainSums.of(history).balancesMicros(this::stays).forEach(this::expectBalance);
+    }
+
+    private void expectBalance(PeerId account, long sum) {
+        long held = history.ledger().balanceMicros(account);
+        expect(sums, held == sum, () -> name(account) + " has " + credits(held) + " instead of " + credits(sum));
+    }
+
+    /** Takes the ledger's word for a contested transfer, which may pay less than was signed but never more. */
+    private Transfer ofAbsentPayer(Transfer transfer) {
+        Hash id = transfer.origin().id();
+        boolean isOffChain =
+                signed.hasForked(transfer.payer()) && !history.ledger().isOnChain(id);
+        long micros = isOffChain ? 0 : history.ledger().promisedMicros(id);
+        if (!isOffChain && (transfer.outcomes() <= 1 || micros >= transfer.paysMicros())) {
+            return transfer;
+        }
+        excuse(Excuse.ABSENT_PAYER, transfer.paysMicros() - micros);
+        return new Transfer(transfer.origin(), transfer.payee(), micros, micros, transfer.outcomes());
+    }
+
+    private boolean hasLostDisk(int member) {
+        return !club.member(member).lossMinutes.isEmpty();
+    }
+
+    // ---- Firmness
+
+    private void judgeFirmness() {
+        for (Transfer transfer : signed.transfers()) {
+            paidMicros += history.ledger().paidMicros(transfer.origin().id());
+            firmMicros += history.firm().paidMicros(transfer.origin().id());
+        }
+        for (Deal deal : rentals) {
+            MoneyLock lock = deal.lock;
+            if (lock != null && deal.firmNanos >= 0 && history.fact(lock.id()) != null) {
+                judgeFirmLock(deal, lock);
+            }
+        }
+        List<PeerId> witnesses = history.members().witnesses();
+        long present = witnesses.stream().filter(this::stays).count();
+        long pending = Math.max(0, paidMicros - firmMicros);
+        if (3 * present <= 2L * witnesses.size()) {
+            excuse(Excuse.NO_QUORUM, pending);
+        } else if (present < witnesses.size()
+                && history.slots().unsealed().stream().anyMatch(this::isSplit)) {
+            excuse(Excuse.SPLIT_WITNESSES, pending);
+        } else {
+            long apart = difference(history.ledger(), history.firm());
+            expect(firmness, apart == 0, () -> "the firm ledger lags by " + credits(apart));
+        }
+    }
+
+    private void judgeFirmLock(Deal deal, MoneyLock lock) {
+        boolean counts = history.ledger().counts(lock.id());
+        long asLiars = deal.witnesses.stream()
+                .filter(witness -> hasLostDisk(club.node(witness))
+                        || !history.members().witnesses().contains(witness))
+                .count();
+        // The provider held all that funded the lock.
+        boolean mayHaveLostFunding = excusedMicros.containsKey(Excuse.LOST_STATEMENT)
+                && (hasLostDisk(deal.provider) || !staying.get(deal.provider));
+        if (!counts && 3 * asLiars > deal.witnesses.size()) {
+            excuse(Excuse.RESTORED_WITNESSES, lock.amountMicros());
+        } else if (!counts && mayHaveLostFunding) {
+            excuse(Excuse.LOST_STATEMENT, lock.amountMicros());
+        } else {
+            expect(firmness, counts, () -> "the lock of minute " + deal.minute + " was firm, and no longer counts");
+        }
+    }
+
+    private boolean isSplit(Slot slot) {
+        return history.slots().decided(slot) == null
+                && history.slots().candidates(slot).size() > 1
+                && history.members().witnesses().stream().filter(this::stays).allMatch(witness -> history.slots()
+                        .hasTestified(witness, slot));
+    }
+
+    private List<PeerId> accounts() {
+        return club.plan.members().mapToObj(club::peer).toList();
+    }
+
+    private boolean stays(PeerId member) {
+        return staying.get(club.node(member));
+    }
+
+    private String name(PeerId member) {
+        return club.name(club.node(member));
+    }
+
+    private void excuse(Excuse excuse, long micros) {
+        if (micros > 0) {
+            excusedMicros.merge(excuse, micros, Long::sum);
+        }
+    }
+
+    private void expect(Findings findings, boolean holds, Supplier<String> what) {
+        findings.expect(holds, club.nowNanos(), what);
+    }
+
+    static String credits(long micros) {
+        return String.format(Locale.ROOT, "%.6f cr", micros / 1e6);
+    }
+}
