@@ -72,7 +72,8 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
     @Option(
             names = "--protocol",
             paramLabel = "FILE",
-            description = "Run the full-node attacks against this changed .omt file of protocol v2; may be repeated.")
+            description =
+                    "Run the full-node attacks against this changed .omt file of protocol v2 or v3; may be repeated.")
     private List<Path> protocols = new ArrayList<>();
 
     @Option(
@@ -102,8 +103,8 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
                 overrides(),
                 studyOptions.build());
         if (Files.notExists(path)) {
-            throw new InvalidInputException(
-                    "there is no folder or suite file " + path + "; the built-in attacks are in scenarios/attacks");
+            throw new InvalidInputException("there is no folder or suite file " + path
+                    + "; the built-in attacks are in scenarios/attacks and scenarios/attacks-v3");
         }
         if (Files.isDirectory(path)) {
             return new AttackSuiteRun(

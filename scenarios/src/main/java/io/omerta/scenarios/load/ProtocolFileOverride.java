@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 
 /** Turns a changed protocol file into an argument of {@code --set}. */
 public final class ProtocolFileOverride {
-    private static final Pattern HEADER = Pattern.compile("(?m)^\\h*transaction\\s+(0[0-5])\\s+version\\s+2\\b");
+    private static final Pattern HEADER = Pattern.compile("(?m)^\\h*transaction\\s+(0[0-5])\\s+version\\s+([23])\\b");
 
     /** The one file that the transactions of v2 import. */
     private static final String SHARED = "money.omt";
@@ -20,7 +20,7 @@ public final class ProtocolFileOverride {
     /**
      * The override that makes honest nodes run the file.
      *
-     * @throws InvalidInputException if it cannot be read, or is not a file of protocol v2
+     * @throws InvalidInputException if it cannot be read, or is not a file of protocol v2 or v3
      */
     public static String of(Path file) {
         Matcher header;
@@ -33,10 +33,10 @@ public final class ProtocolFileOverride {
         boolean isTransaction = header.find();
         if (!isTransaction && !file.endsWith(SHARED)) {
             throw new InvalidInputException(file
-                    + " is not a file of protocol v2; it must declare one of the transactions 00 to 05 with \"version 2\", or be named "
+                    + " is not a file of protocol v2 or v3; it must declare one of the transactions 00 to 05 with \"version 2\" or \"version 3\", or be named "
                     + SHARED);
         }
-        return "workload.changes+={transaction: \"" + (isTransaction ? header.group(1) : "00") + "@2\", file: "
-                + Resolved.quote(file.toAbsolutePath().toString()) + "}";
+        return "workload.changes+={transaction: \"" + (isTransaction ? header.group(1) + "@" + header.group(2) : "00@2")
+                + "\", file: " + Resolved.quote(file.toAbsolutePath().toString()) + "}";
     }
 }

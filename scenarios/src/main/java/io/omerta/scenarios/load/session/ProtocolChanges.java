@@ -8,6 +8,7 @@ import io.omerta.protocol.language.source.Severity;
 import io.omerta.protocol.language.tree.TransactionId;
 import io.omerta.protocol.transaction.ChangedTransactions;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
@@ -185,9 +186,9 @@ public final class ProtocolChanges {
     /**
      * The transactions that nodes of protocol v3 know. Its own are checked only here, because a change that suits v2 need not suit them.
      *
-     * @throws IllegalArgumentException if a change breaks one
+     * @throws InvalidInputException if a change breaks one
      */
-    static List<ProtocolModel> ofVersion3(ChangedTransactions changes) {
+    public static List<ProtocolModel> ofVersion3(ChangedTransactions changes) {
         boolean isChanged = !changes.filesOfVersion(2).isEmpty()
                 || !changes.filesOfVersion(3).isEmpty();
         List<ProtocolModel> models = new ArrayList<>();
@@ -198,7 +199,7 @@ public final class ProtocolChanges {
         for (ShippedTransactions transaction : ShippedTransactions.ofVersion(3)) {
             CheckedProtocol checked = isChanged ? changes.check(transaction) : null;
             if (checked != null && checked.model() == null) {
-                throw new IllegalArgumentException(
+                throw new InvalidInputException(
                         "with its changes, transaction " + transaction.id() + " has an error: " + firstError(checked));
             }
             models.add(checked == null ? ShippedModels.of(transaction) : Objects.requireNonNull(checked.model()));
