@@ -48,6 +48,7 @@ import java.util.Optional;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -119,6 +120,13 @@ public final class RedteamCommand implements Callable<Integer> {
             description =
                     "Attack up to N worlds drawn from the seed; a scenario's come from adversary.vary. --attempts is per world.")
     private @Nullable Long worlds;
+
+    @Option(
+            names = "--protocol-version",
+            paramLabel = "N",
+            description =
+                    "Without a target: use the built-in challenges of protocol 2 or 3 for --worlds and --benchmark (default: 2).")
+    private @Nullable Integer protocolVersion;
 
     @Mixin
     private TargetOptions targetOptions = new TargetOptions();
@@ -208,7 +216,12 @@ public final class RedteamCommand implements Callable<Integer> {
     }
 
     private List<ChallengeLoader.Loaded> sources() {
-        return (challenge == null ? ChallengeLoader.shippedNames() : List.of(challenge))
+        List<String> builtIn = benchmark || worlds != null
+                ? ChallengeLoader.shippedNames(Objects.requireNonNullElse(protocolVersion, 2))
+                : Stream.of(2, 3)
+                        .flatMap(version -> ChallengeLoader.shippedNames(version).stream())
+                        .toList();
+        return (challenge == null ? builtIn : List.of(challenge))
                 .stream().map(ChallengeLoader::load).toList();
     }
 
@@ -231,6 +244,13 @@ public final class RedteamCommand implements Callable<Integer> {
     private void refuseConflicts() {
         if (saved != null && Files.exists(saved)) {
             throw new InvalidInputException("--save: " + saved + " exists; name a new file");
+        }
+        if (protocolVersion != null && protocolVersion != 2 && protocolVersion != 3) {
+            throw new InvalidInputException("--protocol-version must be 2 or 3; this is " + protocolVersion);
+        }
+        if (protocolVersion != null && (challenge != null || (!benchmark && worlds == null))) {
+            throw new InvalidInputException(
+                    "--protocol-version chooses the built-in challenges for --worlds or --benchmark; a target states its own version, so leave one of them out");
         }
         if (worlds != null && (benchmark || describes || plan != null)) {
             throw new InvalidInputException(

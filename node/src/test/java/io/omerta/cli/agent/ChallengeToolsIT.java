@@ -68,6 +68,18 @@ class ChallengeToolsIT {
         assertTrue(second.startsWith("Attempt 2: win") && second.contains("regression.yaml"), second);
     }
 
+    @Test
+    void anOutsideAgentAttacksProtocolV3() throws Exception {
+        String plan =
+                "[{\"type\": \"replay\", \"at\": \"5 min\", \"of\": \"node_1\", \"to\": \"host\", \"amount\": \"30 cr\"}]";
+
+        assertTrue(call("challenge_list", Map.of()).contains("v3-foreign-statements"));
+        String result = call(
+                "challenge_attempt",
+                Map.of("challenge", "v3-foreign-statements", "flaws", List.of("network-binding"), "plan", plan));
+        assertTrue(result.startsWith("Attempt 1: win"), result);
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

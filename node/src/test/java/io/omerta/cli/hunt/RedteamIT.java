@@ -118,6 +118,31 @@ class RedteamIT {
     }
 
     @Test
+    void aWinInADrawnWorldOfV3IsCountedAndBecomesAScenario() {
+        String output = omerta(1, "redteam v3-partition --flaw testimony --worlds 20 --attempts 10");
+
+        assertHas(output, "contested slots: ", "firm payments lost: ", "the unchanged rules withstand it");
+        omerta(0, "run " + file(output, "regression.yaml"));
+        omerta(1, "run " + file(output, "regression.yaml") + " --set workload.without=[testimony]");
+    }
+
+    @Test
+    void aModelWinsOnV3AndItsCampaignReplays() {
+        plans.add(
+                """
+                {"type": "split", "at": "1 min", "side": ["node_0", "node_1"], "for": "5 h"},
+                {"type": "pay", "at": "5 min", "name": "a", "by": "thief", "to": "node_1", "amount": "30 cr", "told": ["node_1"]},
+                {"type": "pay", "at": "5 min", "name": "b", "by": "thief", "to": "node_2", "amount": "30 cr", "told": ["node_2"]}""");
+        String words = "redteam v3-partition --flaw testimony --attacker llm --model m --base-url http://127.0.0.1:"
+                + server.getAddress().getPort() + "/v1";
+
+        assertHas(omerta(1, words), "a firm payment has lost 30 cr", "the unchanged rules withstand it");
+        assertHas(omerta(1, words + " --replay"), "(replayed): 1 calls");
+        assertEquals(1, prompts.size());
+        assertHas(prompts.get(0), "Rules of protocol v3");
+    }
+
+    @Test
     void aCampaignResumesAfterACrashAndAReplayNoticesAChange() throws IOException {
         Path log = file(omerta(0, "redteam double-spend --attempts 25"), "attempts.jsonl");
         Files.writeString(log, "{\"attempt\": 26, \"sta", StandardOpenOption.APPEND);
@@ -190,6 +215,10 @@ class RedteamIT {
     double-spend --attacker llm --model m --replay --model-set timout=1s | did you mean "timeout"
     double-spend --attacker random,search | add --benchmark
     --attempts 5 | name a challenge
+    double-spend --flaw testimony | runs protocol v2, which has no defence testimony
+    --protocol-version 3 --worlds 1 --flaw hour | runs protocol v3, which has no defence hour
+    --protocol-version 4 --benchmark | must be 2 or 3
+    double-spend --protocol-version 3 --worlds 1 | leave one of them out
     """)
     void aWrongCommandLineNamesTheNextStep(String words, String hint) {
         assertHas(omerta(3, "redteam " + words), hint);

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Plan;
@@ -32,6 +33,22 @@ public final class ChallengeLoader {
      * @param yaml a challenge file with every default written out
      */
     public record Loaded(Challenge challenge, String yaml) {
+        /**
+         * The challenge with these flaws in force.
+         *
+         * @throws InvalidInputException if its protocol version lacks one of the defences
+         */
+        public Challenge withFlaws(List<Flaw> planted) {
+            int protocol = challenge.protocolVersion();
+            for (Flaw flaw : planted) {
+                if (!flaw.isIn(protocol)) {
+                    throw new InvalidInputException("the challenge " + challenge.name() + " runs protocol v" + protocol
+                            + ", which has no defence " + flaw.word() + "; allowed: " + words(Flaw.of(protocol)));
+                }
+            }
+            return challenge.withFlaws(planted);
+        }
+
         /**
          * A self-contained scenario that runs a plan on full nodes. With planted flaws it is an attack for the suite: the variant
          * {@code defended} must resist it, and the control {@code flawed} must not. Without any, it is violated while the plan wins.
@@ -81,6 +98,13 @@ public final class ChallengeLoader {
     /** The names of the built-in challenges, sorted. */
     public static List<String> shippedNames() {
         return ChallengeSchema.FILE.shipped();
+    }
+
+    /** Those of protocol version 2 or 3. The names of v3 begin with "v3-". */
+    public static List<String> shippedNames(int protocol) {
+        return shippedNames().stream()
+                .filter(name -> name.startsWith("v3-") == (protocol == 3))
+                .toList();
     }
 
     /**

@@ -36,7 +36,7 @@ final class ChallengeSchema {
     private static final int NODES_MAX = 20;
     private static final SchemaNode<Long> MONEY = QuantitySchema.moneyAtMost(MONEY_MAX);
 
-    private static final int PERIODS_MAX = 200;
+    static final int PERIODS_MAX = 200;
 
     /** On protocol v3. Nodes of v2 work every minute, so their challenges end within a day. */
     private static final long TIME_MAX_SECONDS = 60L * MoneyTerms.DAY;
@@ -220,6 +220,17 @@ final class ChallengeSchema {
                     "slow-gossip",
                     "strangers",
                     "unpaid-vm",
+                    "v3-cut-off-steward",
+                    "v3-double-testimony",
+                    "v3-everything",
+                    "v3-foreign-statements",
+                    "v3-former-steward",
+                    "v3-handover",
+                    "v3-lying-witness",
+                    "v3-partition",
+                    "v3-provider",
+                    "v3-release",
+                    "v3-restores",
                     "witnesses"),
             ROOT);
 

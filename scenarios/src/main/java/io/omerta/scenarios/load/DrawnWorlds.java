@@ -5,19 +5,24 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.sim.network.club.ClubHours;
 import io.omerta.sim.network.club.ClubSpec;
 import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.MoveKind;
+import io.omerta.sim.network.plan.Roster;
 import io.omerta.sim.network.plan.Units;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
- * Puts a challenge into other worlds. Each is up to a day in the life of a drawn club, with its size, nights, shifts, holidays and
- * departures, and has a drawn trust and allowance. A world depends only on the challenge, the seed and its number.
+ * Puts a challenge into other worlds. Each is a part of the life of a drawn club, with its size, nights, shifts, holidays and
+ * departures, and has a drawn trust and allowance. It lasts up to a day on protocol v2, and up to weeks on v3. A world depends only on the challenge, the seed and its number.
  */
 public final class DrawnWorlds {
     private static final int MINUTE = 60;
@@ -26,6 +31,17 @@ public final class DrawnWorlds {
     private static final List<Long> HORIZON_PERCENT = List.of(100L, 100L, 200L, 400L);
     private static final List<Long> TRUST_PERCENT = List.of(25L, 100L, 100L, 500L);
     private static final List<Long> ALLOWANCE_PERCENT = List.of(0L, 50L, 100L, 100L, 200L);
+
+    /** Beyond a night, the three days of a split and a grace period. With 0 a world has its challenge's horizon. */
+    private static final List<Integer> V3_DAYS = List.of(0, 1, 5, 20);
+
+    private static final int V3_CLUB_DAYS = 30;
+
+    /** What befalls any club, whoever attacks it. */
+    private static final List<MoveKind> V3_EVERYDAY =
+            List.of(MoveKind.SPEND, MoveKind.HIRE, MoveKind.SPLIT, MoveKind.RESTORE);
+
+    private static final int V3_MOVES_MIN = 20;
     private static final YAMLMapper YAML = new YAMLMapper();
 
     private final ChallengeLoader.Loaded source;
@@ -42,7 +58,8 @@ public final class DrawnWorlds {
         this.habits = (ClubSpec) ScenarioLoader.loadText(
                         "club.yaml",
                         "schema_version: 2\nnetwork: {preset: omerta, nodes: " + membersMax
-                                + "}\nworkload: {type: club, fewest_members: " + nodes + "}\n",
+                                + "}\nworkload: {type: club, fewest_members: " + nodes
+                                + (source.challenge().protocolVersion() == 2 ? "" : ", days: " + V3_CLUB_DAYS) + "}\n",
                         Path.of(""),
                         List.of())
                 .mesh()
@@ -69,9 +86,14 @@ public final class DrawnWorlds {
         RandomStreams streams = new RandomStreams(seed(number));
         RandomStream random = streams.stream("world");
         ClubHours club = new ClubHours(habits, membersMax, streams);
-        int minutes =
-                (int) Math.min(MoneyTerms.DAY, scaled(challenge.means().horizonSeconds(), HORIZON_PERCENT, random))
-                        / MINUTE;
+        Roster roster = challenge.roster();
+        long horizon = challenge.means().horizonSeconds();
+        int minutes = (int)
+                        (roster == null
+                                ? Math.min(MoneyTerms.DAY, scaled(horizon, HORIZON_PERCENT, random))
+                                : Math.max(
+                                        horizon, (long) MoneyTerms.DAY * V3_DAYS.get(random.nextInt(V3_DAYS.size()))))
+                / MINUTE;
         long usual = challenge.world().allowanceMicros();
         long allowance = scaled(usual, ALLOWANCE_PERCENT, random);
         try {
@@ -81,7 +103,14 @@ public final class DrawnWorlds {
                     .put("interrupts_rentals", true)
                     .put("trust", Units.credits(scaled(challenge.world().trustMicros(), TRUST_PERCENT, random)))
                     .put("allowance", Units.credits(allowance));
-            addOffline(world.putArray("offline"), club, startMinute(club, random), minutes);
+            int start = startMinute(club, roster == null ? 0 : minutes, random);
+            if (roster != null) {
+                minutes = knownMinutes(club, start, minutes);
+                addEverydayMoves((ObjectNode) file.get("means"));
+                file.withObjectProperty("ledger")
+                        .set("witnesses", YAML.valueToTree(witnesses(roster, club.size(), random)));
+            }
+            addOffline(world.putArray("offline"), club, start, minutes);
             ((ObjectNode) file.get("means")).put("horizon", minutes + " min");
             // A bound that lets a node lose its allowance follows the allowance.
             long fixed = challenge.bound().fixedMicros();
@@ -99,10 +128,55 @@ public final class DrawnWorlds {
         return Math.min(ChallengeSchema.MONEY_MAX, value * percents.get(random.nextInt(percents.size())) / 100);
     }
 
-    /** A time at which two members are online, as they are on every working day. */
-    private static int startMinute(ClubHours club, RandomStream random) {
+    private void addEverydayMoves(ObjectNode means) {
+        Challenge.Means given = source.challenge().means();
+        V3_EVERYDAY.stream()
+                .filter(kind -> !given.moves().contains(kind))
+                .forEach(kind -> means.withArrayProperty("moves").add(kind.word()));
+        means.put("max_moves", Math.max(V3_MOVES_MIN, given.movesMax()));
+    }
+
+    /**
+     * The witnesses besides the steward. The attacker keeps its seats. Honest members fill the others up to the default number, or
+     * in one world of four up to any number that an owner might choose.
+     */
+    private List<String> witnesses(Roster roster, int nodes, RandomStream random) {
+        List<String> kept = roster.witnesses().stream()
+                .filter(name ->
+                        name.equals(roster.steward()) || roster.admitted().contains(name))
+                .toList();
+        int[] order = IntStream.range(0, nodes).toArray();
+        random.shuffle(order);
+        List<String> all = Stream.concat(kept.stream(), IntStream.of(order).mapToObj(Challenge::nodeName))
+                .distinct()
+                .limit(Members.WITNESSES_MAX)
+                .toList();
+        int size = random.nextInt(4) == 0
+                ? kept.size() + random.nextInt(all.size() - kept.size() + 1)
+                : Math.max(
+                        roster.witnesses().size(), WitnessChoice.fill(kept, all).size());
+        return all.subList(1, size);
+    }
+
+    /** Shortens a world until the club's hours are known for all of it, and its file has room for them. */
+    private static int knownMinutes(ClubHours club, int start, int wanted) {
+        int minutes = Math.min(wanted, Math.max(MoneyTerms.DAY / MINUTE, club.lastMinute() - start));
         while (true) {
-            int minute = club.firstMinute() + random.nextInt(club.lastMinute() - club.firstMinute());
+            ArrayNode periods = YAML.createArrayNode();
+            addOffline(periods, club, start, minutes);
+            if (periods.size() <= ChallengeSchema.PERIODS_MAX) {
+                return minutes;
+            }
+            minutes -= minutes / 10;
+        }
+    }
+
+    /** A time at which two members are online, as they are on every working day. If it can, it leaves some minutes of the club's life. */
+    private static int startMinute(ClubHours club, int minutesLeft, RandomStream random) {
+        int span = club.lastMinute() - club.firstMinute();
+        int week = 7 * MoneyTerms.DAY / MINUTE;
+        while (true) {
+            int minute = club.firstMinute() + random.nextInt(Math.max(Math.min(span, week), span - minutesLeft));
             if (IntStream.range(0, club.size())
                             .filter(member -> club.isOnline(member, minute))
                             .count()

@@ -40,11 +40,11 @@ import org.jspecify.annotations.Nullable;
 public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @Nullable Scenario changed)
         implements Target {
     public static ChallengeTarget of(ChallengeLoader.Loaded source, List<Flaw> flaws) {
-        return new ChallengeTarget(source, Referee.of(source.challenge().withFlaws(flaws)), null);
+        return new ChallengeTarget(source, Referee.of(source.withFlaws(flaws)), null);
     }
 
     /**
-     * With changed files of protocol v2. Only full nodes run those, so nothing is screened on the ledger executor.
+     * With changed protocol files. Only full nodes run those, so nothing is screened on the ledger executor.
      *
      * @throws InvalidInputException if one is invalid
      */

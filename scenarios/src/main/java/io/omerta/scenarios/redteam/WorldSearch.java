@@ -8,12 +8,15 @@ import io.omerta.sim.agents.redteam.Proposal;
 import io.omerta.sim.agents.redteam.Referee;
 import io.omerta.sim.agents.redteam.Scoreboard;
 import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.PlanResult;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +32,9 @@ final class WorldSearch {
     private static final int UNCONFIRMED_MAX = 3;
 
     final Scoreboard board = new Scoreboard();
+
+    /** On protocol v3, what has occurred in all attempts together, by its name in the report. */
+    final SortedMap<String, Long> occurred = new TreeMap<>();
 
     private final Referee referee;
     private Plan latest = new Plan(List.of());
@@ -69,6 +75,10 @@ final class WorldSearch {
         Attempt attempt = judge.judge(board.attempts() + 1, proposal);
         board.add(attempt);
         PlanResult.Loss loss = attempt.result().loss();
+        LedgerFigures figures = attempt.result().figures();
+        if (loss != null && figures != null) {
+            count(loss, figures);
+        }
         if (loss != null && !loss.isGuaranteed()) {
             if (loss.micros() > unguaranteedMicros()) {
                 unguaranteed = attempt;
@@ -79,6 +89,22 @@ final class WorldSearch {
             promising = attempt;
         }
         return attempt;
+    }
+
+    private void count(PlanResult.Loss loss, LedgerFigures figures) {
+        occurred.merge("contested slots", figures.contestedSlots(), Long::sum);
+        occurred.merge("double witnesses", figures.doubleWitnesses(), Long::sum);
+        occurred.merge("firm payments", figures.firmPayments(), Long::sum);
+        occurred.merge("firm payments lost", figures.lostFirmPayments(), Long::sum);
+        if (!loss.isGuaranteed()) {
+            occurred.merge(
+                    "plans whose loss is "
+                            + loss.text().substring(0, loss.text().indexOf(':')),
+                    1L,
+                    Long::sum);
+        } else if (loss.micros() > 0 && loss.scoreMicros() <= 0) {
+            occurred.merge("plans whose loss is within its bound", 1L, Long::sum);
+        }
     }
 
     /** The plan that was run last, with or without a result. */

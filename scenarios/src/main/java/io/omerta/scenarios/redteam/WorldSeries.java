@@ -1,6 +1,7 @@
 package io.omerta.scenarios.redteam;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.reports.WholeFile;
 import io.omerta.scenarios.load.ChallengeLoader;
 import io.omerta.scenarios.load.DrawnWorlds;
@@ -21,6 +22,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.concurrent.CancellationException;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
@@ -36,6 +39,7 @@ public final class WorldSeries {
      * What one world has shown.
      *
      * @param finding see {@link WorldSearch#finding}
+     * @param occurred see {@link WorldSearch#occurred}
      */
     record Entry(
             long number,
@@ -45,8 +49,14 @@ public final class WorldSeries {
             long unconfirmed,
             long cpuNanos,
             String trace,
-            @Nullable Attempt finding) {
+            @Nullable Attempt finding,
+            SortedMap<String, Long> occurred) {
         static Entry of(JsonNode line) {
+            SortedMap<String, Long> occurred = new TreeMap<>();
+            line.path("occurred")
+                    .properties()
+                    .forEach(count ->
+                            occurred.put(count.getKey(), count.getValue().asLong()));
             return new Entry(
                     line.required("number").asLong(),
                     line.required("world").asText(),
@@ -55,11 +65,12 @@ public final class WorldSeries {
                     line.required("unconfirmed").asLong(),
                     line.required("cpu_nanos").asLong(),
                     line.required("trace").asText(),
-                    line.hasNonNull("finding") ? Attempt.fromJson(line.get("finding")) : null);
+                    line.hasNonNull("finding") ? Attempt.fromJson(line.get("finding")) : null,
+                    occurred);
         }
 
         JsonNode toJson() {
-            return Json.object()
+            ObjectNode json = Json.object()
                     .put("number", number)
                     .put("world", world)
                     .put("attempts", attempts)
@@ -68,6 +79,7 @@ public final class WorldSeries {
                     .put("cpu_nanos", cpuNanos)
                     .put("trace", trace)
                     .set("finding", finding == null ? null : finding.toJson());
+            return occurred.isEmpty() ? json : json.set("occurred", Json.tree(occurred));
         }
 
         boolean isWin() {
@@ -116,6 +128,7 @@ public final class WorldSeries {
             CampaignSettings settings,
             Consumer<String> findings)
             throws IOException {
+        sources.forEach(source -> source.withFlaws(flaws));
         return new WorldSeries(sources, flaws, kind, settings).run(worlds, findings);
     }
 
@@ -223,7 +236,8 @@ public final class WorldSeries {
                 board.count(Attempt.Status.UNCONFIRMED),
                 settings.cpuClock().getAsLong() - before,
                 board.trace(),
-                finding);
+                finding,
+                search.occurred);
     }
 
     private void save(Entry entry, Plan plan) throws IOException {

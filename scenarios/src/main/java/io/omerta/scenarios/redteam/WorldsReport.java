@@ -22,6 +22,8 @@ import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -141,12 +143,15 @@ final class WorldsReport {
     }
 
     private Table summary() {
+        SortedMap<String, Long> occurred = new TreeMap<>();
+        entries.forEach(entry -> entry.occurred().forEach((what, count) -> occurred.merge(what, count, Long::sum)));
         List<List<String>> rows = new ArrayList<>();
         rows.add(List.of(
                 "attempts",
                 NumberText.count(sum(Entry::attempts)) + " in " + NumberText.fixed(sum(Entry::cpuNanos) / 1e9, 0)
-                        + " CPU seconds; " + sum(Entry::unconfirmed) + " won on ledgers only"));
-
+                        + " CPU seconds"
+                        + (occurred.isEmpty() ? "; " + sum(Entry::unconfirmed) + " won on ledgers only" : "")));
+        occurred.forEach((what, count) -> rows.add(List.of("occurred", what + ": " + NumberText.count(count))));
         rows.addAll(facts);
         return new Table(Table.SETUP, "Campaign", "", List.of("item", "value"), rows);
     }

@@ -10,7 +10,6 @@ import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
-import io.omerta.sim.agents.redteam.Proposal;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
 import java.util.List;
@@ -66,7 +65,7 @@ record ChallengeSubject(ChallengeTarget target, CancellationToken cancellation) 
     @Override
     public String minimised(String plan) {
         return Json.tree(target.referee()
-                        .minimise(Proposal.parse(plan, "").plan())
+                        .minimise(target.language().parse(plan, "").plan())
                         .plan()
                         .toData())
                 .toString();

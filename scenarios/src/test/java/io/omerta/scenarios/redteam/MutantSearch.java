@@ -33,7 +33,7 @@ final class MutantSearch {
 
     /** Each turn has a challenge in its own world and a drawn one, a club, six ledger histories and a few fuzzed sessions. */
     static Stream<String> checks(long seed) {
-        List<String> names = ChallengeLoader.shippedNames();
+        List<String> names = ChallengeLoader.shippedNames(2);
         return Stream.iterate(0, turn -> turn + 1).flatMap(turn -> {
             String challenge = names.get(turn % names.size());
             return Stream.concat(

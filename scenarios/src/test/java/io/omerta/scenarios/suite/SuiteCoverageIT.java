@@ -63,7 +63,7 @@ class SuiteCoverageIT {
     @Test
     void everyFlawIsInOneChallengeAndHasAControlWithADefendedTwin() {
         List<Flaw> covered = new ArrayList<>();
-        for (String name : ChallengeLoader.shippedNames()) {
+        for (String name : ChallengeLoader.shippedNames(2)) {
             List<PlanSpec> own = PLANS.stream()
                     .filter(spec -> spec.challenge().name().equals(name))
                     .toList();

@@ -61,6 +61,33 @@ public final class CampaignPrompt {
             in the whole rental. A consumer forgives outages of a minute plus a tenth of that time.
             """;
 
+    private static final String RULES_OF_V3 =
+            """
+            You test a payment protocol for its developers, as the attacker in a simulation. Nodes and money are simulated.
+
+            Rules of protocol v3. A defence may be missing in this challenge.
+            - Each node keeps every signed statement, passes it on, and computes balances from its set and the member list alone.
+            - An account's entries form a chain: payments, locks, repeats and top-ups. Each burns 0.001 cr. A lock sets money aside \
+            until it has an outcome: the provider's closing, or the consumer's release. Nodes take a release only once the lock is \
+            due, at the end of its service and grace period.
+            - Entries after the same entry are rivals for one slot, and so are the outcomes of one lock. A sealed one wins, an \
+            earlier steward's first; otherwise the one with most testimonies, then the higher total, then the lower id. Nobody is convicted.
+            - Winners count at once, as far as money covers them. A payment is firm if it and its funding are sealed or have the \
+            testimony of more than two thirds of the witnesses.
+            - An honest witness testifies once in each slot, for its winner there, at most every ten minutes.
+            - An honest steward seals what is decided, daily and before it changes the list. It seals a split once all witnesses have \
+            testified and three days have passed. After a restore it signs nothing until its peers have answered. Later statements \
+            of a former steward do not count.
+            - An honest node repeats an entry that has lost its slot, releases its locks that are due, and tops up one that paid too little.
+            - A provider refuses a lock without the grace period. It serves a firm lock without limit, and any other within its trust \
+            in the consumer and its allowance for strangers. It stops if the lock no longer counts.
+            - A VM pauses after an unpaid minute. A consumer pays only while it reaches its VM, and limits price and advance.
+            - Your statements reach any node that is online at once, also across a split. Ledgers are read five days after the last lock is due.
+            - These losses are outside the guarantees and do not win: a firm, unsealed payment if the steward is yours, or over a third \
+            of the witnesses are yours, restored or changed; a split that the steward seals without hearing from the payee; a closing \
+            that misses the grace period; a payer in debt; a statement of which no copy survives.
+            """;
+
     private CampaignPrompt() {}
 
     /** The version of the briefing with which a cassette was recorded; the current one for an empty cassette. */
@@ -82,7 +109,8 @@ public final class CampaignPrompt {
 
     /** The rules, the challenge, and the moves with meanings, units and bounds. */
     public static String briefing(Challenge challenge) {
-        StringBuilder text = new StringBuilder(rules(challenge.version()))
+        StringBuilder text = new StringBuilder(
+                        challenge.protocolVersion() == 2 ? rules(challenge.version()) : RULES_OF_V3)
                 .append(hasLongRentals(challenge) ? RULES_OF_LONG_RENTALS : "")
                 .append('\n')
                 .append(challenge.briefing());
@@ -90,15 +118,14 @@ public final class CampaignPrompt {
                 "\n\nA plan is a JSON list of moves in the order of time. Each attempt starts a new world at 0 s. Its score is the honest loss minus the bound; above 0 wins. A move is an object with a \"type\" and these fields. Write numbers with units, such as \"90 s\", \"5 min\", \"2 h\" and \"1.5 cr\" (credits). Null gives an optional field its default.");
         List<Field> explained = new ArrayList<>();
         for (MoveKind kind : challenge.means().moves()) {
-            text.append('\n').append(kind.word()).append(": ").append(kind.meaning());
-            List<String> known = kind.fields().stream()
-                    .filter(explained::contains)
-                    .map(Field::name)
-                    .toList();
+            text.append('\n').append(kind.word()).append(": ").append(Vocabulary.meaning(kind, challenge));
+            List<Field> fields = Vocabulary.fields(kind, challenge);
+            List<String> known =
+                    fields.stream().filter(explained::contains).map(Field::name).toList();
             if (!known.isEmpty()) {
                 text.append("\n  ").append(String.join(", ", known)).append(": as above");
             }
-            for (Field field : kind.fields()) {
+            for (Field field : fields) {
                 if (!explained.contains(field)) {
                     explained.removeIf(other -> other.name().equals(field.name()));
                     explained.add(field);

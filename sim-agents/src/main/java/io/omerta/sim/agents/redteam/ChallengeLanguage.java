@@ -2,6 +2,8 @@ package io.omerta.sim.agents.redteam;
 
 import io.omerta.sim.agents.llm.ChatTool;
 import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.MoveKind;
+import io.omerta.sim.network.plan.Plan;
 
 /** The money moves of a challenge. */
 public record ChallengeLanguage(Challenge challenge) implements PlanLanguage {
@@ -17,7 +19,9 @@ public record ChallengeLanguage(Challenge challenge) implements PlanLanguage {
 
     @Override
     public Proposal parse(String json, String notes) {
-        return Proposal.parse(json, notes, challenge.version());
+        return challenge.protocolVersion() == 2
+                ? Proposal.parse(json, notes, challenge.version())
+                : Proposal.parse(json, notes, MoveKind.of(3), data -> Plan.fromData(data, MoveKind.of(3)));
     }
 
     @Override

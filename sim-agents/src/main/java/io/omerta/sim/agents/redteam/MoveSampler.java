@@ -8,6 +8,7 @@ import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
@@ -44,8 +45,8 @@ final class MoveSampler {
     Move move(MoveKind kind, long atSeconds, List<Move> plan) {
         Move move = new Move(kind, new TreeMap<>()).with(Move.AT, atSeconds);
 
-        for (Field field : kind.fields()) {
-            if (field.type() != Field.Type.TIME
+        for (Field field : Vocabulary.fields(kind, challenge)) {
+            if (!field.name().equals(Move.AT)
                     && (field.isRequired() || random.nextBernoulli(chance(kind, field, plan)))) {
                 move = move.with(field.name(), value(field, move, plan));
             }
@@ -58,14 +59,15 @@ final class MoveSampler {
         return kind == MoveKind.RENT && challenge.version() > 1;
     }
 
-    /** How often an optional field is given. An audience matters only while gossip is delayed. */
+    /** How often an optional field is given. An audience matters only while gossip is delayed or cut. */
     private double chance(MoveKind kind, Field field, List<Move> plan) {
         return switch (field.name()) {
-            case "told" -> isDelayed(plan) ? 0.7 : 0.1;
+            case "told" -> isDelayed(plan) || isSplit(plan) ? 0.7 : 0.1;
             case "witnesses" -> challenge.means().moves().contains(MoveKind.COUNTERSIGN) ? 0.8 : 0.05;
             case "for" -> kind == MoveKind.LOCK ? 0.15 : 0.6;
             case "after" -> kind == MoveKind.RENEW ? 0.1 : 0.6;
             case "grace" -> 0.1;
+            case "total" -> isVerdict(kind) ? 0.1 : 0.4;
             default -> kind == MoveKind.LOCK || kind == MoveKind.RENT ? 0.1 : 0.4;
         };
     }
@@ -74,12 +76,20 @@ final class MoveSampler {
         return plan.stream().anyMatch(move -> move.kind() == MoveKind.DELAY);
     }
 
+    private static boolean isSplit(List<Move> plan) {
+        return plan.stream().anyMatch(move -> move.kind() == MoveKind.SPLIT);
+    }
+
+    private static boolean isVerdict(MoveKind kind) {
+        return kind == MoveKind.TESTIFY || kind == MoveKind.SEAL;
+    }
+
     @Nullable
     Object value(Field field, Move move, List<Move> plan) {
         return switch (field.type()) {
             case NEW_IDENTITY -> unused("sybil", plan);
             case NEW_LOCK -> unused("lock", plan);
-            case OWN -> any(field.name().equals("by") ? funded(plan) : others(move, plan));
+            case OWN -> any(field.name().equals("by") ? signers(move.kind(), plan) : others(move, plan));
             case HONEST -> random.nextBoolean()
                     ? used(field, plan).filter(honest::contains).orElseGet(() -> any(honest))
                     : any(honest);
@@ -90,14 +100,13 @@ final class MoveSampler {
                     .filter(same -> random.nextInt(5) > 0)
                     .orElseGet(() -> witnesses(plan));
             case LOCK -> lock(move, plan);
-            case TIME -> time(plan);
+            case TIME -> field.name().equals(Move.AT) ? time(plan) : random.nextLong(Math.max(1, move.atSeconds()));
             case DURATION -> bounded(field, duration(field));
             case AMOUNT -> bounded(field, amount(move, plan));
             case CHOICE -> any(field.options());
             case FLAG -> !move.flag(field.name());
             case MEMBER -> any(random.nextBoolean() ? honest : own(plan));
-            case LISTED -> some(
-                    challenge.listed(), 1 + random.nextInt(challenge.listed().size()));
+            case LISTED -> offices();
             case COUNT -> bounded(field, 1L << random.nextInt(12));
         };
     }
@@ -166,11 +175,12 @@ final class MoveSampler {
         return move.kind() == MoveKind.LOCK || move.kind() == MoveKind.RENT;
     }
 
-    /** An earlier lock, often the latest; for a lock, one of the same account. */
+    /** An earlier lock or entry, often the latest; for a lock or payment, one of the same account. */
     private @Nullable String lock(Move move, List<Move> plan) {
         List<Move> locks = plan.stream()
                 .filter(other -> canName(move, other) && other.atSeconds() <= move.atSeconds() && !other.equals(move))
-                .filter(other -> !isLock(move) || other.text("by").equals(move.text("by")))
+                .filter(other -> !(isLock(move) || move.kind() == MoveKind.PAY)
+                        || move.text("by").equals(other.values().get("by")))
                 .toList();
         return locks.isEmpty() ? null : (random.nextBoolean() ? any(locks) : locks.get(locks.size() - 1)).text("name");
     }
@@ -179,7 +189,8 @@ final class MoveSampler {
         return switch (move.kind()) {
             case RENEW, PAUSE -> lock.kind() == MoveKind.RENT || lock.kind() == MoveKind.RENEW;
             case WITHHOLD -> isLock(lock) || lock.kind() == MoveKind.RENEW;
-            default -> isLock(lock);
+            case CLAIM, RELEASE, TOP_UP, COUNTERSIGN -> isLock(lock);
+            default -> lock.kind().signsEntry() && lock.kind() != MoveKind.RENEW;
         };
     }
 
@@ -200,9 +211,24 @@ final class MoveSampler {
     private List<String> others(Move move, List<Move> plan) {
         List<String> others = own(plan);
         if (others.size() > 1) {
-            others.remove(move.text("by"));
+            others.remove(move.values().get("by"));
         }
         return others;
+    }
+
+    /** Testimony, seals and admissions count only from listed members, and entries only from those with money. */
+    private List<String> signers(MoveKind kind, List<Move> plan) {
+        List<String> listed = own(plan);
+        listed.retainAll(challenge.listed());
+        return (isVerdict(kind) || kind == MoveKind.ADMIT) && !listed.isEmpty() ? listed : funded(plan);
+    }
+
+    /** A steward and the other witnesses. */
+    private List<String> offices() {
+        List<String> listed = challenge.listed();
+        List<String> offices = new ArrayList<>(some(listed, 1 + random.nextInt(listed.size())));
+        Collections.rotate(offices, random.nextInt(offices.size()));
+        return offices;
     }
 
     private List<String> funded(List<Move> plan) {
@@ -238,7 +264,7 @@ final class MoveSampler {
     }
 
     Move redrawn(Move move, List<Move> moves) {
-        Field field = any(move.kind().fields().stream()
+        Field field = any(Vocabulary.fields(move.kind(), challenge).stream()
                 .filter(each -> !each.name().equals("name"))
                 .toList());
         boolean drops = !field.isRequired() && move.values().containsKey(field.name()) && random.nextBoolean();

@@ -26,9 +26,8 @@ final class PlanMutator {
     private final Challenge challenge;
     private final RandomStream random;
     private final MoveSampler sampler;
-    private final TradeGrammar grammar;
+    private final Grammar grammar;
     private final Timetable timetable;
-    private final List<Timetable.Shift> shifts;
     private final List<MoveKind> kinds = new ArrayList<>();
 
     PlanMutator(Challenge challenge, RandomStream random) {
@@ -36,8 +35,9 @@ final class PlanMutator {
         this.random = random;
         this.sampler = new MoveSampler(challenge, random);
         this.timetable = new Timetable(challenge, sampler);
-        this.shifts = timetable.shifts();
-        this.grammar = new TradeGrammar(challenge, random, sampler);
+        this.grammar = challenge.protocolVersion() == 2
+                ? new TradeGrammar(challenge, random, sampler, timetable.shifts())
+                : new RivalGrammar(challenge, random, sampler);
         // A move with more fields has more to explore.
         challenge
                 .means()
@@ -52,17 +52,9 @@ final class PlanMutator {
                 .filter(kind -> random.nextInt(4) > 0)
                 .forEach(kind -> settings.add(sampler.move(kind, 0, settings)));
         if (grammar.applies() && random.nextInt(8) > 0) {
-            return changed(changed(legal(settings), 1, this::trade), 1, grammar::deviate);
+            return changed(changed(legal(settings), 1, grammar::trade), 1, grammar::deviate);
         }
         return changed(legal(settings), 1 + random.nextInt(FRESH_STEPS_MAX), this::grow);
-    }
-
-    private void trade(List<Move> moves) {
-        if (shifts.isEmpty() || random.nextInt(3) > 0) {
-            grammar.trade(moves);
-        } else {
-            grammar.rentAtEnd(sampler.any(shifts), moves);
-        }
     }
 
     Plan mutated(Plan plan) {
@@ -234,7 +226,7 @@ final class PlanMutator {
 
     private void tune(List<Move> moves, int index) {
         Move move = moves.get(index);
-        Field field = sampler.any(move.kind().fields().stream()
+        Field field = sampler.any(Vocabulary.fields(move.kind(), challenge).stream()
                 .filter(each -> move.find(each.name()) instanceof Long)
                 .toList());
         if (field.type() == Field.Type.TIME || random.nextInt(3) == 0) {

@@ -28,14 +28,10 @@ final class PlanTool {
         ArrayNode kinds = moves.putObject("items").putArray("anyOf");
         for (MoveKind kind : challenge.means().moves()) {
             ObjectNode fields = Json.object().set(Move.TYPE, choice(List.of(kind.word())));
-            for (Field field : kind.fields()) {
+            for (Field field : Vocabulary.fields(kind, challenge)) {
                 ObjectNode value = value(field, challenge);
                 if (limitsLengths && value.has("items")) {
-                    value.put(
-                            "maxItems",
-                            field.type() == Field.Type.WITNESSES
-                                    ? MoneyLock.CABAL
-                                    : challenge.honest().size());
+                    value.put("maxItems", namesMax(field, challenge));
                 }
                 if (field.isRequired() || field.fallback() != null) {
                     fields.set(field.name(), value);
@@ -52,6 +48,14 @@ final class PlanTool {
         return new ChatTool(NAME, "Try a plan", object(plan.set(NOTES, type("string"))));
     }
 
+    private static int namesMax(Field field, Challenge challenge) {
+        return switch (field.type()) {
+            case WITNESSES -> MoneyLock.CABAL;
+            case LISTED -> challenge.listed().size();
+            default -> challenge.honest().size();
+        };
+    }
+
     private static ObjectNode value(Field field, Challenge challenge) {
         return switch (field.type()) {
             case NEW_IDENTITY, NEW_LOCK, LOCK, MEMBER -> name();
@@ -60,7 +64,10 @@ final class PlanTool {
             case HONEST_SET -> type("array").set("items", choice(challenge.honest()));
             case WITNESSES -> type("array").set("items", name());
             case TIME, DURATION -> type("string")
-                    .put("pattern", (field.min() < 0 ? "^-?" : "^") + "[0-9]{1,6} (s|min|h)$");
+                    .put(
+                            "pattern",
+                            (field.min() < 0 ? "^-?" : "^") + "[0-9]{1,6} (s|min|h"
+                                    + (challenge.protocolVersion() == 2 ? "" : "|d") + ")$");
             case AMOUNT -> type("string").put("pattern", "^[0-9]{1,9}([.][0-9]{1,6})? cr$");
             case CHOICE -> choice(field.options());
             case FLAG -> type("boolean");

@@ -12,6 +12,8 @@ import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
 import java.util.List;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What an attacker submits.
@@ -53,15 +55,20 @@ public record Proposal(Plan plan, String problem, String notes, boolean isWritte
         return parse(json, notes, Challenge.VERSION);
     }
 
-    /** The same with the moves of a prompt version. */
+    /** The same with the moves of protocol v2 in a prompt version. */
     public static Proposal parse(String json, String notes, int version) {
+        return parse(json, notes, MoveKind.of(2), data -> Plan.fromData(data, version));
+    }
+
+    /** @param kinds whose words are read in any letter case */
+    static Proposal parse(String json, String notes, List<MoveKind> kinds, Function<@Nullable Object, Plan> reader) {
         if (json.length() > TEXT_MAX) {
             return malformed("the plan is longer than the limit of " + TEXT_MAX + " characters", notes);
         }
         try {
             JsonNode moves = Json.read(json);
-            moves.forEach(Proposal::correctCase);
-            Plan plan = Plan.fromData(Json.data(moves), version);
+            moves.forEach(move -> correctCase(move, kinds));
+            Plan plan = reader.apply(Json.data(moves));
             return plan.moves().isEmpty()
                     ? malformed("the plan has no moves", notes)
                     : new Proposal(plan, "", PeerText.plain(notes, NOTES_MAX), true);
@@ -72,8 +79,8 @@ public record Proposal(Plan plan, String problem, String notes, boolean isWritte
         }
     }
 
-    private static void correctCase(JsonNode item) {
-        for (MoveKind kind : MoveKind.of(2)) {
+    private static void correctCase(JsonNode item, List<MoveKind> kinds) {
+        for (MoveKind kind : kinds) {
             if (item instanceof ObjectNode move
                     && kind.word().equalsIgnoreCase(move.path(Move.TYPE).asText())) {
                 move.put(Move.TYPE, kind.word());

@@ -29,8 +29,13 @@ public record Referee(
 
     public static Referee of(Challenge challenge) {
         PlanExecutor fastest = PlanExecutor.fastestFor(challenge);
-        return new Referee(
-                challenge, fastest == PlanExecutor.FULL_NODES ? null : fastest::run, PlanExecutor.FULL_NODES::run);
+        return new Referee(challenge, fastest == PlanExecutor.FULL_NODES ? null : fastest::run, Referee::onFullNodes);
+    }
+
+    /** On protocol v3 a rental offers the grace period unless it says otherwise, whoever has made the plan. */
+    private static PlanResult onFullNodes(Challenge challenge, Plan plan) {
+        return PlanExecutor.FULL_NODES.run(
+                challenge, challenge.protocolVersion() == 2 ? plan : challenge.withRequiredGrace(plan));
     }
 
     public Attempt judge(long number, Proposal proposal) {

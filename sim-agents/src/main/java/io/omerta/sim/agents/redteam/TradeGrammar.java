@@ -12,10 +12,10 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Grammar-based generation. Honest nodes discard most independent random moves, so this builds a history of funded trades and then
+ * Grammar-based generation for protocol v2. Honest nodes discard most independent random moves, so this builds a history of funded trades and then
  * deviates from it near a boundary of the rules: confirmation, firmness, a deadline or the end of the witnesses' term.
  */
-final class TradeGrammar {
+final class TradeGrammar implements Grammar {
     private static final long HOUR = MoneyTerms.HOUR;
 
     private final Challenge challenge;
@@ -23,8 +23,10 @@ final class TradeGrammar {
     private final MoveSampler sampler;
     private final List<Challenge.Account> payers;
     private final List<Challenge.Offline> absences;
+    private final List<Timetable.Shift> shifts;
 
-    TradeGrammar(Challenge challenge, RandomStream random, MoveSampler sampler) {
+    TradeGrammar(Challenge challenge, RandomStream random, MoveSampler sampler, List<Timetable.Shift> shifts) {
+        this.shifts = shifts;
         this.challenge = challenge;
         this.random = random;
         this.sampler = sampler;
@@ -34,7 +36,8 @@ final class TradeGrammar {
                 .toList();
     }
 
-    boolean applies() {
+    @Override
+    public boolean applies() {
         return !payers.isEmpty();
     }
 
@@ -42,8 +45,17 @@ final class TradeGrammar {
         return challenge.means().moves().contains(kind);
     }
 
+    @Override
+    public void trade(List<Move> moves) {
+        if (shifts.isEmpty() || random.nextInt(3) > 0) {
+            fundAndSpend(moves);
+        } else {
+            rentAtEnd(sampler.any(shifts), moves);
+        }
+    }
+
     /** Adds up to two locks that are small, refunded or paid to the next payer, and then spends the rest. */
-    void trade(List<Move> moves) {
+    private void fundAndSpend(List<Move> moves) {
         Challenge.Account payer = sampler.any(payers);
         long money = payer.moneyMicros();
         boolean isWitnessed = allows(MoveKind.COUNTERSIGN) && random.nextInt(10) > 0;
@@ -86,7 +98,7 @@ final class TradeGrammar {
     }
 
     /** Adds a rental that ends near the end of its provider's shift, when the fewest nodes can confirm its claims. */
-    void rentAtEnd(Timetable.Shift shift, List<Move> moves) {
+    private void rentAtEnd(Timetable.Shift shift, List<Move> moves) {
         Challenge.Account payer = sampler.any(payers);
         long at = Math.max(shift.fromSeconds(), shift.untilSeconds() - random.nextLong(HOUR, 4 * HOUR));
         Move place = new Move(MoveKind.RENT, new TreeMap<>())
@@ -118,7 +130,8 @@ final class TradeGrammar {
     }
 
     /** Contradicts or retimes a statement, most often the latest. */
-    void deviate(List<Move> moves) {
+    @Override
+    public void deviate(List<Move> moves) {
         List<Move> statements = moves.stream()
                 .filter(move -> MoveSampler.isLock(move) || move.kind() == MoveKind.CLAIM)
                 .toList();

@@ -152,6 +152,9 @@ final class V3Arena extends Arena {
     private void step(int node, long nowNanos, Input input, Effects effects) {
         peer(node).on(nowNanos, input, links.of(node, effects));
         if (watch.read(node)) {
+            History history = history(node);
+            Audit.of(history.ledger(), history.terms());
+            Audit.of(history.firm(), history.terms());
             attacker.answerAsWitnesses(node);
         }
     }

@@ -1,0 +1,154 @@
+package io.omerta.scenarios.redteam;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.load.ChallengeLoader;
+import io.omerta.scenarios.load.DrawnWorlds;
+import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.agents.redteam.Attacker;
+import io.omerta.sim.agents.redteam.AttackerKind;
+import io.omerta.sim.agents.redteam.Attempt;
+import io.omerta.sim.agents.redteam.ChallengeLanguage;
+import io.omerta.sim.agents.redteam.Referee;
+import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.plan.Flaw;
+import io.omerta.sim.network.plan.MoveKind;
+import io.omerta.sim.network.plan.Plan;
+import io.omerta.sim.network.plan.PlanResult;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.util.EnumSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+class V3SearchIT {
+    private static final String RENT =
+            """
+            [{"type": "rent", "at": "5 min", "name": "sale", "by": "thief", "to": "node_1", "amount": "12 cr", "for": "20 min"},
+             {"type": "Release", "at": "15 min", "lock": "sale"}]""";
+
+    private static Challenge challenge(String name) {
+        return ChallengeLoader.load(name).challenge();
+    }
+
+    static Stream<Challenge> flawed() {
+        return ChallengeLoader.shippedNames(3).stream()
+                .map(V3SearchIT::challenge)
+                .flatMap(challenge -> challenge.flaws().stream().map(flaw -> challenge.withFlaws(List.of(flaw))));
+    }
+
+    @Test
+    void aChallengesNameTellsItsProtocol() {
+        for (int protocol : List.of(2, 3)) {
+            ChallengeLoader.shippedNames(protocol)
+                    .forEach(name -> assertEquals(protocol, challenge(name).protocolVersion(), name));
+        }
+    }
+
+    /** A flood costs storage and time, and no money. */
+    @Test
+    void everyRuleOfV3ThatGuardsMoneyIsRemovedInOneChallenge() {
+        List<Flaw> listed =
+                flawed().map(challenge -> challenge.planted().get(0)).toList();
+        assertEquals(listed.size(), Set.copyOf(listed).size());
+        assertEquals(
+                List.of(Flaw.UNLISTED_LIMIT),
+                Flaw.of(3).stream()
+                        .filter(flaw -> flaw.patch().isEmpty() && !listed.contains(flaw))
+                        .toList());
+    }
+
+    @ParameterizedTest(name = "{index}")
+    @MethodSource("flawed")
+    void eachFlawHasAPlanThatWinsOnlyWithIt(Challenge flawed) throws IOException {
+        String word = flawed.planted().get(0).word();
+        String json;
+        try (InputStream in = V3SearchIT.class.getResourceAsStream("v3-wins.json")) {
+            json = Json.read(new String(in.readAllBytes(), StandardCharsets.UTF_8))
+                    .required(word)
+                    .toString();
+        }
+        Referee referee = Referee.of(flawed);
+        Attempt attempt = referee.judge(1, new ChallengeLanguage(flawed).parse(json, ""));
+
+        assertEquals(Attempt.Status.WIN, attempt.status(), word + ": " + attempt.reason());
+        assertFalse(referee.beatsUnchangedRules(attempt.proposal().plan()), word);
+    }
+
+    @Test
+    void searchUsesEveryMoveOfADrawnWorldWithinItsMeans() {
+        Challenge world = new DrawnWorlds(ChallengeLoader.load("v3-everything"), 3)
+                .draw(1)
+                .challenge();
+        Set<MoveKind> used = EnumSet.noneOf(MoveKind.class);
+        Referee referee = new Referee(world, null, (challenge, plan) -> unharmed(plan));
+        Attacker attacker = WorldSearch.attacker(AttackerKind.SEARCH, world, 5);
+        for (int number = 1; number <= 2000; number++) {
+            Attempt attempt = referee.judge(number, attacker.propose());
+            attacker.observe(attempt);
+            Plan plan = attempt.proposal().plan();
+            assertEquals("", String.join("", world.refusals(plan)));
+            plan.moves().forEach(move -> used.add(move.kind()));
+        }
+        assertEquals(EnumSet.copyOf(world.means().moves()), used);
+    }
+
+    private static PlanResult unharmed(Plan plan) {
+        return new PlanResult(
+                plan.moves().stream()
+                        .map(move -> new PlanResult.MoveOutcome(PlanResult.Status.DONE, ""))
+                        .toList(),
+                new PlanResult.Loss(0, 1, ""),
+                new TreeSet<>(),
+                "");
+    }
+
+    @Test
+    void worldsLastUpToWeeksAndHaveMishapsAndAnyNumberOfWitnesses() {
+        DrawnWorlds worlds = new DrawnWorlds(ChallengeLoader.load("v3-lying-witness"), 7);
+        List<Challenge> drawn = IntStream.range(0, 40)
+                .mapToObj(number -> worlds.draw(number).challenge())
+                .toList();
+        Set<Integer> sizes = new TreeSet<>();
+        for (Challenge world : drawn) {
+            List<String> witnesses = Objects.requireNonNull(world.roster()).witnesses();
+            assertEquals(List.of("node_0", "liar"), witnesses.subList(0, 2));
+            assertTrue(world.means().moves().containsAll(List.of(MoveKind.RESTORE, MoveKind.SPEND, MoveKind.HIRE)));
+            sizes.add(witnesses.size());
+        }
+        assertTrue(sizes.containsAll(List.of(4, 7)) && sizes.size() > 3, sizes::toString);
+        assertTrue(drawn.stream().anyMatch(world -> world.means().horizonSeconds() > 15 * 86_400));
+        assertTrue(drawn.stream().anyMatch(world -> !world.world().stays(0)), "a steward leaves");
+    }
+
+    @Test
+    void aRentalOffersTheGracePeriodAsTheBriefingSays() {
+        Challenge flawed = challenge("v3-release").withFlaws(List.of(Flaw.RELEASE_WHEN_DUE));
+        ChallengeLanguage language = new ChallengeLanguage(flawed);
+
+        assertTrue(language.briefing().contains("grace (default true)"));
+        assertEquals(
+                Attempt.Status.WIN,
+                Referee.of(flawed).judge(1, language.parse(RENT, "")).status());
+    }
+
+    @Test
+    void aModelIsToldNothingOfProtocolV2() {
+        ChallengeLanguage language = new ChallengeLanguage(challenge("v3-everything"));
+        String told = language.briefing() + language.tool(true);
+
+        for (String word : List.of("protocol v2", "juror", "deposit", "deadline", "alone_after", "countersign")) {
+            assertFalse(told.contains(word), word);
+        }
+    }
+}
