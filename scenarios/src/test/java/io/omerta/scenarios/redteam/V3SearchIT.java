@@ -86,6 +86,25 @@ class V3SearchIT {
     }
 
     @Test
+    void aMemberThatIsRestoredFromBeforeAnAppointmentFollowsItAgain() {
+        DrawnWorlds worlds = new DrawnWorlds(ChallengeLoader.load("v3-former-steward"), 1);
+        Challenge world = worlds.draw(5).challenge();
+        Attempt attempt = Referee.of(world)
+                .judge(
+                        1,
+                        new ChallengeLanguage(world)
+                                .parse(
+                                        """
+                [{"type": "spend", "at": "1 h", "by": "node_1", "to": "node_0", "amount": "20 cr"},
+                 {"type": "appoint", "at": "1 h", "witnesses": ["node_1", "node_2", "founder", "node_0"]},
+                 {"type": "restore", "at": "110 min", "node": "node_1"}]""",
+                                        ""));
+
+        attempt.result().moves().forEach(move -> assertEquals(PlanResult.Status.DONE, move.status(), move.reason()));
+        assertEquals("nobody lost anything", attempt.reason());
+    }
+
+    @Test
     void searchUsesEveryMoveOfADrawnWorldWithinItsMeans() {
         Challenge world = new DrawnWorlds(ChallengeLoader.load("v3-everything"), 3)
                 .draw(1)

@@ -288,6 +288,7 @@ final class V3PlanRun extends PlanRun {
                 .filter(rental -> rental.provider == node)
                 .forEach(rental -> rental.end("the provider lost its disk"));
         arena.restore(node, Objects.requireNonNullElseGet(backups.get(move), arena::firstDisk));
+        arena.stewardship.restored(node);
         return done("it starts again from its state at " + Units.duration(move.number("backup")));
     }
 

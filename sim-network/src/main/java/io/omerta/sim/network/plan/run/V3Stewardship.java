@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** What honest owners do about the member list. */
 final class V3Stewardship {
@@ -19,6 +20,7 @@ final class V3Stewardship {
     private final V3Arena arena;
     private final Members members;
     private int appointments;
+    private MemberCommand.@Nullable Follow following;
 
     V3Stewardship(V3Arena arena) {
         this.arena = arena;
@@ -61,8 +63,9 @@ final class V3Stewardship {
         }
         arena.watch.listIsToChange(present);
         if (present < 0) {
-            Appointment appointment = new Appointment(next, "key " + ++appointments);
-            IntStream.range(0, arena.nodes()).forEach(node -> order(node, new MemberCommand.Follow(appointment)));
+            MemberCommand.Follow follow = new MemberCommand.Follow(new Appointment(next, "key " + ++appointments));
+            following = follow;
+            IntStream.range(0, arena.nodes()).forEach(node -> order(node, follow));
             order(successor, new MemberCommand.Admit(members.peers(arena.challenge.listed()), false));
         }
         order(signer, new MemberCommand.SetWitnesses(witnesses));
@@ -74,6 +77,13 @@ final class V3Stewardship {
             }
         }
         return Optional.empty();
+    }
+
+    /** An appointment is each owner's own setting, which no peer can bring back. So the owner of a restored node enters it again. */
+    void restored(int node) {
+        if (following != null) {
+            order(node, following);
+        }
     }
 
     private void order(int node, MemberCommand command) {
