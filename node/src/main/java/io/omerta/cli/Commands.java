@@ -4,6 +4,7 @@ import io.omerta.cli.agent.McpCommand;
 import io.omerta.cli.check.CheckCommand;
 import io.omerta.cli.devnet.DevnetCommand;
 import io.omerta.cli.doctor.DoctorCommand;
+import io.omerta.cli.hunt.FuzzCommand;
 import io.omerta.cli.hunt.HuntCommand;
 import io.omerta.cli.hunt.MinimizeCommand;
 import io.omerta.cli.hunt.RedteamCommand;
@@ -60,6 +61,7 @@ final class Commands {
         add("search", () -> new SearchCommand(terminal));
         add("paper", () -> new PaperCommand(terminal));
         add("hunt", () -> new HuntCommand(terminal));
+        add("fuzz", () -> new FuzzCommand(terminal));
         add("redteam", () -> new RedteamCommand(terminal));
         add("tasks", () -> new TasksCommand(terminal));
         add("minimize", () -> new MinimizeCommand(terminal));

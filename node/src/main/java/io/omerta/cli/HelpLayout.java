@@ -18,7 +18,8 @@ final class HelpLayout {
             new Audience("Run simulations", List.of("run", "sweep", "search", "merge", "paper")),
             new Audience("Write scenarios and models", List.of("list", "validate", "explain", "schema", "new")),
             new Audience("Inspect results", List.of("report", "view", "replay", "diff")),
-            new Audience("Test protocols", List.of("suite", "hunt", "redteam", "tasks", "minimize", "check", "omt")),
+            new Audience(
+                    "Test protocols", List.of("suite", "hunt", "fuzz", "redteam", "tasks", "minimize", "check", "omt")),
             new Audience("Operate nodes", List.of("node", "devnet")),
             new Audience("Rent VMs", List.of("machine", "swarm", "mcp")));
 

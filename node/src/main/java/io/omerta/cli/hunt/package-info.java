@@ -1,5 +1,5 @@
 /**
- * The commands that look for a violation and make it small: {@code hunt} and {@code minimize}.
+ * The commands that look for a violation and make it small: {@code hunt}, {@code fuzz} and {@code minimize}.
  */
 @NullMarked
 package io.omerta.cli.hunt;

@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.v3.fuzz.Club;
+import io.omerta.protocol.v3.fuzz.Identity;
+import io.omerta.protocol.v3.fuzz.Member;
 import io.omerta.protocol.v3.ledger.Audit;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.ledger.Slots;
@@ -25,7 +28,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class DutiesTest {
-    private final Club club = Club.of(6, 4);
+    private final Club club = Clubs.of(6, 4);
     private final Member steward = club.get(0);
     private final Member payer = club.get(4);
     private final Member payee = club.get(5);
@@ -63,7 +66,7 @@ class DutiesTest {
 
     @Test
     void anAccountKeepsMoneyForAFewFees() {
-        long spendable = payer.node.spendableMicros();
+        long spendable = payer.node().spendableMicros();
         assertThrows(IllegalArgumentException.class, () -> payer.pay(payee, spendable + 1));
 
         payer.pay(payee, spendable);
@@ -74,8 +77,8 @@ class DutiesTest {
     @Test
     void aDueLockIsReleasedForTheHighestReceiptAlsoAfterARestart() {
         Statement lock = payer.lock(payee, 100);
-        payer.node.receiptSigned(lock.id(), 30);
-        payer.node.receiptSigned(lock.id(), 20);
+        payer.node().receiptSigned(lock.id(), 30);
+        payer.node().receiptSigned(lock.id(), 20);
         payer.restart();
         club.linkAll(club.members);
 
@@ -98,7 +101,7 @@ class DutiesTest {
         club.run(Millis.DAY);
 
         assertEquals(50, payee.firm().paidMicros(lock.id()));
-        assertEquals(2, payee.count(Kind.TOP_UP));
+        assertEquals(2, Clubs.count(payee, Kind.TOP_UP));
     }
 
     @Test
@@ -114,7 +117,7 @@ class DutiesTest {
         club.run(Millis.MINUTE);
 
         assertTrue(payee.firm().counts(third));
-        assertEquals(2 * 4, payee.count(Kind.TESTIMONY));
+        assertEquals(2 * 4, Clubs.count(payee, Kind.TESTIMONY));
     }
 
     @Test
@@ -123,10 +126,10 @@ class DutiesTest {
             payer.pay(payee, 1);
             club.run(Club.HOUR);
         }
-        assertEquals(2, payee.count(Kind.SEAL));
+        assertEquals(2, Clubs.count(payee, Kind.SEAL));
         assertFalse(payee.slots().unsealed().isEmpty());
 
-        steward.signList(List.of(steward.id), steward.roll.listed());
+        steward.signList(List.of(steward.id), steward.roll().listed());
         club.run(Millis.SECOND);
 
         assertEquals(Set.of(), payee.slots().unsealed());
@@ -134,10 +137,10 @@ class DutiesTest {
 
     @Test
     void aSlotThatSplitsTheWitnessesIsSealedAfterThreeQuietDays() {
-        Identity cheat = club.funded(true);
+        Identity cheat = Clubs.funded(club, true);
         club.members.forEach(club::isolate);
         for (int i = 0; i < 4; i++) {
-            club.get(i).tell(cheat.id, List.of(cheat.author.payment(null, payee.id, 1 + i % 2, club.now)));
+            club.get(i).tell(cheat.id, List.of(cheat.author.payment(null, payee.id, 1 + i % 2, club.now())));
         }
         club.linkAll(club.members);
 
@@ -155,25 +158,27 @@ class DutiesTest {
         payer.pay(payee, 1);
         club.run(2 * Millis.DAY);
 
-        assertEquals(List.of(payee.id), steward.node.unheardPeers());
-        assertEquals(List.of(3L, 0L), List.of(steward.count(Kind.TESTIMONY), steward.count(Kind.SEAL)));
-        assertThrows(IllegalStateException.class, () -> steward.signList(List.of(steward.id), steward.roll.listed()));
+        assertEquals(List.of(payee.id), steward.node().unheardPeers());
+        assertEquals(List.of(3L, 0L), List.of(Clubs.count(steward, Kind.TESTIMONY), Clubs.count(steward, Kind.SEAL)));
+        assertThrows(
+                IllegalStateException.class,
+                () -> steward.signList(List.of(steward.id), steward.roll().listed()));
 
-        steward.run(node -> node.confirmRestore(club.now));
+        steward.run(node -> node.confirmRestore(club.now()));
 
-        assertEquals(List.of(4L, 1L), List.of(steward.count(Kind.TESTIMONY), steward.count(Kind.SEAL)));
+        assertEquals(List.of(4L, 1L), List.of(Clubs.count(steward, Kind.TESTIMONY), Clubs.count(steward, Kind.SEAL)));
     }
 
     @Test
     void aRestoredStewardWaitsForItsPeersMemberListAndSoSealsNoRivalOfAFirmPayment() {
-        Identity cheat = club.funded(true);
-        steward.signList(List.of(steward.id), steward.roll.listed());
+        Identity cheat = Clubs.funded(club, true);
+        steward.signList(List.of(steward.id), steward.roll().listed());
         Member.Backup backup = steward.backup();
-        steward.signList(Club.ids(club.members.subList(0, 4)), steward.roll.listed());
+        steward.signList(Club.ids(club.members.subList(0, 4)), steward.roll().listed());
         club.run(Club.HOUR);
         club.isolate(steward);
         List<Statement> rivals = IntStream.of(1, 2)
-                .mapToObj(amount -> cheat.author.payment(null, payee.id, amount, club.now))
+                .mapToObj(amount -> cheat.author.payment(null, payee.id, amount, club.now()))
                 .sorted(Comparator.comparing(Statement::id).reversed())
                 .toList();
         for (Statement rival : rivals) {
@@ -181,18 +186,18 @@ class DutiesTest {
             club.run(Club.HOUR);
         }
         assertTrue(payee.firm().counts(rivals.get(0).id()));
-        Club.Roll newest = payee.roll;
+        Club.Roll newest = payee.roll();
         steward.restore(backup);
         // The hosts gossip the old list, while their nodes follow the new one.
-        club.members.forEach(member -> member.roll = backup.roll());
+        club.members.forEach(member -> member.gossipInstead(backup.roll()));
         club.linkAll(club.members);
         club.run(Millis.MINUTE);
-        assertEquals(5, steward.node.unheardPeers().size());
+        assertEquals(5, steward.node().unheardPeers().size());
 
         steward.hear(newest);
         club.run(Club.HOUR);
 
-        assertEquals(List.of(), steward.node.unheardPeers());
+        assertEquals(List.of(), steward.node().unheardPeers());
         assertEquals(Set.of(), payee.slots().unsealed());
         assertTrue(payee.firm().counts(rivals.get(0).id()));
     }
@@ -200,8 +205,8 @@ class DutiesTest {
     @Test
     void anAppointedStewardKeepsTheGrantsAndTheFormerOneCreatesNoMore() {
         club.isolate(steward);
-        payer.signList(List.of(payer.id), steward.roll.listed());
-        steward.call(node -> node.admit(club.identity().id, 5, club.now));
+        payer.signList(List.of(payer.id), steward.roll().listed());
+        steward.call(node -> node.admit(club.identity().id, 5, club.now()));
 
         club.linkAll(club.members);
         club.run(Millis.MINUTE);
@@ -216,33 +221,35 @@ class DutiesTest {
     @Test
     void aNodeIsAppointedOnlyOnceItHoldsWhatTheLastListNames() {
         club.isolate(payer);
-        Identity late = club.funded(true);
-        payer.hear(steward.roll);
+        Identity late = Clubs.funded(club, true);
+        payer.hear(steward.roll());
         club.isolate(steward);
 
-        assertThrows(IllegalStateException.class, () -> payer.signList(List.of(payer.id), steward.roll.listed()));
+        assertThrows(
+                IllegalStateException.class,
+                () -> payer.signList(List.of(payer.id), steward.roll().listed()));
 
         club.meet(payer, payee);
-        payer.signList(List.of(payer.id), steward.roll.listed());
+        payer.signList(List.of(payer.id), steward.roll().listed());
         assertEquals(Club.GRANT, payer.ledger().balanceMicros(late.id));
     }
 
     @Test
     void onlyTheStewardAdmitsAndTheGrantNeverFalls() {
-        assertThrows(IllegalStateException.class, () -> payer.node.admit(payee.id, 1, club.now));
-        assertThrows(IllegalStateException.class, () -> payer.node.nextList(List.of(payee.id), Club.GRANT, club.now));
+        assertThrows(IllegalStateException.class, () -> payer.node().admit(payee.id, 1, club.now()));
         assertThrows(
-                IllegalArgumentException.class,
-                () -> steward.node.nextList(List.of(steward.id), Club.GRANT - 1, club.now));
+                IllegalStateException.class, () -> payer.node().nextList(List.of(payee.id), Club.GRANT, club.now()));
+        assertThrows(IllegalArgumentException.class, () -> steward.node()
+                .nextList(List.of(steward.id), Club.GRANT - 1, club.now()));
     }
 
     @Test
     void aWitnessThatSignsForTwoRivalsIsShownWithTheProof() {
-        Identity cheat = club.funded(true);
+        Identity cheat = Clubs.funded(club, true);
         Author liar = club.get(3).identity.author;
         club.isolate(club.get(3));
-        Statement one = cheat.author.payment(null, payee.id, 1, club.now);
-        Statement other = cheat.author.payment(null, payee.id, 2, club.now);
+        Statement one = cheat.author.payment(null, payee.id, 1, club.now());
+        Statement other = cheat.author.payment(null, payee.id, 2, club.now());
         Statement forOne = liar.testimony(List.of(one.id()));
         Statement forOther = liar.testimony(List.of(other.id()));
 
@@ -260,11 +267,11 @@ class DutiesTest {
         club.run(20 * Millis.DAY);
         payer.pay(payee, 1);
         club.run(13 * Millis.DAY);
-        assertEquals(List.of(), steward.node.silentWitnesses(club.now));
+        assertEquals(List.of(), steward.node().silentWitnesses(club.now()));
 
         club.run(2 * Millis.DAY);
 
-        assertEquals(List.of(club.get(3).id), steward.node.silentWitnesses(club.now));
+        assertEquals(List.of(club.get(3).id), steward.node().silentWitnesses(club.now()));
     }
 
     @Test
@@ -276,7 +283,7 @@ class DutiesTest {
         payee.submit(payee.identity.closing(lock.id(), payer.identity, 20));
         club.run(15 * Millis.DAY);
 
-        assertEquals(List.of(), steward.node.silentWitnesses(club.now));
+        assertEquals(List.of(), steward.node().silentWitnesses(club.now()));
     }
 
     @Test
@@ -288,7 +295,7 @@ class DutiesTest {
         club.link(payee, payer);
         club.run(15 * Millis.DAY);
 
-        assertEquals(List.of(), payee.node.silentWitnesses(club.now));
+        assertEquals(List.of(), payee.node().silentWitnesses(club.now()));
     }
 
     @Test

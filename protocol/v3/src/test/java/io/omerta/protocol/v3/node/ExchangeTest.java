@@ -7,6 +7,10 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.exchange.Place;
 import io.omerta.protocol.v3.exchange.Range;
+import io.omerta.protocol.v3.fuzz.Club;
+import io.omerta.protocol.v3.fuzz.Identity;
+import io.omerta.protocol.v3.fuzz.Member;
+import io.omerta.protocol.v3.fuzz.PlainSums;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Refusal;
@@ -33,11 +37,11 @@ class ExchangeTest {
 
     /** A ring with random chords, so that a node has about eight neighbours. */
     static Club mesh(int size, int witnesses) {
-        Club club = Club.unlinked(1, LedgerTerms.STANDARD, size, witnesses);
+        Club club = Clubs.unlinked(1, LedgerTerms.STANDARD, size, witnesses);
         for (int i = 0; i < size; i++) {
             club.link(club.get(i), club.get((i + 1) % size));
             for (int chord = 0; chord < 3; chord++) {
-                club.link(club.get(i), club.any(club.members));
+                club.link(club.get(i), club.draws.any(club.members));
             }
         }
         club.run(Club.HOUR);
@@ -45,12 +49,12 @@ class ExchangeTest {
     }
 
     private static long statements(Member member) {
-        return World.facts(member.node.history()).size();
+        return PlainSums.facts(member.node().history()).size();
     }
 
     private static long duplicates(Club club) {
         return club.members.stream()
-                .mapToLong(member -> member.refused(Refusal.REPLAYED))
+                .mapToLong(member -> Clubs.refused(member, Refusal.REPLAYED))
                 .sum();
     }
 
@@ -63,27 +67,27 @@ class ExchangeTest {
     /** Rentals of an hour between random members, followed by silence. */
     private static double messagesForEachStatementAndNode(Club club, int rentals, long pauseMillis) {
         long before = statements(club.get(0));
-        club.messages = 0;
+        club.resetMessages();
         long cpuNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
         for (int i = 0; i < rentals; i++) {
-            Member consumer = club.any(club.members);
-            Member provider = club.any(club.members);
+            Member consumer = club.draws.any(club.members);
+            Member provider = club.draws.any(club.members);
             Statement lock = consumer.lock(provider, 1_000);
             club.at(
-                    club.now + Club.HOUR,
+                    club.now() + Club.HOUR,
                     () -> provider.submit(provider.identity.closing(lock.id(), consumer.identity, 500)));
-            club.run(1 + club.random.nextLong(2 * pauseMillis));
+            club.run(1 + club.draws.below(2 * pauseMillis));
         }
         club.run(3 * Millis.DAY);
         assertEquals(
                 1,
                 club.members.stream()
-                        .map(member -> member.node.archive().digest())
+                        .map(member -> member.node().archive().digest())
                         .distinct()
                         .count());
         cpuNanos = ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime() - cpuNanos;
         double copies = (double) (statements(club.get(0)) - before) * club.members.size();
-        double ratio = club.messages / copies;
+        double ratio = club.messages() / copies;
         System.out.printf(
                 Locale.ROOT,
                 "%d nodes, a rental every %d s: %.2f messages and %.1f us for each statement and node%n",
@@ -102,27 +106,27 @@ class ExchangeTest {
 
     @Test
     void soItDoesInAClubWithAFewRentalsADay() {
-        assertTrue(messagesForEachStatementAndNode(Club.of(7, 7), 32, 6 * Club.HOUR) <= 2);
+        assertTrue(messagesForEachStatementAndNode(Clubs.of(7, 7), 32, 6 * Club.HOUR) <= 2);
     }
 
     @Test
     void anIdleNetworkIsSilent() {
-        Club club = Club.of(5, 4);
+        Club club = Clubs.of(5, 4);
         club.get(1).pay(club.get(2), 1);
         club.run(3 * Millis.DAY);
         assertTrue(club.isAtRest());
-        club.messages = 0;
+        club.resetMessages();
 
         club.run(365 * Millis.DAY);
 
-        assertEquals(0, club.messages);
+        assertEquals(0, club.messages());
     }
 
     @Test
     void theTreeStaysWholeAndHasNoCycleWhileNodesComeAndGo() {
         Club club = mesh(16, 1);
         for (Member leaving : club.members.subList(1, 16)) {
-            List<Member> neighbours = List.copyOf(leaving.links.keySet());
+            List<Member> neighbours = List.copyOf(leaving.neighbours());
             club.isolate(leaving);
             // Long enough for the tree's repair, and for grafts to end.
             club.run(Club.HOUR);
@@ -143,8 +147,8 @@ class ExchangeTest {
 
     @Test
     void aMemberThatDrawsTheTreeToItselfAndPassesNothingOnIsBypassed() {
-        Club club = Club.of(6, 1);
-        Identity sink = club.funded(true);
+        Club club = Clubs.of(6, 1);
+        Identity sink = Clubs.funded(club, true);
         club.members.forEach(member ->
                 member.tell(sink.id, new Message(new Place(99, sink.id, 0), false, new Message.Want(List.of()))));
         club.run(Club.HOUR);
@@ -159,8 +163,8 @@ class ExchangeTest {
 
     @Test
     void theTreeComesToRestAfterAMemberHasNamedTheLastGenerationAndLeft() {
-        Club club = Club.of(4, 1);
-        Identity member = club.funded(true);
+        Club club = Clubs.of(4, 1);
+        Identity member = Clubs.funded(club, true);
         PeerId root = Stream.generate(() -> club.identity().id)
                 .limit(100)
                 .max(Comparator.naturalOrder())
@@ -171,17 +175,17 @@ class ExchangeTest {
 
         club.get(1).dropOutsiders();
         club.run(Millis.MINUTE);
-        club.messages = 0;
+        club.resetMessages();
         club.run(Millis.MINUTE);
 
-        assertEquals(0, club.messages);
+        assertEquals(0, club.messages());
     }
 
     @Test
     void testimonyThatANewListMakesCountSpreadsWithoutAnotherStatement() {
-        Club club = Club.of(2, 1);
+        Club club = Clubs.of(2, 1);
         Member steward = club.get(0);
-        Identity witness = club.funded(true);
+        Identity witness = Clubs.funded(club, true);
         Statement testimony = witness.author.testimony(List.of(Hash.ofWords(1, 2, 3, 4)));
         club.isolate(steward);
         club.get(1).tell(witness.id, List.of(testimony));
@@ -190,7 +194,7 @@ class ExchangeTest {
         club.run(2 * Millis.DAY);
         assertFalse(steward.holds(testimony.id()));
 
-        steward.signList(List.of(steward.id, witness.id), steward.roll.listed());
+        steward.signList(List.of(steward.id, witness.id), steward.roll().listed());
         club.run(2 * Millis.DAY);
 
         assertTrue(steward.holds(testimony.id()));
@@ -198,16 +202,16 @@ class ExchangeTest {
 
     @Test
     void anUnlistedNeighboursRequestsAreAnsweredAtALimitedRateAndDelayNobodyElse() {
-        Club club = Club.of(2, 1);
+        Club club = Clubs.of(2, 1);
         Member node = club.get(1);
-        PeerId member = club.funded(true).id;
+        PeerId member = Clubs.funded(club, true).id;
         PeerId greedy = club.identity().id;
         PeerId modest = club.identity().id;
         List<Hash> many = Collections.nCopies(1_000, node.pay(club.get(0), 1));
         List<Message.Body> requests = List.of(new Message.Want(many), new Message.Ask(1, null, many, List.of()));
         club.run(Millis.MINUTE);
         ToLongFunction<PeerId> answersAtOnce = from -> {
-            node.toOutsiders.clear();
+            node.toOutsiders().clear();
             for (int i = 0; i < 100; i++) {
                 node.tell(from, new Message(new Place(0, from, 0), false, requests.get(i % 2)));
             }
@@ -224,26 +228,26 @@ class ExchangeTest {
 
     @Test
     void theHostHearsOfEachReconciliationThatFails() {
-        Club club = Club.of(1, 1);
+        Club club = Clubs.of(1, 1);
         Member node = club.get(0);
         List<PeerId> peers = Stream.generate(() -> club.identity().id).limit(4).toList();
 
-        node.run(own -> own.reconcile(peers.get(0), club.now));
+        node.run(own -> own.reconcile(peers.get(0), club.now()));
         node.tell(peers.get(1), List.of());
         node.dropOutsiders();
         node.tell(peers.get(2), List.of());
         answer(node, peers.get(2), List.of());
         node.tell(peers.get(3), List.of());
         club.run(149 * Millis.SECOND);
-        assertEquals(peers.subList(0, 3), node.failures, "no link, a lost link, and an answer that does not fit");
+        assertEquals(peers.subList(0, 3), node.failures(), "no link, a lost link, and an answer that does not fit");
         club.run(Millis.SECOND);
 
-        assertEquals(peers, node.failures);
+        assertEquals(peers, node.failures());
     }
 
     @Test
     void aStrangerThatListsStatementsAndSendsNoneIsAskedAtALimitedRateAndThenGivenUp() {
-        Club club = Club.of(1, 1);
+        Club club = Clubs.of(1, 1);
         Member node = club.get(0);
         PeerId stranger = club.identity().id;
         node.tell(stranger, List.of());
@@ -264,17 +268,17 @@ class ExchangeTest {
             answer(node, stranger, List.of());
         }
         assertEquals(start, lastAsk(node).number());
-        for (int round = 0; round < 260 && node.failures.isEmpty(); round++) {
+        for (int round = 0; round < 260 && node.failures().isEmpty(); round++) {
             club.run(100);
             answer(node, stranger, List.of());
         }
 
-        assertEquals(List.of(stranger), node.failures);
+        assertEquals(List.of(stranger), node.failures());
         assertTrue(lastAsk(node).number() > start + 200);
     }
 
     private static Message.Ask lastAsk(Member node) {
-        return node.toOutsiders.stream()
+        return node.toOutsiders().stream()
                 .flatMap(message -> message.body() instanceof Message.Ask ask ? Stream.of(ask) : Stream.empty())
                 .reduce((earlier, later) -> later)
                 .orElseThrow();
@@ -287,11 +291,11 @@ class ExchangeTest {
 
     @Test
     void aPaymentThatIsDatedFarAheadIsSealedAndLeavesANewcomerLittleThatIsUnsealed() {
-        Club club = Club.of(3, 1);
-        Identity early = club.funded(true);
+        Club club = Clubs.of(3, 1);
+        Identity early = Clubs.funded(club, true);
         Hash ahead = null;
         for (int day = 0; day < 30; day++) {
-            Statement payment = early.author.payment(ahead, early.id, 1, club.now + 9_000 * Millis.DAY);
+            Statement payment = early.author.payment(ahead, early.id, 1, club.now() + 9_000 * Millis.DAY);
             ahead = payment.id();
             club.get(1).tell(early.id, List.of(payment));
             for (int i = 0; i < 20; i++) {
@@ -302,31 +306,31 @@ class ExchangeTest {
         club.run(2 * Millis.DAY);
         Member old = club.get(1);
         assertEquals(Set.of(), old.slots().unsealed());
-        assertEquals(2, old.node.history().heads(club.get(0).id).size());
+        assertEquals(2, old.node().history().heads(club.get(0).id).size());
         Member newcomer = club.join(club.identity(), club.get(0).id);
-        newcomer.hear(old.roll);
+        newcomer.hear(old.roll());
         List<Statement> inOrderOfFetching = new ArrayList<>();
-        old.node.archive().forEach(inOrderOfFetching::add);
+        old.node().archive().forEach(inOrderOfFetching::add);
         inOrderOfFetching.sort(
-                Comparator.comparingInt(statement -> old.node.archive().rank(statement.id())));
+                Comparator.comparingInt(statement -> old.node().archive().rank(statement.id())));
 
         for (Statement statement : inOrderOfFetching) {
             newcomer.tell(early.id, List.of(statement));
             assertTrue(newcomer.slots().unsealed().size() <= 60);
         }
 
-        assertEquals(World.balances(old.firm()), World.balances(newcomer.firm()));
+        assertEquals(PlainSums.balances(old.firm()), PlainSums.balances(newcomer.firm()));
     }
 
     private static long answers(Member node) {
-        return node.toOutsiders.stream()
+        return node.toOutsiders().stream()
                 .filter(message -> !message.body().statements().isEmpty())
                 .count();
     }
 
     @Test
     void anUnlistedNeighbourCannotDrawTheTreeToItself() {
-        Club club = Club.of(6, 1);
+        Club club = Clubs.of(6, 1);
         PeerId sink = club.identity().id;
         club.members.forEach(
                 member -> member.tell(sink, new Message(new Place(99, sink, 0), false, new Message.Want(List.of()))));
@@ -340,12 +344,12 @@ class ExchangeTest {
     @ParameterizedTest
     @ValueSource(ints = {1, 100})
     void theSafetyNetBringsWhatEveryOtherMeansHasLost(int outageHours) {
-        Club club = Club.of(2, 1);
+        Club club = Clubs.of(2, 1);
         club.run(2 * Millis.DAY);
-        club.lossRate = 1;
+        club.setLossRate(1);
         Hash payment = club.get(1).pay(club.get(0), 1);
         club.run(outageHours * Club.HOUR);
-        club.lossRate = 0;
+        club.setLossRate(0);
         assertFalse(club.get(0).holds(payment));
 
         club.run(Millis.DAY);
@@ -355,53 +359,53 @@ class ExchangeTest {
 
     @Test
     void aNewcomerTakesALongHistoryWithoutItsWaitingRoomAndWithoutSealedTestimony() {
-        Club club = Club.of(3, 1);
+        Club club = Clubs.of(3, 1);
         for (int i = 0; i < 1_200; i++) {
-            club.any(club.members).pay(club.any(club.members), 1 + i);
+            club.draws.any(club.members).pay(club.draws.any(club.members), 1 + i);
             club.run(Millis.MINUTE);
         }
         club.run(2 * Millis.DAY);
         Member newcomer = club.join(club.identity(), club.get(0).id);
-        club.encodes = true;
-        club.messages = 0;
+        club.setEncodes(true);
+        club.resetMessages();
 
         club.link(newcomer, club.get(1));
         for (int tenth = 0; tenth < 200; tenth++) {
             club.run(100);
-            assertEquals(0, newcomer.node.waitingStatements());
+            assertEquals(0, newcomer.node().waitingStatements());
         }
 
-        assertEquals(World.balances(club.get(1).firm()), World.balances(newcomer.firm()));
-        assertEquals(0, newcomer.count(Kind.TESTIMONY));
-        assertTrue(club.messages < 100, club.messages + " messages");
+        assertEquals(PlainSums.balances(club.get(1).firm()), PlainSums.balances(newcomer.firm()));
+        assertEquals(0, Clubs.count(newcomer, Kind.TESTIMONY));
+        assertTrue(club.messages() < 100, club.messages() + " messages");
     }
 
     @Test
     void aNodeThatLearnsLateWhoIsListedFetchesWhatItHasRefused() {
-        Club club = Club.of(2, 1);
+        Club club = Clubs.of(2, 1);
         Identity free = club.identity();
         List<Statement> unfunded = IntStream.range(0, 200)
                 .mapToObj(i -> free.author.payment(null, free.id, i, 0))
                 .toList();
-        club.get(0).tell(club.funded(true).id, unfunded);
+        club.get(0).tell(Clubs.funded(club, true).id, unfunded);
         Member newcomer = club.join(club.identity(), club.get(0).id);
-        Club.Roll roll = club.get(1).roll;
+        Club.Roll roll = club.get(1).roll();
         newcomer.hear(new Club.Roll(roll.number(), roll.list(), Set.of()));
         club.link(newcomer, club.get(1));
         club.run(Millis.MINUTE);
-        assertEquals(Intake.UNLISTED_DAILY_MAX, newcomer.count(Kind.PAYMENT));
+        assertEquals(Intake.UNLISTED_DAILY_MAX, Clubs.count(newcomer, Kind.PAYMENT));
 
         newcomer.hear(new Club.Roll(roll.number() + 1, roll.list(), roll.listed()));
         club.run(5 * Millis.SECOND);
 
-        assertEquals(200, newcomer.count(Kind.PAYMENT));
+        assertEquals(200, Clubs.count(newcomer, Kind.PAYMENT));
     }
 
     @Test
     void aStrangersPaymentIsFetchedAgainOnceItsFundingHasArrived() {
-        Club club = Club.of(2, 1);
+        Club club = Clubs.of(2, 1);
         Member node = club.get(1);
-        Identity rich = club.funded(false);
+        Identity rich = Clubs.funded(club, false);
         Member stranger = club.join(club.identity(), club.get(0).id);
         club.meet(stranger, node);
         Identity free = club.identity();
@@ -410,8 +414,8 @@ class ExchangeTest {
                 IntStream.range(0, 64)
                         .mapToObj(i -> free.author.payment(null, node.id, i, 0))
                         .toList());
-        Statement first = stranger.submit(rich.author.payment(null, node.id, 1, club.now));
-        stranger.submit(rich.author.payment(first.id(), stranger.id, 50 * Club.FEE, club.now));
+        Statement first = stranger.submit(rich.author.payment(null, node.id, 1, club.now()));
+        stranger.submit(rich.author.payment(first.id(), stranger.id, 50 * Club.FEE, club.now()));
         Hash payment = stranger.pay(node, 9);
 
         club.meet(stranger, node);

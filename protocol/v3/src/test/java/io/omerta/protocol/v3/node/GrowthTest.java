@@ -8,6 +8,10 @@ import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.exchange.Place;
 import io.omerta.protocol.v3.exchange.Range;
 import io.omerta.protocol.v3.exchange.Transport;
+import io.omerta.protocol.v3.fuzz.Club;
+import io.omerta.protocol.v3.fuzz.Identity;
+import io.omerta.protocol.v3.fuzz.Member;
+import io.omerta.protocol.v3.fuzz.PlainSums;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.statement.LedgerList;
@@ -73,8 +77,8 @@ class GrowthTest {
         node.follow(
                 new LedgerList(new Members(steward.id, witnesses, Club.GRANT, List.of()), List.of()),
                 peer -> true,
-                club.now);
-        node.linkUp(steward.id, club.now);
+                club.now());
+        node.linkUp(steward.id, club.now());
         return node;
     }
 
@@ -88,7 +92,7 @@ class GrowthTest {
         long before = threads.getCurrentThreadCpuTime();
         for (Statement statement : signed) {
             Message.News news = new Message.News(List.of(statement), List.of());
-            node.receive(steward.id, new Message(new Place(0, steward.id, 0), false, news), club.now);
+            node.receive(steward.id, new Message(new Place(0, steward.id, 0), false, news), club.now());
             node.spendableMicros();
         }
         cpuNanos += threads.getCurrentThreadCpuTime() - before;
@@ -102,15 +106,15 @@ class GrowthTest {
             List<Hash> fresh = new ArrayList<>();
             for (int rental = 0; rental < RENTALS; rental++) {
                 // One chain is far longer than the others.
-                Identity consumer = rental % 3 == 0 ? accounts.get(9) : club.any(accounts);
-                Identity provider = club.any(accounts);
-                Hash lock = give(consumer.lock(heads.get(consumer.id), provider.id, 1_000, club.now));
+                Identity consumer = rental % 3 == 0 ? accounts.get(9) : club.draws.any(accounts);
+                Identity provider = club.draws.any(accounts);
+                Hash lock = give(consumer.lock(heads.get(consumer.id), provider.id, 1_000, club.now()));
                 heads.put(consumer.id, lock);
                 fresh.addAll(List.of(lock, give(provider.closing(lock, consumer, 500))));
             }
             accounts.subList(0, 4).forEach(witness -> give(witness.author.testimony(fresh)));
             unsealed.addAll(fresh);
-            club.now += Millis.DAY / ROUNDS;
+            club.run(Millis.DAY / ROUNDS);
         }
         stewardHead = give(steward.author.seal(stewardHead, unsealed));
         deliver(node);
@@ -143,8 +147,8 @@ class GrowthTest {
 
         assertEquals(Map.of(), node.refusals());
         assertEquals(
-                World.balances(node.history().ledger()),
-                World.balances(node.history().firm()));
+                PlainSums.balances(node.history().ledger()),
+                PlainSums.balances(node.history().firm()));
         assertTrue(accesses.get(9) < 1.1 * accesses.get(0), accesses.toString());
         // Two rows and an admission for each account, a batch of the index, and one row for each seal.
         assertTrue(
@@ -153,8 +157,8 @@ class GrowthTest {
         assertANewcomerCatchesUp(node);
         store.accesses = 0;
         assertEquals(
-                World.balances(node.history().firm()),
-                World.balances(start().history().firm()));
+                PlainSums.balances(node.history().firm()),
+                PlainSums.balances(start().history().firm()));
         assertTrue(store.accesses < 10, store.accesses + " accesses at a start");
     }
 
@@ -195,9 +199,9 @@ class GrowthTest {
         Hash lock = null;
         for (int sale = 0; sale < 200; sale++) {
             store.accesses = 0;
-            lock = give(consumer.lock(lock, own.id, 1_000, club.now));
+            lock = give(consumer.lock(lock, own.id, 1_000, club.now()));
             deliver(node);
-            assertEquals(new Service.Serve(false), node.serve(lock, 1_000, club.now));
+            assertEquals(new Service.Serve(false), node.serve(lock, 1_000, club.now()));
             accesses.add(store.accesses);
         }
 
@@ -206,7 +210,7 @@ class GrowthTest {
     }
 
     private List<Hash> unknownIds() {
-        return Stream.generate(() -> Hash.ofWords(club.random.nextLong(), 1, 1, 1))
+        return Stream.generate(() -> Hash.ofWords(club.draws.below(Long.MAX_VALUE), 1, 1, 1))
                 .limit(16)
                 .toList();
     }
@@ -220,7 +224,7 @@ class GrowthTest {
 
     private void answer(LedgerNode node, int served, List<Message.Description> descriptions) {
         Message.Answer answer = new Message.Answer(lastAsk().number(), served, List.of(), descriptions, 0);
-        node.receive(steward.id, new Message(new Place(0, steward.id, 0), false, answer), club.now);
+        node.receive(steward.id, new Message(new Place(0, steward.id, 0), false, answer), club.now());
     }
 
     /** Drives the newcomer's reconciliation by hand, so that every step is seen. */
@@ -233,10 +237,10 @@ class GrowthTest {
         long before = threads.getCurrentThreadCpuTime();
         for (; !toOld.isEmpty(); steps++) {
             sent.clear();
-            old.receive(steward.id, toOld.remove(), club.now);
+            old.receive(steward.id, toOld.remove(), club.now());
             sent.stream()
                     .filter(message -> message.body() instanceof Message.Answer)
-                    .forEach(message -> newcomer.receive(steward.id, message, club.now));
+                    .forEach(message -> newcomer.receive(steward.id, message, club.now()));
             assertEquals(0, newcomer.waitingStatements());
             rowsMax = Math.max(rowsMax, its.summaryRows());
         }
@@ -249,7 +253,7 @@ class GrowthTest {
         assertTrue(rowsMax < store.heap.summaryRows() + 2 * ROUNDS * RENTALS + 256, rowsMax + " rows");
         assertEquals(old.archive().digest(), newcomer.archive().digest());
         assertEquals(
-                World.balances(old.history().firm()),
-                World.balances(newcomer.history().firm()));
+                PlainSums.balances(old.history().firm()),
+                PlainSums.balances(newcomer.history().firm()));
     }
 }

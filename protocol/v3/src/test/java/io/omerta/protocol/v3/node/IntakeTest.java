@@ -15,6 +15,10 @@ import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.v3.exchange.Place;
 import io.omerta.protocol.v3.exchange.Range;
+import io.omerta.protocol.v3.fuzz.Club;
+import io.omerta.protocol.v3.fuzz.Identity;
+import io.omerta.protocol.v3.fuzz.Member;
+import io.omerta.protocol.v3.fuzz.PlainSums;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.LedgerList;
@@ -37,20 +41,21 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 class IntakeTest {
-    private final Club club = Club.of(3, 1);
+    private final Club club = Clubs.of(3, 1);
     private final Member node = club.get(1);
-    private final Identity member = club.funded(true);
+    private final Identity member = Clubs.funded(club, true);
 
     private void assertRefused(Refusal reason, Runnable input) {
-        Hash digest = node.node.archive().digest();
-        Map<PeerId, Long> balances = World.balances(node.ledger());
-        long before = node.refused(reason);
+        Hash digest = node.node().archive().digest();
+        Map<PeerId, Long> balances = PlainSums.balances(node.ledger());
+        long before = Clubs.refused(node, reason);
 
         input.run();
 
-        assertEquals(before + 1, node.refused(reason), node.node.refusals().toString());
-        assertEquals(digest, node.node.archive().digest());
-        assertEquals(balances, World.balances(node.ledger()));
+        assertEquals(
+                before + 1, Clubs.refused(node, reason), node.node().refusals().toString());
+        assertEquals(digest, node.node().archive().digest());
+        assertEquals(balances, PlainSums.balances(node.ledger()));
     }
 
     private void assertRefused(Refusal reason, Statement statement) {
@@ -72,19 +77,19 @@ class IntakeTest {
 
     @Test
     void aReplayedStatementPaysOnce() {
-        assertRefused(Refusal.REPLAYED, taken(member.author.payment(null, node.id, 5, club.now)));
+        assertRefused(Refusal.REPLAYED, taken(member.author.payment(null, node.id, 5, club.now())));
     }
 
     @Test
     void aChangedFieldOrAnotherSignerBreaksTheSignature() {
-        Struct payment = member.author.payment(null, node.id, 5, club.now).struct();
-        Statement lock = taken(member.lock(null, node.id, 50, club.now));
+        Struct payment = member.author.payment(null, node.id, 5, club.now()).struct();
+        Statement lock = taken(member.lock(null, node.id, 50, club.now()));
 
         assertRefused(Refusal.INVALID, member.read(with(payment, "amount", new Value.Int(6))));
         assertRefused(Refusal.INVALID, member.read(with(payment, "signature", member.signer.sign(lock.id()))));
         assertRefused(Refusal.INVALID, member.closing(lock.id(), member, 5));
         assertRefused(Refusal.INVALID, node.identity.closing(lock.id(), node.identity, 5));
-        Struct next = member.lock(lock.id(), node.id, 5, club.now).struct();
+        Struct next = member.lock(lock.id(), node.id, 5, club.now()).struct();
         assertRefused(
                 Refusal.INVALID,
                 member.read(with(next, "signature", lock.struct().get(1))));
@@ -92,13 +97,13 @@ class IntakeTest {
 
     @Test
     void aStatementThatBreaksARuleOfItsKindIsInvalid() {
-        Statement lock = taken(member.lock(null, node.id, 50, club.now));
+        Statement lock = taken(member.lock(null, node.id, 50, club.now()));
         Hash others = club.get(2).lock(node, 5).id();
         Statement topUp = taken(member.author.topUp(lock.id(), lock.id(), 5));
-        Hash admission = node.node.history().heads(club.get(0).id).get(0);
+        Hash admission = node.node().history().heads(club.get(0).id).get(0);
 
         assertRefused(Refusal.INVALID, node.identity.closing(lock.id(), member, 51));
-        assertRefused(Refusal.INVALID, member.author.payment(others, node.id, 5, club.now));
+        assertRefused(Refusal.INVALID, member.author.payment(others, node.id, 5, club.now()));
         assertRefused(Refusal.INVALID, member.author.repeat(topUp.id(), others));
         assertRefused(Refusal.INVALID, member.author.repeat(topUp.id(), topUp.id()));
         assertRefused(Refusal.INVALID, member.author.topUp(topUp.id(), others, 1));
@@ -107,7 +112,7 @@ class IntakeTest {
         assertRefused(Refusal.INVALID, member.author.testimony(List.of(others, others)));
         assertRefused(Refusal.INVALID, member.author.seal(null, List.of(admission)));
         assertRefused(Refusal.INVALID, member.author.admission(admission, member.id, 1));
-        assertRefused(Refusal.INVALID, member.lock(topUp.id(), node.id, 5, club.now, 40 * Millis.DAY));
+        assertRefused(Refusal.INVALID, member.lock(topUp.id(), node.id, 5, club.now(), 40 * Millis.DAY));
     }
 
     @Test
@@ -118,22 +123,21 @@ class IntakeTest {
         Statement longest = member.author.seal(null, ids.subList(0, Reader.IDS_MAX));
         assertEquals(Optional.of(longest), club.reader.read(longest.bytes(), refusal -> {}));
 
-        assertRefused(
-                Refusal.OVERSIZED, () -> node.node.submit(with(longest.struct(), "ids", ValueList.of(ids)), club.now));
-        assertRefused(
-                Refusal.OVERSIZED,
-                () -> node.node.receive(member.id, new byte[MessageCodec.MESSAGE_BYTES_MAX + 1], club.now));
+        assertRefused(Refusal.OVERSIZED, () -> node.node()
+                .submit(with(longest.struct(), "ids", ValueList.of(ids)), club.now()));
+        assertRefused(Refusal.OVERSIZED, () -> node.node()
+                .receive(member.id, new byte[MessageCodec.MESSAGE_BYTES_MAX + 1], club.now()));
     }
 
     @Test
     void nothingOfAnotherNetworkCountsNotEvenByARepeat() {
         Reader elsewhere = new Reader(Club.network(2, LedgerTerms.STANDARD), club.hasher, club.identities.verifier());
         Identity there = new Identity(elsewhere, member.signer);
-        Statement payment = there.author.payment(null, node.id, 5, club.now);
-        Statement lock = member.read(there.lock(null, node.id, 5, club.now).struct());
+        Statement payment = there.author.payment(null, node.id, 5, club.now());
+        Statement lock = member.read(there.lock(null, node.id, 5, club.now()).struct());
 
         assertRefused(Refusal.FOREIGN, payment);
-        assertRefused(Refusal.FOREIGN, () -> node.node.submit(payment.struct(), club.now));
+        assertRefused(Refusal.FOREIGN, () -> node.node().submit(payment.struct(), club.now()));
         assertRefused(
                 Refusal.INVALID,
                 member.read(with(
@@ -141,15 +145,15 @@ class IntakeTest {
                         "before",
                         member.author.before(null))));
         node.tell(member.id, List.of(lock, member.author.repeat(null, lock.id())));
-        node.node.linkDown(member.id, club.now);
+        node.node().linkDown(member.id, club.now());
 
         assertNull(node.ledger().head(member.id));
-        assertEquals(2, node.refused(Refusal.INCOMPLETE));
+        assertEquals(2, Clubs.refused(node, Refusal.INCOMPLETE));
     }
 
     @Test
     void damagedMessagesAreCountedAndMoveNoMoney() {
-        Statement lock = taken(member.lock(null, node.id, 50, club.now));
+        Statement lock = taken(member.lock(null, node.id, 50, club.now()));
         List<Statement> statements =
                 List.of(lock, member.author.release(lock.id(), 3), member.author.testimony(List.of(lock.id())));
         Message.Description leaf = new Message.Description(new Range(0, 0, 0), true, List.of(lock.id()));
@@ -158,49 +162,49 @@ class IntakeTest {
                 new Message.Want(List.of(lock.id())),
                 new Message.Ask(1, lock.id(), List.of(lock.id()), List.of(new Range(0, 0, 0), new Range(-1, 16, 31))),
                 new Message.Answer(1, 0, statements, List.of(leaf), 7));
-        Map<PeerId, Long> balances = World.balances(node.ledger());
+        Map<PeerId, Long> balances = PlainSums.balances(node.ledger());
         for (Message.Body body : bodies) {
             Message message = new Message(new Place(Long.MAX_VALUE, member.id, Long.MAX_VALUE), true, body);
             byte[] bytes = MessageCodec.encode(message);
             assertEquals(Optional.of(message), new MessageCodec(club.reader).decode(bytes, refusal -> {}));
             for (int place = 0; place < bytes.length; place++) {
                 byte[] damaged = bytes.clone();
-                damaged[place] ^= (byte) (1 << club.random.nextInt(8));
-                node.node.receive(member.id, damaged, club.now);
-                node.node.receive(member.id, Arrays.copyOf(bytes, place), club.now);
+                damaged[place] ^= (byte) (1 << club.draws.below(8));
+                node.node().receive(member.id, damaged, club.now());
+                node.node().receive(member.id, Arrays.copyOf(bytes, place), club.now());
             }
         }
 
-        assertEquals(balances, World.balances(node.ledger()));
+        assertEquals(balances, PlainSums.balances(node.ledger()));
         assertTrue(
-                node.refused(Refusal.MALFORMED) > 2_000 && node.refused(Refusal.INVALID) > 50,
-                node.node.refusals().toString());
+                Clubs.refused(node, Refusal.MALFORMED) > 2_000 && Clubs.refused(node, Refusal.INVALID) > 50,
+                node.node().refusals().toString());
     }
 
     @Test
     void aStatementWaitsForWhatItNamesAndItsSenderIsAsked() {
-        Statement lock = member.lock(null, node.id, 50, club.now);
+        Statement lock = member.lock(null, node.id, 50, club.now());
         Statement closing = node.identity.closing(lock.id(), member, 20);
         Statement forged = member.closing(lock.id(), member, 20);
         node.tell(club.identity().id, List.of(forged));
         node.tell(member.id, List.of(closing));
         assertFalse(node.holds(closing.id()));
-        assertTrue(node.toOutsiders.stream()
+        assertTrue(node.toOutsiders().stream()
                 .anyMatch(message -> message.body().equals(new Message.Want(List.of(lock.id())))));
 
         node.tell(member.id, List.of(lock));
 
         assertEquals(20, node.ledger().paidMicros(lock.id()));
-        assertEquals(0, node.node.waitingStatements());
+        assertEquals(0, node.node().waitingStatements());
     }
 
     @Test
     void aReleaseIsTakenWhenItIsDueAndNoSooner() {
-        Statement lock = taken(member.lock(null, node.id, 50, club.now));
+        Statement lock = taken(member.lock(null, node.id, 50, club.now()));
         Statement release = member.author.release(lock.id(), 0);
         node.tell(member.id, List.of(release));
 
-        club.run(lock.lock().serveUntilSeconds() * 1000 - club.now - 1);
+        club.run(lock.lock().serveUntilSeconds() * 1000 - club.now() - 1);
         assertFalse(node.holds(release.id()));
         club.run(1);
         assertTrue(node.holds(release.id()));
@@ -208,7 +212,7 @@ class IntakeTest {
 
     @Test
     void aClosingAndAReleaseThatAgreeAreNoRivals() {
-        Statement lock = taken(member.lock(null, node.id, 50, club.now));
+        Statement lock = taken(member.lock(null, node.id, 50, club.now()));
         taken(node.identity.closing(lock.id(), member, 20));
 
         assertRefused(Refusal.REPLAYED, member.author.release(lock.id(), 20));
@@ -218,23 +222,23 @@ class IntakeTest {
     void aListReachesTheLedgerOnlyWithTheHeadsThatItNames() {
         Member steward = club.get(0);
         club.isolate(node);
-        steward.call(own -> own.admit(club.identity().id, 5, club.now));
-        steward.signList(List.of(club.get(2).id), steward.roll.listed());
+        steward.call(own -> own.admit(club.identity().id, 5, club.now()));
+        steward.signList(List.of(club.get(2).id), steward.roll().listed());
 
-        node.hear(steward.roll);
-        assertEquals(steward.id, node.node.history().members().steward());
+        node.hear(steward.roll());
+        assertEquals(steward.id, node.node().history().members().steward());
         assertEquals(Club.GRANT, node.ledger().balanceMicros(node.id));
         club.meet(node, steward);
 
-        assertEquals(club.get(2).id, node.node.history().members().steward());
+        assertEquals(club.get(2).id, node.node().history().members().steward());
         assertEquals(Club.GRANT, node.ledger().balanceMicros(node.id));
     }
 
     @Test
     void aFloodFromFreeIdentitiesIsCutOffAndDelaysNoHonestPayment() {
-        Identity stranger = club.funded(false);
-        Statement early = member.author.payment(null, node.id, 1, club.now);
-        Statement waiting = member.author.payment(early.id(), node.id, 2, club.now);
+        Identity stranger = Clubs.funded(club, false);
+        Statement early = member.author.payment(null, node.id, 1, club.now());
+        Statement waiting = member.author.payment(early.id(), node.id, 2, club.now());
         node.tell(member.id, List.of(waiting));
         for (int i = 0; i < 10; i++) {
             Identity free = club.identity();
@@ -242,17 +246,17 @@ class IntakeTest {
                 node.tell(
                         free.id,
                         List.of(
-                                free.author.payment(null, node.id, j, club.now),
-                                free.author.payment(Hash.ofWords(j, 0, 0, 0), node.id, 1, club.now)));
+                                free.author.payment(null, node.id, j, club.now()),
+                                free.author.payment(Hash.ofWords(j, 0, 0, 0), node.id, 1, club.now())));
             }
         }
-        assertEquals(Intake.UNLISTED_DAILY_MAX, node.count(Kind.PAYMENT));
+        assertEquals(Intake.UNLISTED_DAILY_MAX, Clubs.count(node, Kind.PAYMENT));
         assertEquals(
-                Intake.UNLISTED_DAILY_MAX, Collections.max(node.node.signers().values()));
-        assertEquals(3_000 - Intake.UNLISTED_DAILY_MAX, node.refused(Refusal.UNLISTED));
-        assertTrue(node.refused(Refusal.INCOMPLETE) > 0);
+                Intake.UNLISTED_DAILY_MAX, Collections.max(node.node().signers().values()));
+        assertEquals(3_000 - Intake.UNLISTED_DAILY_MAX, Clubs.refused(node, Refusal.UNLISTED));
+        assertTrue(Clubs.refused(node, Refusal.INCOMPLETE) > 0);
 
-        Statement lock = stranger.lock(null, club.get(2).id, 40, club.now);
+        Statement lock = stranger.lock(null, club.get(2).id, 40, club.now());
         node.tell(stranger.id, List.of(lock, club.get(2).identity.closing(lock.id(), stranger, 30)));
         node.tell(member.id, List.of(early));
 
@@ -269,12 +273,12 @@ class IntakeTest {
         node.tell(free.id, flood);
         node.restart();
         node.tell(free.id, flood);
-        assertEquals(64, node.count(Kind.PAYMENT));
+        assertEquals(64, Clubs.count(node, Kind.PAYMENT));
 
         club.run(Millis.DAY);
         node.tell(free.id, flood);
 
-        assertEquals(128, node.count(Kind.PAYMENT));
+        assertEquals(128, Clubs.count(node, Kind.PAYMENT));
     }
 
     @Test
@@ -294,16 +298,16 @@ class IntakeTest {
 
     @Test
     void aMessageOrListOfAnotherVersionIsNamedAsSuch() {
-        Statement payment = member.author.payment(null, node.id, 5, club.now);
+        Statement payment = member.author.payment(null, node.id, 5, club.now());
         byte[] message = MessageCodec.encode(
                 new Message(new Place(0, member.id, 0), false, new Message.News(List.of(payment), List.of())));
-        byte[] extension = club.get(0).roll.list().extension().toByteArray();
+        byte[] extension = club.get(0).roll().list().extension().toByteArray();
         node.tell(member.id, List.of());
         assertEquals(List.of(1, 1), List.of((int) message[0], (int) extension[0]));
         message[0] = 2;
         extension[0] = 2;
 
-        assertRefused(Refusal.OTHER_VERSION, () -> node.node.receive(member.id, message, club.now));
+        assertRefused(Refusal.OTHER_VERSION, () -> node.node().receive(member.id, message, club.now()));
         assertEquals(
                 new Parsed.Unreadable<>("the ledger's part of the member list has format version 2, and this release"
                         + " reads version 1; upgrade this node"),
@@ -312,9 +316,9 @@ class IntakeTest {
 
     @Test
     void aStrangersForgeriesCostFourSignatureChecksAlsoOverNewLinksAndDelayNoOtherStranger() {
-        Identity honest = club.funded(false);
+        Identity honest = Clubs.funded(club, false);
         PeerId forger = club.identity().id;
-        Struct payment = member.author.payment(null, node.id, 1, club.now).struct();
+        Struct payment = member.author.payment(null, node.id, 1, club.now()).struct();
         List<Statement> forged = IntStream.range(2, 102)
                 .mapToObj(amount -> member.read(with(payment, "amount", new Value.Int(amount))))
                 .toList();
@@ -322,14 +326,14 @@ class IntakeTest {
             node.tell(forger, forged);
             node.dropOutsiders();
         }
-        Statement real = honest.author.payment(null, node.id, 5, club.now);
+        Statement real = honest.author.payment(null, node.id, 5, club.now());
         node.tell(honest.id, List.of(real));
 
-        assertEquals(4, node.refused(Refusal.INVALID));
+        assertEquals(4, Clubs.refused(node, Refusal.INVALID));
         assertTrue(node.ledger().counts(real.id()));
         club.run(Millis.SECOND);
         node.tell(forger, forged);
-        assertEquals(5, node.refused(Refusal.INVALID));
+        assertEquals(5, Clubs.refused(node, Refusal.INVALID));
     }
 
     @Test
@@ -339,11 +343,13 @@ class IntakeTest {
         noise[0] = MessageCodec.VERSION;
 
         for (int i = 0; i < 20; i++) {
-            node.node.receive(stranger, noise, club.now);
-            node.node.receive(member.id, noise, club.now);
+            node.node().receive(stranger, noise, club.now());
+            node.node().receive(member.id, noise, club.now());
         }
 
-        assertEquals(List.of(20L + 8, 12L), List.of(node.refused(Refusal.MALFORMED), node.refused(Refusal.TOO_FAST)));
+        assertEquals(
+                List.of(20L + 8, 12L),
+                List.of(Clubs.refused(node, Refusal.MALFORMED), Clubs.refused(node, Refusal.TOO_FAST)));
     }
 
     @Test
@@ -351,8 +357,8 @@ class IntakeTest {
         Member heir = club.get(2);
         PeerId friend = club.identity().id;
         club.run(Club.HOUR);
-        node.node.archive().digest();
-        int rows = node.store.summaryRows();
+        node.node().archive().digest();
+        int rows = node.store().summaryRows();
         Hash head = null;
         for (int grant = 1; grant <= 100; grant++) {
             Statement admission = heir.identity.author.admission(head, friend, grant);
@@ -360,21 +366,21 @@ class IntakeTest {
             head = admission.id();
         }
         club.run(Club.HOUR);
-        node.node.archive().digest();
-        assertEquals(rows, node.store.summaryRows());
-        assertEquals(List.of(head), node.node.history().heads(heir.id));
+        node.node().archive().digest();
+        assertEquals(rows, node.store().summaryRows());
+        assertEquals(List.of(head), node.node().history().heads(heir.id));
 
-        club.get(0).signList(List.of(heir.id), heir.roll.listed());
+        club.get(0).signList(List.of(heir.id), heir.roll().listed());
         club.run(Millis.MINUTE);
         node.restart();
 
         assertEquals(100, node.ledger().balanceMicros(friend));
-        assertEquals(List.of(head), node.node.history().heads(heir.id));
+        assertEquals(List.of(head), node.node().history().heads(heir.id));
     }
 
     @Test
     void aListsExtensionIsReadBackOrRefusedWithAReason() {
-        LedgerList list = club.get(0).roll.list();
+        LedgerList list = club.get(0).roll().list();
 
         assertEquals(new Parsed.Read<>(list), LedgerList.read(club.get(0).id, Club.GRANT, list.extension()));
         assertEquals(

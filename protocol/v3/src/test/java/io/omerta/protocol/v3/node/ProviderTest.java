@@ -4,6 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertInstanceOf;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.protocol.v3.fuzz.Club;
+import io.omerta.protocol.v3.fuzz.Identity;
+import io.omerta.protocol.v3.fuzz.Member;
 import io.omerta.protocol.v3.statement.Statement;
 import java.util.Comparator;
 import java.util.List;
@@ -13,7 +16,7 @@ import org.junit.jupiter.api.Test;
 class ProviderTest {
     private static final long HOURS_72 = 72 * Member.RATE;
 
-    private final Club club = Club.of(6, 4);
+    private final Club club = Clubs.of(6, 4);
     private final Member provider = club.get(4);
     private final Member consumer = club.get(5);
 
@@ -28,7 +31,7 @@ class ProviderTest {
     }
 
     private void close(Statement lock, Identity payer, long micros) {
-        provider.run(node -> node.served(lock.id(), micros, club.now));
+        provider.run(node -> node.served(lock.id(), micros, club.now()));
         provider.submit(provider.identity.closing(lock.id(), payer, micros));
     }
 
@@ -38,10 +41,10 @@ class ProviderTest {
 
         assertEquals(new Service.Serve(true), provider.serve(lock, 10 * HOURS_72));
         close(lock, consumer.identity, 500);
-        assertEquals(0, provider.belief.believedMicros(consumer.id, club.now / 1000));
+        assertEquals(0, provider.belief().believedMicros(consumer.id, club.now() / 1000));
         club.run(Club.HOUR);
 
-        assertEquals(500, provider.belief.believedMicros(consumer.id, club.now / 1000));
+        assertEquals(500, provider.belief().believedMicros(consumer.id, club.now() / 1000));
     }
 
     @Test
@@ -61,8 +64,8 @@ class ProviderTest {
         club.link(provider, club.get(1));
         club.run(Millis.MINUTE);
 
-        assertEquals(0, provider.node.memberRiskMicros(consumer.id));
-        assertEquals(Member.ALLOWANCE, provider.belief.leftMicros(club.now / 1000));
+        assertEquals(0, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(Member.ALLOWANCE, provider.belief().leftMicros(club.now() / 1000));
     }
 
     @Test
@@ -74,20 +77,20 @@ class ProviderTest {
         provider.restart();
 
         club.run(14 * Millis.DAY - 1);
-        assertEquals(900, provider.node.memberRiskMicros(consumer.id));
+        assertEquals(900, provider.node().memberRiskMicros(consumer.id));
         club.run(1);
 
-        assertEquals(0, provider.node.memberRiskMicros(consumer.id));
-        assertEquals(0, provider.belief.believedMicros(consumer.id, club.now / 1000));
+        assertEquals(0, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(0, provider.belief().believedMicros(consumer.id, club.now() / 1000));
     }
 
     @Test
     void serviceStopsWhenTheLockLosesItsSlotAndTheLossStaysCharged() {
-        Identity cheat = club.funded(true);
+        Identity cheat = Clubs.funded(club, true);
         club.isolate(provider);
-        Statement lock = provider.submit(cheat.lock(null, provider.id, HOURS_72, club.now));
+        Statement lock = provider.submit(cheat.lock(null, provider.id, HOURS_72, club.now()));
         assertEquals(new Service.Serve(false), provider.serve(lock, HOURS_72));
-        club.get(0).tell(cheat.id, List.of(cheat.author.payment(null, consumer.id, 1, club.now)));
+        club.get(0).tell(cheat.id, List.of(cheat.author.payment(null, consumer.id, 1, club.now())));
         club.run(Millis.MINUTE);
 
         club.link(provider, consumer);
@@ -96,7 +99,7 @@ class ProviderTest {
         club.get(0).dropOutsiders();
         club.run(100 * Millis.DAY);
 
-        assertEquals(HOURS_72, provider.node.memberRiskMicros(cheat.id));
+        assertEquals(HOURS_72, provider.node().memberRiskMicros(cheat.id));
         assertTrue(club.isAtRest());
     }
 
@@ -113,22 +116,22 @@ class ProviderTest {
         club.meet(consumer, club.get(0));
         club.link(provider, club.get(0));
         club.run(60 * Millis.DAY);
-        assertEquals(HOURS_72, provider.node.memberRiskMicros(consumer.id));
+        assertEquals(HOURS_72, provider.node().memberRiskMicros(consumer.id));
 
         club.link(consumer, provider);
         club.run(Club.HOUR);
 
         assertEquals(HOURS_72, provider.firm().paidMicros(lock.id()));
-        assertEquals(0, provider.node.memberRiskMicros(consumer.id));
+        assertEquals(0, provider.node().memberRiskMicros(consumer.id));
     }
 
     @Test
     void aCheatThatSpendsOneSlotAgainAndAgainGetsNoMoreThanItsLimit() {
-        Identity cheat = club.funded(true);
+        Identity cheat = Clubs.funded(club, true);
         club.isolate(provider);
         // Each wins the slot from the one before, by its lower id.
         List<Statement> locks = LongStream.range(0, 20)
-                .mapToObj(i -> cheat.lock(null, provider.id, HOURS_72 + i, club.now))
+                .mapToObj(i -> cheat.lock(null, provider.id, HOURS_72 + i, club.now()))
                 .sorted(Comparator.comparing(Statement::id).reversed())
                 .toList();
         int hours = 0;
@@ -146,13 +149,13 @@ class ProviderTest {
 
     @Test
     void strangersWaitTwoMinutesAndShareTheAllowance() {
-        Identity one = club.funded(false);
-        Identity other = club.funded(false);
+        Identity one = Clubs.funded(club, false);
+        Identity other = Clubs.funded(club, false);
         witnessesLeave();
-        Statement first = provider.submit(one.lock(null, provider.id, HOURS_72, club.now));
-        Statement second = provider.submit(other.lock(null, provider.id, HOURS_72, club.now));
+        Statement first = provider.submit(one.lock(null, provider.id, HOURS_72, club.now()));
+        Statement second = provider.submit(other.lock(null, provider.id, HOURS_72, club.now()));
 
-        assertEquals(new Service.Wait(club.now + 2 * Millis.MINUTE), provider.serve(first, 1));
+        assertEquals(new Service.Wait(club.now() + 2 * Millis.MINUTE), provider.serve(first, 1));
         provider.serve(second, 1);
         club.run(2 * Millis.MINUTE);
 
@@ -167,8 +170,9 @@ class ProviderTest {
         close(closed, consumer.identity, 1);
         Statement elsewhere = consumer.lock(club.get(3), 5);
         Statement brief = consumer.submit(
-                consumer.identity.lock(elsewhere.id(), provider.id, 5, club.now, Club.HOUR + 6 * Millis.DAY));
-        Statement old = consumer.submit(consumer.identity.lock(brief.id(), provider.id, 5, club.now - 10 * Club.HOUR));
+                consumer.identity.lock(elsewhere.id(), provider.id, 5, club.now(), Club.HOUR + 6 * Millis.DAY));
+        Statement old =
+                consumer.submit(consumer.identity.lock(brief.id(), provider.id, 5, club.now() - 10 * Club.HOUR));
         Statement good = lock(5);
         Statement unfunded = lock(Club.GRANT);
 
@@ -177,7 +181,7 @@ class ProviderTest {
         assertEquals(Service.Refuse.SHORT_GRACE, provider.serve(brief, 1));
         assertEquals(Service.Refuse.ENDED, provider.serve(old, 1));
         assertEquals(Service.Refuse.DOES_NOT_COUNT, provider.serve(unfunded, 1));
-        provider.belief.exclude(consumer.id);
+        provider.belief().exclude(consumer.id);
         assertEquals(Service.Refuse.EXCLUDED, provider.serve(good, 1));
     }
 }

@@ -1,4 +1,4 @@
-package io.omerta.protocol.v3.node;
+package io.omerta.protocol.v3.fuzz;
 
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.RiskAccount;
@@ -8,15 +8,17 @@ import io.omerta.protocol.v3.exchange.Place;
 import io.omerta.protocol.v3.exchange.Transport;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Slots;
-import io.omerta.protocol.v3.statement.Kind;
+import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.node.Service;
+import io.omerta.protocol.v3.node.TrustLimits;
 import io.omerta.protocol.v3.statement.LedgerList;
-import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -26,9 +28,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /** The host of one honest node of a {@link Club}. */
-final class Member implements Transport {
-    static final long RATE = 1_000_000;
-    static final long ALLOWANCE = 2 * RATE;
+public final class Member implements Transport {
+    public static final long RATE = 1_000_000;
+    public static final long ALLOWANCE = 2 * RATE;
 
     /** One direction of one connection. What is on its way is lost when the link goes down. */
     static final class Wire {
@@ -39,23 +41,19 @@ final class Member implements Transport {
         }
     }
 
-    record Backup(HeapStore store, Club.Roll roll) {}
+    public record Backup(HeapStore store, Club.Roll roll) {}
 
-    final Identity identity;
-    final PeerId id;
+    public final Identity identity;
+    public final PeerId id;
     final Map<Member, Wire> links = new LinkedHashMap<>();
-    final Belief belief;
 
-    /** What was sent to peers without a node. */
-    final List<Message> toOutsiders = new ArrayList<>();
-
-    /** The neighbours of the reconciliations that have failed. */
-    final List<PeerId> failures = new ArrayList<>();
-
-    HeapStore store;
-    LedgerNode node;
-    Club.Roll roll;
-    long clockErrorMillis;
+    private final List<Message> toOutsiders = new ArrayList<>();
+    private final List<PeerId> failures = new ArrayList<>();
+    private Belief belief;
+    private HeapStore store;
+    private LedgerNode node;
+    private Club.Roll roll;
+    private long clockErrorMillis;
 
     private final Club club;
     private final PeerId founder;
@@ -69,7 +67,7 @@ final class Member implements Transport {
         this.founder = founder;
         this.belief = new Belief(club.reader.network().locks(), ALLOWANCE);
         this.store = club.stores.sibling();
-        this.roll = new Club.Roll(0, LedgerList.founding(founder), Set.of(founder));
+        this.roll = new Club.Roll(0, LedgerList.founding(founder), Collections.singleton(founder));
         this.node = open();
     }
 
@@ -77,7 +75,7 @@ final class Member implements Transport {
         return new LedgerNode(new LedgerNode.Setup(club.reader, identity.signer, store, founder, limits(belief), this));
     }
 
-    static TrustLimits limits(Belief belief) {
+    public static TrustLimits limits(Belief belief) {
         return new TrustLimits(
                 belief, new RiskAccount(belief, new Unjournalled()), peer -> TrustLimits.ofAdmission(RATE));
     }
@@ -100,51 +98,80 @@ final class Member implements Transport {
         public void excluded(PeerId peer, long nowSeconds) {}
     }
 
-    long now() {
-        return club.now + clockErrorMillis;
+    public long now() {
+        return club.now() + clockErrorMillis;
     }
 
-    Ledger ledger() {
+    public Ledger ledger() {
         return node.history().ledger();
     }
 
-    Ledger firm() {
+    public Ledger firm() {
         return node.history().firm();
     }
 
-    Slots slots() {
+    public Slots slots() {
         return node.history().slots();
     }
 
-    boolean holds(Hash statement) {
+    public boolean holds(Hash statement) {
         return node.archive().holds(statement);
     }
 
-    long refused(Refusal reason) {
-        return node.refusals().getOrDefault(reason, 0L);
+    public LedgerNode node() {
+        return node;
     }
 
-    /** The statements of a kind that this node holds. */
-    long count(Kind kind) {
-        List<Statement> all = new ArrayList<>();
-        node.archive().forEach(all::add);
-        return all.stream().filter(statement -> statement.kind() == kind).count();
+    public HeapStore store() {
+        return store;
+    }
+
+    public Belief belief() {
+        return belief;
+    }
+
+    public Club.Roll roll() {
+        return roll;
+    }
+
+    public List<Member> neighbours() {
+        return List.copyOf(links.keySet());
+    }
+
+    /** What was sent to peers without a node. A reader may clear it. */
+    public List<Message> toOutsiders() {
+        return toOutsiders;
+    }
+
+    /** The neighbours of the reconciliations that have failed. */
+    public List<PeerId> failures() {
+        return List.copyOf(failures);
+    }
+
+    @Override
+    public String toString() {
+        return "node_" + club.members.indexOf(this);
+    }
+
+    void setClockError(long millis) {
+        clockErrorMillis = millis;
     }
 
     // ---- Inputs
 
-    <T> T call(Function<LedgerNode, T> input) {
+    public <T> T call(Function<LedgerNode, T> input) {
         T result = input.apply(node);
-        setAlarm();
+        afterInput();
         return result;
     }
 
-    void run(Consumer<LedgerNode> input) {
+    public void run(Consumer<LedgerNode> input) {
         input.accept(node);
-        setAlarm();
+        afterInput();
     }
 
-    private void setAlarm() {
+    private void afterInput() {
+        club.tookInput(this);
         long millis = node.wakeMillis();
         if (millis < alarmMillis) {
             alarmMillis = millis;
@@ -157,36 +184,36 @@ final class Member implements Transport {
         }
     }
 
-    Hash pay(Member payee, long micros) {
+    public Hash pay(Member payee, long micros) {
         return call(own -> own.pay(payee.id, micros, now()));
     }
 
-    Statement lock(Member provider, long micros) {
+    public Statement lock(Member provider, long micros) {
         return submit(identity.lock(ledger().head(id), provider.id, micros, now()));
     }
 
-    Statement submit(Statement statement) {
+    public Statement submit(Statement statement) {
         call(own -> own.submit(statement.struct(), now()));
         return statement;
     }
 
-    Service serve(Statement lock, long totalMicros) {
+    public Service serve(Statement lock, long totalMicros) {
         return call(own -> own.serve(lock.id(), totalMicros, now()));
     }
 
     /** A peer without a node pushes statements, and answers nothing. */
-    void tell(PeerId from, List<Statement> statements) {
+    public void tell(PeerId from, List<Statement> statements) {
         tell(from, new Message(new Place(0, from, 0), false, new Message.News(statements, List.of())));
     }
 
-    void tell(PeerId from, Message message) {
+    public void tell(PeerId from, Message message) {
         if (outsiders.add(from)) {
             node.linkUp(from, now());
         }
         run(own -> own.receive(from, message, now()));
     }
 
-    void dropOutsiders() {
+    public void dropOutsiders() {
         outsiders.forEach(peer -> run(own -> own.linkDown(peer, now())));
         outsiders.clear();
     }
@@ -196,12 +223,12 @@ final class Member implements Transport {
         gossip(other);
     }
 
-    void signList(List<PeerId> witnesses, Collection<PeerId> listed) {
+    public void signList(List<PeerId> witnesses, Collection<PeerId> listed) {
         LedgerList list = call(own -> own.nextList(witnesses, Club.GRANT, now()));
         hear(new Club.Roll(roll.number() + 1, list, new LinkedHashSet<>(listed)));
     }
 
-    void hear(Club.Roll newer) {
+    public void hear(Club.Roll newer) {
         if (newer.number() > roll.number()) {
             roll = newer;
             run(own -> own.follow(newer.list(), newer.listed()::contains, now()));
@@ -209,21 +236,28 @@ final class Member implements Transport {
         }
     }
 
-    private void gossip(Member to) {
-        Club.Roll sent = roll;
-        club.at(club.now + club.random.nextInt(300), () -> to.hear(sent));
+    /** Makes the host pass on another list than its node follows, as if the newer one were delayed. */
+    public void gossipInstead(Club.Roll other) {
+        roll = other;
     }
 
-    Backup backup() {
+    private void gossip(Member to) {
+        Club.Roll sent = roll;
+        club.at(club.now() + club.draws.below(300), () -> to.hear(sent));
+    }
+
+    public Backup backup() {
         return new Backup(store.copy(), roll);
     }
 
     /** Starts a new process on the same store, without links. */
-    void restart() {
+    public void restart() {
         start(backup(), List.of());
     }
 
-    void restore(Backup backup) {
+    /** The trust that it has earned is lost with the disk. */
+    public void restore(Backup backup) {
+        belief = new Belief(club.reader.network().locks(), ALLOWANCE);
         start(backup, Club.ids(club.members));
     }
 
@@ -239,13 +273,13 @@ final class Member implements Transport {
 
     @Override
     public void send(PeerId neighbour, Message message) {
-        club.messages++;
+        boolean arrives = club.carries();
         Member to = club.byId.get(neighbour);
         Wire wire = links.get(to);
         if (to == null) {
             toOutsiders.add(message);
-        } else if (wire != null && club.random.nextDouble() >= club.lossRate) {
-            club.at(club.now + wire.delayMillis, () -> {
+        } else if (wire != null && arrives) {
+            club.at(club.now() + wire.delayMillis, () -> {
                 if (wire.equals(links.get(to))) {
                     to.deliver(id, message);
                 }
@@ -259,11 +293,11 @@ final class Member implements Transport {
     }
 
     private void deliver(PeerId from, Message message) {
-        if (club.encodes) {
+        if (club.encodes()) {
             node.receive(from, MessageCodec.encode(message), now());
         } else {
             node.receive(from, message, now());
         }
-        setAlarm();
+        afterInput();
     }
 }

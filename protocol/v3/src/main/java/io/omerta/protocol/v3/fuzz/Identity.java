@@ -1,4 +1,4 @@
-package io.omerta.protocol.v3.node;
+package io.omerta.protocol.v3.fuzz;
 
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.money.statement.StatementWriter;
@@ -12,14 +12,14 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** A key, and all that it can sign. */
-final class Identity {
-    final PeerId id;
-    final Signer signer;
-    final Author author;
-    final StatementWriter sessions;
+public final class Identity {
+    public final PeerId id;
+    public final Signer signer;
+    public final Author author;
+    private final StatementWriter sessions;
     private final Reader reader;
 
-    Identity(Reader reader, Signer signer) {
+    public Identity(Reader reader, Signer signer) {
         this.id = signer.peerId();
         this.signer = signer;
         this.reader = reader;
@@ -28,11 +28,12 @@ final class Identity {
     }
 
     /** For ten hours of service. */
-    Statement lock(@Nullable Hash previous, PeerId provider, long amountMicros, long startMillis) {
+    public Statement lock(@Nullable Hash previous, PeerId provider, long amountMicros, long startMillis) {
         return lock(previous, provider, amountMicros, startMillis, 10 * Club.HOUR + Club.GRACE);
     }
 
-    Statement lock(@Nullable Hash previous, PeerId provider, long amountMicros, long startMillis, long lengthMillis) {
+    public Statement lock(
+            @Nullable Hash previous, PeerId provider, long amountMicros, long startMillis, long lengthMillis) {
         long start = startMillis / 1000;
         Struct lock = sessions.lock(
                 author.before(previous),
@@ -48,11 +49,11 @@ final class Identity {
         return read(sessions.signed(lock, List.of()));
     }
 
-    Statement closing(Hash lock, Identity consumer, long totalMicros) {
+    public Statement closing(Hash lock, Identity consumer, long totalMicros) {
         return read(sessions.closing(lock, totalMicros, consumer.sessions.receipt(lock, totalMicros)));
     }
 
-    Statement read(Struct struct) {
+    public Statement read(Struct struct) {
         return reader.read(struct, refusal -> {}).orElseThrow();
     }
 }

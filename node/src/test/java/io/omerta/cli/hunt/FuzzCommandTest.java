@@ -1,0 +1,63 @@
+package io.omerta.cli.hunt;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import io.omerta.cli.Omerta;
+import io.omerta.cli.Transcript;
+import java.io.IOException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+class FuzzCommandTest {
+    private static Transcript run(int exit, String line) {
+        Transcript transcript = Transcript.ofFiles();
+        assertEquals(exit, Omerta.run(transcript.terminal(), line.split(" ")), transcript.out() + transcript.err());
+        return transcript;
+    }
+
+    @Test
+    void theReportDoesNotDependOnTheThreads() {
+        String report = run(0, "fuzz --histories 2 --seed 4 --threads 1").out();
+
+        assertEquals(report, run(0, "fuzz --histories 2 --seed 4 --threads 2").out());
+        assertTrue(report.strip().endsWith("nothing was violated in 2 histories from seed 4"), report);
+    }
+
+    @Test
+    void aViolationEndsTheRunAndPrintsACommandThatReproducesIt() throws IOException {
+        JsonNode report = new ObjectMapper()
+                .readTree(run(1, "fuzz --without allowance --threads 1 --json").out());
+        JsonNode failure = report.at("/failures/0");
+        assertEquals(1, report.at("/violations/bounded-losses").asInt());
+        assertEquals(failure.get("seed").asLong() + 1, report.get("histories").asLong());
+
+        Transcript again = run(1, failure.get("command").asText().substring("omerta ".length()));
+
+        assertTrue(
+                again.out()
+                        .contains("bounded-losses is violated: "
+                                + failure.get("message").asText()),
+                again.out());
+        assertTrue(again.err().contains(", day 0, 00:00  the members are [node_0, "), again.err());
+    }
+
+    @Test
+    void keepGoingRunsAllHistories() {
+        String report = run(1, "fuzz --without allowance --seed 1 --histories 3 --keep-going")
+                .out();
+
+        assertTrue(report.contains(" violations in 3 histories from seed 1"), report);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"--without=sael, 'choose from repeat, top-up'", "--histories=0, from 1 to", "--seed=-1, from 0"})
+    void aWrongOptionNamesWhatIsAllowed(String option, String allowed) {
+        String error = run(3, "fuzz " + option).err();
+
+        assertTrue(error.contains(allowed), error);
+    }
+}

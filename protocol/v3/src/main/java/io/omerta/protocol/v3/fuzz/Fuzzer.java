@@ -1,0 +1,33 @@
+package io.omerta.protocol.v3.fuzz;
+
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Runs one history. Even seeds draw an honest club, and odd seeds one with attackers. Histories share nothing. */
+public final class Fuzzer {
+    /**
+     * @param events what was drawn, in words
+     * @param violation null if every claim has held
+     */
+    public record Result(long seed, Map<Count, Long> counts, List<String> events, @Nullable Violation violation) {}
+
+    private Fuzzer() {}
+
+    public static Result run(long seed, List<Control> without) {
+        Club club = new Club(seed, Control.network(without));
+        Log log = new Log(club);
+        Violation violation = null;
+        try {
+            (seed % 2 == 0 ? new HonestWorld(club, log) : new CheatingWorld(club, log, without)).run();
+        } catch (Violation broken) {
+            violation = broken;
+        } catch (RuntimeException crash) {
+            violation = new Violation(
+                    Claim.NO_CRASH,
+                    crash + " at " + Stream.of(crash.getStackTrace()).limit(3).toList());
+        }
+        return new Result(seed, log.counts(), log.events(), violation);
+    }
+}

@@ -1,0 +1,116 @@
+package io.omerta.protocol.v3.fuzz;
+
+import static java.util.Objects.requireNonNull;
+
+import io.omerta.protocol.v3.ledger.Fact.Outcome;
+import io.omerta.protocol.v3.node.Service;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+
+/** The payments and rentals of a world. A provider serves as much as its node allows, and closes some days later. */
+final class Trade {
+    /** A lock that its provider will close for a total. */
+    private record Rental(Identity consumer, Member provider, Statement lock, long totalMicros) {}
+
+    /** A provider is asked for a rental in so many parts, so that it can meet a limit on the way. */
+    private static final int PARTS = 8;
+
+    private final Club club;
+    private final Draws draws;
+    private final Log log;
+    private final PlainSums sums;
+    private final Losses losses;
+    private final List<Rental> open = new ArrayList<>();
+    private final List<Outcome> closings = new ArrayList<>();
+
+    Trade(Club club, Log log, PlainSums sums, Losses losses) {
+        this.club = club;
+        this.draws = club.draws;
+        this.log = log;
+        this.sums = sums;
+        this.losses = losses;
+    }
+
+    List<Outcome> closings() {
+        return Collections.unmodifiableList(closings);
+    }
+
+    /** Between honest members. */
+    void draw(Member payer, Member payee) {
+        long amount = 1 + draws.below(Club.GRANT * 2 / 5);
+        if (payer.node().spendableMicros() < amount) {
+            return;
+        }
+        log.count(Count.TRADES, 1);
+        if (draws.below(5) < 2) {
+            log.note(payer + " pays " + Log.credits(amount) + " to " + payee);
+            Hash payment = payer.pay(payee, amount);
+            sums.signed(payment, payment, payer.id, payee.id, amount);
+            return;
+        }
+        Statement lock = payer.lock(payee, amount);
+        club.run(2 * Club.SECOND);
+        long total = serve(payer.id, payee, lock, draws.below(amount + 1));
+        payer.node().receiptSigned(lock.id(), total);
+        sums.receipt(lock.id(), payer.id, payee.id, total);
+        // The last receipt may not have reached the provider.
+        open.add(new Rental(payer.identity, payee, lock, draws.oneIn(5) ? total / 2 : total));
+    }
+
+    /** An attacker takes all the service that it can get for a lock. */
+    void rent(Identity consumer, Member provider, Statement lock) {
+        open.add(new Rental(
+                consumer,
+                provider,
+                lock,
+                serve(consumer.id, provider, lock, lock.lock().amountMicros())));
+    }
+
+    private long serve(PeerId consumer, Member provider, Statement lock, long wantedMicros) {
+        losses.asked(provider, lock.id(), consumer);
+        long served = 0;
+        for (int part = 1; part <= PARTS; part++) {
+            long total = wantedMicros * part / PARTS;
+            Service service = provider.serve(lock, total);
+            if (service instanceof Service.Wait wait) {
+                club.run(wait.untilMillis() - provider.now());
+                service = provider.serve(lock, total);
+            }
+            if (!(service instanceof Service.Serve)) {
+                log.count(Count.LIMITS_REACHED, service instanceof Service.LimitReached ? 1 : 0);
+                break;
+            }
+            served = total;
+            losses.served(provider, lock.id(), total);
+        }
+        long total = served;
+        provider.run(node -> node.served(lock.id(), total, provider.now()));
+        log.note(club.name(consumer) + " locks " + Log.credits(lock.lock().amountMicros()) + " for " + provider
+                + ", which serves " + Log.credits(total));
+        return total;
+    }
+
+    void closeSome(List<Member> present) {
+        for (Rental rental : List.copyOf(open)) {
+            Member provider = rental.provider();
+            Hash lock = rental.lock().id();
+            if (draws.below(10) < 3 && present.contains(provider) && provider.holds(lock)) {
+                open.remove(rental);
+                log.note(provider + " closes a lock of " + club.name(rental.consumer().id) + " for "
+                        + Log.credits(rental.totalMicros()));
+                Statement closing =
+                        provider.submit(provider.identity.closing(lock, rental.consumer(), rental.totalMicros()));
+                closings.add((Outcome) requireNonNull(provider.node().history().fact(closing.id())));
+                sums.signed(closing.id(), lock, rental.consumer().id, provider.id, rental.totalMicros());
+                if (draws.oneIn(10)) {
+                    // It will close again, as after a restore.
+                    open.add(new Rental(rental.consumer(), provider, rental.lock(), rental.totalMicros() / 2));
+                }
+            }
+        }
+    }
+}
