@@ -50,6 +50,16 @@ public record Range(long high, long low, int digits) {
         return other.digits >= digits && equals(of(other.high, other.low, digits));
     }
 
+    /** The parts of a range differ in a few high bits, so the default would put them all in one bucket of a hash table. */
+    @Override
+    public int hashCode() {
+        return Long.hashCode(mixed(mixed(high) + low)) + digits;
+    }
+
+    private static long mixed(long word) {
+        return (word ^ word >>> 32) * 0x9e3779b97f4a7c15L;
+    }
+
     /** Of the next digit within its word. */
     private int shift() {
         return 60 - 4 * (digits % WORD_DIGITS);
