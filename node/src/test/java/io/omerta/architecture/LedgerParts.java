@@ -14,7 +14,7 @@ import io.omerta.protocol.money.ledger.RestoreGuard;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The table of parts in money.md. It has no cycle, and no part may use the package of the node that connects them. */
+/** The table of parts in money-v2.md. It has no cycle, and no part may use the package of the node that connects them. */
 final class LedgerParts {
     private static final String MONEY = "io.omerta.protocol.money";
     private static final List<String> PACKAGES =

@@ -19,7 +19,7 @@ import java.util.TreeSet;
 import java.util.function.Supplier;
 
 /**
- * Decides which income a node holds back, because a fifth of its jury confirms a conflicting lock (money.md, "Disputed income"). A
+ * Decides which income a node holds back, because a fifth of its jury confirms a conflicting lock (money-v2.md, "Disputed income"). A
  * dispute outlives its locks, because ledgers still differ after they have forgotten them. Nodes and simulators both use this class.
  */
 public final class IncomeDisputes {

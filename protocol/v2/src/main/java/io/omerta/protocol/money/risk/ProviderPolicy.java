@@ -21,7 +21,7 @@ import java.util.function.Consumer;
 import java.util.stream.Stream;
 
 /**
- * A provider's decisions about money: whom it serves, what it puts at risk, and when a payment adds trust (money.md, "Trust"). Nodes
+ * A provider's decisions about money: whom it serves, what it puts at risk, and when a payment adds trust (money-v2.md, "Trust"). Nodes
  * and simulators all call this class, and nothing else changes a provider's risk. The arithmetic is in {@link RiskAccount}.
  *
  * <p>A sale calls {@link #offer}, then {@link #decide} until it may {@link #begin}, {@code decide} again while the VM runs, and {@link

@@ -68,7 +68,7 @@ class CatchUpTest {
         assertEquals(List.of(), jury.catchUp.disagreements());
     }
 
-    /** The example in money.md. */
+    /** The example in money-v2.md. */
     @Test
     void aLastLockBehindAGapOpensItsAccountAndTheBalancesFollow() {
         Struct first = at.lock(0, null, 1, 30 * CR);
