@@ -159,6 +159,12 @@ public final class Exchange {
      */
     public void spread(Statement statement, PeerId from, boolean isOld, long nowMillis) {
         recent.add(statement.id(), from, nowMillis);
+        Link source = links.get(from);
+        if (source != null && source.isRepairing) {
+            // The tree has failed, perhaps for others too. Announcements to one neighbour at a time could miss them.
+            neighbours().forEach(link -> link.owesAnnouncement = true);
+            hasNews = true;
+        }
         for (Link link : links.values()) {
             if ((link.isInTree || nowMillis < link.graftedUntilMillis) && !link.peer.equals(from)) {
                 hasNews = true;
@@ -198,7 +204,10 @@ public final class Exchange {
             reviewTree();
         }
         if (message.body() instanceof Message.News news) {
-            news.announced().stream().filter(id -> !archive.holds(id)).forEach(id -> want(peer, id));
+            List<Hash> missing =
+                    news.announced().stream().filter(id -> !archive.holds(id)).toList();
+            missing.forEach(id -> want(peer, id));
+            link.isRepairing = !missing.isEmpty() && link.isListed && !link.isInTree;
         } else if (link.requests.size() < REQUESTS_MAX) {
             link.requests.add(message.body());
             answerRequests(link, nowMillis);

@@ -41,6 +41,9 @@ final class Link {
 
     boolean isInTree = true;
 
+    /** Whether its last news has announced a statement that the tree should have brought. */
+    boolean isRepairing;
+
     /** Until when it gets pushes although it is not in the tree. */
     long graftedUntilMillis = Long.MIN_VALUE;
 

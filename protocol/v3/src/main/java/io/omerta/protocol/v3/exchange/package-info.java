@@ -4,7 +4,8 @@
  *
  * <ol>
  *   <li>It pushes each new statement along a {@code SpanningTree}, so that a node receives it about once.
- *   <li>It announces recent ids to one neighbour at a time. A neighbour that lacks some asks for them, and gets pushes for a while.
+ *   <li>It announces recent ids to one neighbour at a time. A neighbour that lacks some asks for them, gets pushes for a while,
+ *       and announces them to all of its own neighbours.
  *   <li>It runs a {@code Reconciliation} when a link comes up, after a loss, and a day after a change.
  * </ol>
  *

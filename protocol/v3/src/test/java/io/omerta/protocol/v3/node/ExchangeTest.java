@@ -145,9 +145,10 @@ class ExchangeTest {
         }
     }
 
-    @Test
-    void aMemberThatDrawsTheTreeToItselfAndPassesNothingOnIsBypassed() {
-        Club club = Clubs.of(6, 1);
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6, 7, 8, 12})
+    void aMemberThatDrawsTheTreeToItselfAndPassesNothingOnIsBypassed(int size) {
+        Club club = Clubs.of(size, 1);
         Identity sink = Clubs.funded(club, true);
         club.members.forEach(member ->
                 member.tell(sink.id, new Message(new Place(99, sink.id, 0), false, new Message.Want(List.of()))));
