@@ -60,8 +60,21 @@ final class SpanningTree {
         if (itsPlace.generation() > nowMillis) {
             return neighbours.remove(peer) != null;
         }
-        Neighbour neighbour = new Neighbour(itsPlace, isChild);
-        return !neighbour.equals(neighbours.put(peer, neighbour));
+        Neighbour known = neighbours.get(peer);
+        Neighbour heard = new Neighbour(itsPlace, isChild);
+        if (heard.equals(known) || (known != null && isOvertaken(peer, itsPlace, known.place()))) {
+            return false;
+        }
+        neighbours.put(peer, heard);
+        return true;
+    }
+
+    /**
+     * Between two listed nodes, trees only rise while the link is up, so a lower one comes from a message that was overtaken. A child
+     * that believed it would begin the next generation, and in a large network every generation has such a message.
+     */
+    private boolean isOvertaken(PeerId peer, Place heard, Place known) {
+        return Place.BY_TREE.compare(heard, known) < 0 && isListed.test(peer) && isListed.test(self);
     }
 
     void forget(PeerId peer) {
