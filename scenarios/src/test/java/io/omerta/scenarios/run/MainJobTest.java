@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,11 +16,24 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** The first command of the README. */
+/** The first command of the README, and its counterpart on protocol v2. */
 class MainJobTest {
     @Test
-    void honestMembersArePaidAfterTheLedgersHaveDiffered() throws IOException {
-        RunOutcome run = Runs.run(ScenarioLoader.load(Path.of("network", "omerta.yaml"), List.of()));
+    void afterADoubleSpendAcrossAPartitionAllLedgersAgree() throws IOException {
+        assertTrue(Files.readString(Path.of("..", "README.md")).contains("run scenarios/network/convergence.yaml"));
+        RunOutcome run = withLedgersThatDiffered("convergence.yaml");
+
+        run.result().verdicts().forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
+        assertReadmeShows(Runs.metrics(run));
+    }
+
+    @Test
+    void honestMembersOfVersion2ArePaidAfterTheLedgersHaveDiffered() {
+        assertEquals(List.of(), HonestHistoriesIT.failures(withLedgersThatDiffered("omerta.yaml")));
+    }
+
+    private static RunOutcome withLedgersThatDiffered(String file) {
+        RunOutcome run = Runs.run(ScenarioLoader.load(Path.of("network", file), List.of()));
         double mostDiffering = run.result().charts().stream()
                 .filter(chart -> chart.id().equals("ledger-differences"))
                 .flatMapToDouble(chart ->
@@ -27,10 +41,9 @@ class MainJobTest {
                 .max()
                 .orElseThrow();
 
-        assertEquals(List.of(), HonestHistoriesIT.failures(run));
         assertEquals(List.of(), run.result().warnings());
         assertTrue(mostDiffering > 5);
-        assertReadmeShows(Runs.metrics(run));
+        return run;
     }
 
     private static void assertReadmeShows(Map<String, Double> metrics) throws IOException {
