@@ -121,7 +121,12 @@ final class V3Natives implements SessionCalls {
         if (signedLocks.size() > LINE_MAX) {
             return false;
         }
-        signedLocks.elements(Struct.class).forEach(lock -> node.hear(lock, clock.millis()));
+        for (Struct lock : signedLocks.elements(Struct.class)) {
+            if (node.hear(lock, clock.millis()).isEmpty()) {
+                // An honest line goes on from this lock, and a forged one costs no further signature check.
+                break;
+            }
+        }
         return true;
     }
 

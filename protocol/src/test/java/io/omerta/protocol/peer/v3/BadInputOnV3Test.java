@@ -17,14 +17,32 @@ import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 /** Floods, the largest amounts and the latest times on whole peers of protocol v3. */
 class BadInputOnV3Test {
     private static PeerId stranger(Town town, int number) {
         return town.identities.signer(1_000 + number).peerId();
+    }
+
+    private static Struct lock(Town town, Resident consumer, Resident provider, long start) {
+        return new StatementWriter(consumer.identity.signer(), town.hasher)
+                .lock(
+                        consumer.author().before(null),
+                        provider.id,
+                        CREDIT,
+                        Town.RATE,
+                        start,
+                        start + 8L * DAY,
+                        List.of(),
+                        start,
+                        List.of(),
+                        Hash.ofWords(1, 1, 1, 1));
     }
 
     private static void sendGarbage(Town town, Resident victim, int identities) {
@@ -84,22 +102,26 @@ class BadInputOnV3Test {
     }
 
     @Test
+    void aLineOfForgedLocksCostsOneSignatureCheck() {
+        Town town = Town.founded(3, 1);
+        Resident provider = town.get(2);
+        StatementWriter forger = new StatementWriter(town.identities.signer(1_000), town.hasher);
+        List<Struct> line = LongStream.range(0, 8)
+                .mapToObj(start -> forger.signed(lock(town, town.get(1), provider, start), List.of()))
+                .toList();
+
+        provider.ledger().natives().hearLine(ValueList.of(line));
+
+        assertEquals(Map.of(Refusal.INVALID, 1L), provider.node().refusals());
+    }
+
+    @Test
     void aReleaseThatIsDueInCenturiesOverflowsNoTimer() {
         Town town = Town.founded(3, 1);
         Resident cheat = town.get(1);
         long start = town.nowMillis / 1_000 + 400L * 365 * DAY;
         StatementWriter writer = new StatementWriter(cheat.identity.signer(), town.hasher);
-        Struct terms = writer.lock(
-                cheat.author().before(null),
-                town.get(2).id,
-                CREDIT,
-                Town.RATE,
-                start,
-                start + 8L * DAY,
-                List.of(),
-                start,
-                List.of(),
-                Hash.ofWords(1, 1, 1, 1));
+        Struct terms = lock(town, cheat, town.get(2), start);
         Statement lock =
                 town.reader.read(writer.signed(terms, List.of()), refusal -> {}).orElseThrow();
 

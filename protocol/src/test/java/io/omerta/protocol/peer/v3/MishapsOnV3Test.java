@@ -11,10 +11,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Struct;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -106,6 +108,29 @@ class MishapsOnV3Test {
     }
 
     @Test
+    void aRestoredStewardWhoseListNamesALostAdmissionSaysSoAndGoesOnWhenItsOwnerConfirms() {
+        Town town = Town.empty(3);
+        Resident steward = town.get(0);
+        admit(town, 1, 2);
+        Resident.Backup backup = steward.backup();
+        town.isLost = (from, frame) -> Town.isOfLedger(frame);
+        admit(town, 2, 3);
+        steward.order(new MemberCommand.SetWitnesses(List.of()));
+        town.run(5);
+        town.isLost = (from, frame) -> false;
+        steward.restore(backup);
+        town.run(MINUTE);
+
+        steward.order(new MemberCommand.SetGrant(2 * BALANCE));
+        assertTrue(steward.refusals.get(0).contains("nobody has sent admissions or seals"), steward.refusals.get(0));
+        steward.order(new LedgerCommand.ConfirmRestore());
+        steward.order(new MemberCommand.SetGrant(2 * BALANCE));
+        town.run(MINUTE);
+
+        town.residents.forEach(member -> assertEquals(2 * BALANCE, town.get(1).balanceOf(member)));
+    }
+
+    @Test
     void anAppointedStewardSealsWhatTheFormerWitnessesHaveDecided() {
         Town town = Town.empty(3);
         Resident cheat = town.get(1);
@@ -187,6 +212,32 @@ class MishapsOnV3Test {
         assertEquals(BALANCE + CREDIT, town.get(0).balanceOf(town.get(0)));
         town.run(3 * DAY);
         assertEquals(Map.of(), payer.timers);
+    }
+
+    @Test
+    void aTopUpIsNotPutOffByAClockThatWasAheadAtTheLastOne() {
+        Town town = Town.founded(3, 1);
+        Resident consumer = town.get(1);
+        Resident provider = town.get(2);
+        Rental rental = consumer.rent(provider, 50 * CREDIT);
+        town.run(MINUTE);
+        rental.stop();
+        town.run(HOUR);
+        StatementWriter receipts = new StatementWriter(consumer.identity.signer(), town.hasher);
+        StatementWriter closings = new StatementWriter(provider.identity.signer(), town.hasher);
+        consumer.clockAheadMillis = YEAR_MILLIS;
+        for (long total : List.of(CREDIT, 2 * CREDIT)) {
+            Struct closing = closings.closing(rental.lock(), total, receipts.receipt(rental.lock(), total));
+            provider.order(LedgerCommand.Publish.of(
+                    town.reader.read(closing, refusal -> {}).orElseThrow()));
+            town.run(HOUR);
+        }
+        assertEquals(BALANCE + CREDIT, provider.balanceOf(provider));
+
+        consumer.clockAheadMillis = 0;
+        town.run(2 * DAY);
+
+        assertEquals(BALANCE + 2 * CREDIT, provider.balanceOf(provider));
     }
 
     @Test

@@ -100,6 +100,7 @@ final class Resident {
         timers.clear();
         peer = new Peer(setup(), host, UnaryOperator.identity(), town.programs);
         take(new Input.Start(journal));
+        assertEquals(Long.MIN_VALUE, node().wakeMillis(), "the node has acted before it could know of a restore");
         List.copyOf(neighbours).stream()
                 .filter(other -> !town.isCut.test(this, other))
                 .forEach(other -> town.link(this, other));

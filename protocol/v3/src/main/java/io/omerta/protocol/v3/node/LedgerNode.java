@@ -365,13 +365,17 @@ public final class LedgerNode {
         require(
                 self.equals(present) || self.equals(witnesses.get(0)),
                 "only the steward signs member lists, and that is " + present);
+        boolean holdsNames = newest.list().names().stream().allMatch(archive::holds);
+        require(
+                !waitsForPeers() || holdsNames,
+                "this node was restored, and nobody has sent admissions or seals that the member list names;"
+                        + " connect to a member that has them, or confirm the restore");
         require(
                 !waitsForPeers(),
                 "this node was restored, and " + restore.unheard().size()
                         + " peers have not answered yet; wait for them, or confirm the restore");
         require(
-                present.equals(witnesses.get(0))
-                        || newest.list().names().stream().allMatch(archive::holds),
+                present.equals(witnesses.get(0)) || holdsNames,
                 "this node lacks admissions or seals that the member list names, and a new steward would cancel them;"
                         + " connect to a member that has them");
         wake(nowMillis);
