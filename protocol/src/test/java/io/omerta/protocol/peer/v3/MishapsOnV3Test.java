@@ -13,10 +13,12 @@ import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.statement.StatementWriter;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -174,6 +176,30 @@ class MishapsOnV3Test {
         assertEquals(List.of(), town.get(1).refusals);
         town.assertAgreement();
         town.residents.forEach(member -> assertEquals(BALANCE, town.get(2).balanceOf(member)));
+    }
+
+    @Test
+    void aNewcomerAfterAHandoverHoldsLittleThatIsUnsealed() {
+        Town town = Town.empty(4);
+        Resident successor = town.get(1);
+        Resident newcomer = town.get(3);
+        town.split(newcomer);
+        admit(town, 1, 3);
+        town.get(0).order(new MemberCommand.HandOver(successor.id));
+        for (int payment = 0; payment < 200; payment++) {
+            town.get(2).pay(successor, 1);
+            town.run(DAY / 20);
+        }
+        successor.order(new MemberCommand.Admit(List.of(newcomer.id)));
+        Set<Slot> unsealed = newcomer.node().history().slots().unsealed();
+        IntSummaryStatistics sizes = new IntSummaryStatistics();
+        newcomer.node().observe(statement -> sizes.accept(unsealed.size()));
+
+        town.heal();
+        town.run(10 * MINUTE);
+
+        town.assertAgreement();
+        assertTrue(sizes.getMax() <= 40, "two days' payments at most, but " + sizes.getMax());
     }
 
     @Test

@@ -81,7 +81,7 @@ public final class LedgerNode {
         this.archive = new Archive(store, reader.hasher());
         this.history = new History(
                 store, network.ledger(), LedgerList.founding(setup.founder()).members(), wiring);
-        this.newest = new NewestList(history.members());
+        this.newest = new NewestList(self, history.members());
         this.exchange = new Exchange(self, archive, newest::isListed, wiring);
         this.intake = new Intake(self, network, store, history, archive, newest::isListed, wiring);
         this.visitors = new Visitors(newest::isListed);

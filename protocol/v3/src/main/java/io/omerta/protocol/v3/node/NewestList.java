@@ -4,6 +4,7 @@ import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.statement.LedgerList;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.function.Predicate;
@@ -13,12 +14,14 @@ import java.util.function.Predicate;
  * the ledger only when the node holds all that it names.
  */
 final class NewestList {
+    private final PeerId self;
     private LedgerList list;
     private Predicate<PeerId> listed = peer -> false;
     private boolean isPending;
     private long numberInForce;
 
-    NewestList(Members inForce) {
+    NewestList(PeerId self, Members inForce) {
+        this.self = self;
         this.list = new LedgerList(inForce, List.of());
     }
 
@@ -46,8 +49,11 @@ final class NewestList {
 
     /** Makes the history follow this list if it may. Returns whether that has changed anything. */
     boolean handTo(History history, Archive archive) {
-        if (!isPending || !list.names().stream().allMatch(archive::holds)) {
+        if (!isPending) {
             return false;
+        }
+        if (!list.names().stream().allMatch(archive::holds)) {
+            return handStewardTo(history, archive);
         }
         isPending = false;
         numberInForce = list.number();
@@ -55,6 +61,23 @@ final class NewestList {
             return false;
         }
         history.follow(list.members());
+        return true;
+    }
+
+    /**
+     * A newcomer gets the present steward's heads last. Unless that steward's seals count before, all that they seal stays in its heap.
+     * So a ledger that has no grant yet follows the steward ahead of the list, which gives it no money and this node no office.
+     */
+    private boolean handStewardTo(History history, Archive archive) {
+        Members inForce = history.members();
+        List<Hash> pinned = list.members().pinned();
+        if (inForce.grantMicros() > 0
+                || inForce.steward().equals(steward())
+                || self.equals(steward())
+                || !pinned.stream().allMatch(archive::holds)) {
+            return false;
+        }
+        history.follow(new Members(steward(), List.of(steward()), 0, pinned));
         return true;
     }
 }
