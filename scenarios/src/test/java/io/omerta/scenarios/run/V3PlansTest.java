@@ -299,6 +299,20 @@ class V3PlansTest {
         assertEquals(72, figures(result).refusedStatements());
     }
 
+    /** Without an allowance a stranger is served only if its lock is firm within two minutes. */
+    @Test
+    void aFloodDoesNotKeepALockFromBecomingFirm() {
+        PlanResult result = run(
+                "nodes: 2, allowance: 0 cr",
+                "",
+                """
+                flood, at: 20 min, count: 1
+                rent, at: 21 min, name: a, by: thief, to: node_1, amount: 5 cr, for: 5 min""");
+
+        assertEquals(1, figures(result).floodStatements());
+        assertEquals(0.5 * CREDIT, (double) figures(result).servedMicros(), 0.1 * CREDIT, result::toString);
+    }
+
     // ---- Bad input
 
     @ParameterizedTest

@@ -3,6 +3,8 @@ package io.omerta.protocol.v3.node;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
+import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.Fact.Outcome;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.ledger.Slot;
@@ -27,12 +29,16 @@ final class Witness implements Duty {
 
     private static final String LAST = "last testimony";
 
+    /** What counts has a pause of its own. Otherwise a free identity could delay every payment with an entry that has no money. */
+    private static final String LAST_FOR_COUNTED = "last testimony for what counts";
+
     private final Author author;
     private final History history;
     private final BooleanSupplier maySign;
     private final Map<String, Long> times;
     private final Queue<Slot> changed;
     private final Set<Slot> owed = new LinkedHashSet<>();
+    private boolean owesForCounted;
 
     Witness(Author author, Store store, History history, BooleanSupplier maySign) {
         this.author = author;
@@ -54,12 +60,13 @@ final class Witness implements Duty {
         if (!isInOffice()) {
             // A list that names this node changes every unsealed slot.
             changed.clear();
-            owed.clear();
+            clearOwed();
             return Millis.NEVER;
         }
         for (Slot slot : changed) {
             if (isOwed(slot)) {
                 owed.add(slot);
+                owesForCounted |= counts(winner(slot));
             } else {
                 owed.remove(slot);
             }
@@ -68,15 +75,29 @@ final class Witness implements Duty {
         if (owed.isEmpty() || !maySign.getAsBoolean()) {
             return Millis.NEVER;
         }
-        long allowedMillis = Millis.pauseEnd(times.get(LAST), PAUSE_MILLIS, nowMillis);
+        long allowedMillis =
+                Millis.pauseEnd(times.get(owesForCounted ? LAST_FOR_COUNTED : LAST), PAUSE_MILLIS, nowMillis);
         if (nowMillis < allowedMillis) {
             return allowedMillis;
         }
         times.put(LAST, nowMillis);
+        if (owesForCounted) {
+            times.put(LAST_FOR_COUNTED, nowMillis);
+        }
         List<Hash> winners = owed.stream().map(slot -> winner(slot).id()).toList();
-        owed.clear();
+        clearOwed();
         Batches.of(winners).forEach(ids -> publish.accept(author.testimony(ids)));
         return Millis.NEVER;
+    }
+
+    private void clearOwed() {
+        owed.clear();
+        owesForCounted = false;
+    }
+
+    private boolean counts(Candidate winner) {
+        Entry entry = winner instanceof Outcome outcome ? outcome.lock() : (Entry) winner;
+        return history.ledger().counts(entry.origin().id());
     }
 
     private boolean isInOffice() {
