@@ -4,7 +4,6 @@ import io.omerta.protocol.host.Parcel;
 import io.omerta.sim.network.Network;
 import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -61,7 +60,7 @@ final class Repetition {
     private final Transmission transmission;
     private final int timerKind;
     private final Map<Long, Sent> underWay = new LinkedHashMap<>();
-    private final Map<Long, RoundTrip> roundTrips = new TreeMap<>();
+    private final Map<Long, RoundTrip> roundTrips = new LinkedHashMap<>();
     private long numbers;
 
     Repetition(Network network, String kind, Transmission transmission) {
