@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.platform.Architecture;
+import io.omerta.node.rent.provider.Hosting;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -76,6 +77,30 @@ class HostProgramsIT {
         } finally {
             guard.end();
         }
+    }
+
+    @Test
+    void aVmOutlastsTheSignalsThatATerminalOrSupervisorSendsToAllOfANodesProcesses() throws Exception {
+        String script = "for signal in HUP INT TERM; do kill -$signal $PPID $$; done; sleep 1;"
+                + " [ $(cut -d ' ' -f 4 /proc/$$/stat) = $PPID ] && touch guarded";
+        Guests.require(Files.isDirectory(Path.of("/proc/self")), "this reads /proc");
+        Guard guard = Guard.start(List.of("sh", "-c", script), folder, 1 << 20, 1);
+        try {
+            FutureTask<Boolean> ended = new FutureTask<>(() -> Files.exists(folder.resolve("guarded")));
+            guard.watch(new Console(), ended);
+            assertTrue(ended.get(1, TimeUnit.MINUTES));
+        } finally {
+            guard.end();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"omerta.service", "omerta-provider.service"})
+    void systemdSignalsOnlyTheNodeAndWaitsForTwiceItsLongestNotice(String unit) throws IOException {
+        List<String> lines = Files.readAllLines(Path.of("deploy", unit));
+
+        assertTrue(lines.contains("KillMode=mixed"));
+        assertTrue(lines.contains("TimeoutStopSec=" + 2 * Hosting.STOP_NOTICE_MILLIS_MAX / 1_000));
     }
 
     @Test

@@ -17,9 +17,12 @@ final class Guard {
     /** Each processor has a queue on each disk, with several event descriptors, and KVM adds its own. */
     private static final int OPEN_FILES_PER_CPU = 16;
 
-    /** The shell lets go of the output, so that its end is the program's. */
+    /**
+     * The shell lets go of the output, so that its end is the program's. It ignores the signals that a terminal or a supervisor
+     * sends to all processes of a node, since the VM must outlast the notice of that stop.
+     */
     private static final String SCRIPT =
-            "ulimit -c 0; ulimit -n FILES; ulimit -f BLOCKS; trap 'kill -9 $p 2>/dev/null' EXIT;"
+            "ulimit -c 0; ulimit -n FILES; ulimit -f BLOCKS; trap '' HUP INT TERM; trap 'kill -9 $p 2>/dev/null' EXIT;"
                     + " nice -n 10 \"$@\" </dev/null & p=$!; exec >/dev/null 2>&1; while read -r x; do :; done";
 
     private static final long END_SECONDS = 5;
