@@ -45,14 +45,14 @@ final class SwarmResults {
     private final PeerNames names;
     private long lines;
     private int printed;
-    private String shown = "";
-    private String toldWait = "";
+    private final JobProgress shown;
 
     /** @param out folder for the results; null if they are printed */
     SwarmResults(Terminal terminal, MachineDeskOptions desk, @Nullable Path out) {
         this.terminal = terminal;
         this.desk = desk;
         this.out = out;
+        this.shown = new JobProgress(terminal, System::nanoTime);
         this.names = desk.folder().names();
         if (out != null) {
             try {
@@ -99,25 +99,7 @@ final class SwarmResults {
         view.path("ends").forEach(end -> ends.put(end.path("task").asInt(), end));
         String waitingFor =
                 DeskClient.printable(names.annotate(view.path("waiting_for").asText()));
-        int machines = view.path("machines").asInt();
-        int coming = view.path("machines_coming").asInt();
-        boolean isQueued = view.has("waiting_since");
-        String text = ends.size() + " of " + view.path("tasks").asInt() + " tasks done, "
-                + view.path("running").asInt() + " running on "
-                + machines + (machines == 1 ? " VM" : " VMs")
-                + (coming == 0 ? "" : ", " + coming + " more on their way")
-                + (waitingFor.isEmpty() || isQueued ? "" : "; " + waitingFor);
-        // A wait can last for days, and its reason is longer than a terminal's line.
-        if (isQueued && !waitingFor.equals(toldWait)) {
-            toldWait = waitingFor;
-            progress.println(waitingFor);
-        }
-        if (terminal.err().interactive() || !text.equals(shown)) {
-            progress.update(() -> {
-                shown = text;
-                return text;
-            });
-        }
+        shown.show(view, ends.size(), waitingFor, progress);
     }
 
     /** Waits until the machines have all that is to be done; gives false if the job is ended before. */

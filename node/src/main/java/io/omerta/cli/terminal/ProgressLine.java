@@ -29,7 +29,7 @@ public final class ProgressLine implements AutoCloseable {
      *
      * @param nanoClock nanoseconds from any origin, never falling
      */
-    ProgressLine(Terminal terminal, LongSupplier nanoClock) {
+    public ProgressLine(Terminal terminal, LongSupplier nanoClock) {
         this.channel = terminal.err();
         this.widthColumns = terminal.widthColumns();
         this.nanoClock = nanoClock;
