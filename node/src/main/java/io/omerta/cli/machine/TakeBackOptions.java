@@ -69,16 +69,13 @@ final class TakeBackOptions {
         }
         JsonNode answer = MachineDeskOptions.ask(folder, request, terminal.out()::println);
         JsonNode machines = answer.path("machines");
-        boolean isPaused = answer.path("paused").asBoolean();
-        terminal.out()
-                .println(
-                        isPaused
-                                ? PAUSED + (machines.isEmpty() ? "; no other member had a VM here" : "")
-                                : "the offer is still open: "
-                                        + answer.path("pause_problem").asText());
-        return isPaused && !machines.findValuesAsText("outcome").contains("not_gone")
-                ? CliExit.HELD
-                : CliExit.TRY_AGAIN;
+        terminal.out().println(PAUSED + (machines.isEmpty() ? "; no other member had a VM here" : ""));
+        if (answer.has("pause_problem")) {
+            terminal.err()
+                    .println("warning: the pause cannot be stored, so a restart of the node ends it: "
+                            + answer.path("pause_problem").asText());
+        }
+        return machines.findValuesAsText("outcome").contains("not_gone") ? CliExit.TRY_AGAIN : CliExit.HELD;
     }
 
     /** A node has no VMs before it can list them. */

@@ -10,6 +10,7 @@ import io.omerta.cli.terminal.TextTable;
 import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.PeerNames;
+import io.omerta.node.service.RentedOutText;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -38,7 +39,8 @@ final class NodeMachinesCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         JsonNode answer = desk.ask(DeskClient.command("rented_out"));
-        boolean isPaused = new OfferPause(desk.folder().root()).isOn();
+        boolean isPaused = answer.path("paused").asBoolean()
+                || new OfferPause(desk.folder().root()).isOn();
         if (json) {
             terminal.out()
                     .println(answer.<ObjectNode>deepCopy()
@@ -64,18 +66,7 @@ final class NodeMachinesCommand implements Callable<Integer> {
         } else {
             terminal.out().println("no VM is rented out");
         }
-        for (JsonNode machine : answer.path("machines")) {
-            if (machine.has("notice")) {
-                terminal.out().println(machine.at("/notice/text").asText().split(";", 2)[0]);
-            }
-        }
-        if (!answer.path("waiting").isEmpty()) {
-            List<String> waiting = answer.path("waiting")
-                    .valueStream()
-                    .map(member -> names.text(member.path("consumer").asText()))
-                    .toList();
-            terminal.out().println("waiting for a VM, in this order: " + String.join(", ", waiting));
-        }
+        RentedOutText.lines(answer, names::text).forEach(terminal.out()::println);
         if (isPaused) {
             terminal.out().println("paused: no new VMs and no renewals until \"omerta node resume\"");
         }

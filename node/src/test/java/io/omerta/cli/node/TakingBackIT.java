@@ -11,6 +11,7 @@ import io.omerta.node.machine.Guests;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
@@ -87,6 +88,23 @@ class TakingBackIT {
     }
 
     @Test
+    void aPauseThatCannotBeStoredHoldsUntilTheOwnerResumes() throws Exception {
+        network.start("ann");
+        Path state = Files.createDirectories(folder.resolve("ann/machines"));
+        Files.createSymbolicLink(state.resolve("paused"), state.resolve("no/room"));
+        network.await("ann is ready", () -> network.run("ann", "machines").out().contains("no VM"));
+
+        LocalNetwork.Result paused = network.run("ann", "pause", "--now");
+
+        assertTrue(paused.succeeded().contains("paused: no new VMs"));
+        assertTrue(paused.err().contains("a restart of the node ends it"), paused.err());
+        assertTrue(network.run("ann", "status").succeeded().contains("withdrawn: paused"));
+        assertTrue(network.run("ann", "machines").succeeded().contains("paused"));
+        network.run("ann", "resume").succeeded();
+        assertTrue(network.run("ann", "status").succeeded().contains("offer: open"));
+    }
+
+    @Test
     @EnabledIfSystemProperty(named = "omerta.machines", matches = "all")
     void eachReasonReachesTheConsumerAndFreesTheComputer() throws Exception {
         Guests.qemu();
@@ -107,7 +125,10 @@ class TakingBackIT {
         network.run("bob", "name", network.key("ann") + "=ann").succeeded();
         network.await("bob offers", () -> machine("ann", "offers --json").out().contains(network.key("bob")));
 
-        String paused = rent("ann", "");
+        network.run("ann", "name", network.key("bob") + "=bob").succeeded();
+        LocalNetwork.Result first = machine("ann", "request --allow none --memory 192MiB");
+        String paused = first.succeeded().strip();
+        assertTrue(first.err().contains(" bob at 0 credits"), first.err());
         FutureTask<LocalNetwork.Result> command =
                 new FutureTask<>(() -> machine("ann", "exec " + paused + " -- sleep 900"));
         new Thread(command).start();

@@ -5,6 +5,7 @@ import io.omerta.node.file.FileTrouble;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.ops.HttpStatus;
 import io.omerta.node.ops.StatusPage;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
@@ -53,6 +54,7 @@ final class NodeHttp {
                         List.of("VM", "Consumer", "State", "CPUs", "Memory", "Credits an hour", "Age"),
                         hosted(node),
                         "No VM runs here.")
+                .table(List.of("Notices and queue"), noticesAndQueue(node), "")
                 .heading("VMs that this node rents")
                 .table(
                         List.of("VM", "Provider", "State", "Image", "Credits an hour", "Until", "Problem"),
@@ -103,6 +105,17 @@ final class NodeHttp {
                 .toList();
     }
 
+    private static List<List<String>> noticesAndQueue(RunningNode node) {
+        try {
+            JsonNode answer = DeskClient.ask(node.folder().machineSocket(), DeskClient.command("rented_out"));
+            return RentedOutText.lines(answer, node.names()::text).stream()
+                    .map(List::of)
+                    .toList();
+        } catch (IOException | RentException starting) {
+            return List.of();
+        }
+    }
+
     private static List<List<String>> rented(RunningNode node) {
         try {
             return DeskClient.rented(node.folder().machineSocket())
@@ -115,7 +128,9 @@ final class NodeHttp {
                             vm.path("image").asText(),
                             vm.path("credits_per_hour").asText(),
                             vm.path("until").asText(),
-                            vm.path("renewal_problem").asText(vm.path("problem").asText())))
+                            vm.at("/notice/text")
+                                    .asText(vm.path("renewal_problem")
+                                            .asText(vm.path("problem").asText()))))
                     .toList();
         } catch (IOException starting) {
             return List.of();

@@ -65,7 +65,8 @@ final class Providing {
                 now.get(ConfigKey.MACHINES_ARCHITECTURE),
                 this::providerCalled,
                 market::preference,
-                members);
+                members,
+                pause);
     }
 
     void follow(NetworkAccess access) {
@@ -145,8 +146,12 @@ final class Providing {
         return RentingSettings.kind(config.get()) != RentalServices.Kind.NONE;
     }
 
+    /** {@code omerta node resume} turns it off. */
     void drain(boolean on) {
         isDraining = on;
+        if (!on) {
+            pause.forgetUnstored();
+        }
     }
 
     boolean isDraining() {

@@ -176,7 +176,7 @@ class NoticeIT {
                     takeBack(pair, Files.createFile(folder.resolve("file"))).answer(request(), line -> {});
 
             assertEquals("unheard", answer.at("/machines/0/outcome").asText());
-            assertFalse(answer.path("paused").asBoolean());
+            assertTrue(answer.path("paused").asBoolean(), "or its job would rent the next VM at once");
             assertTrue(answer.has("pause_problem"));
         }
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.egress.PrivateNetwork;
 import io.omerta.node.machine.SmallImage;
+import io.omerta.node.rent.ProgressListener;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.consumer.ConsumerService;
@@ -48,6 +49,7 @@ final class DeskCommands implements MachineDesk.Handler {
     private final Supplier<List<String>> troubles;
     private final WishReader wishes;
     private final Members members;
+    private final OfferPause pause;
     private final TakeBack takeBack;
 
     /** @param troubles says which machines cannot be removed */
@@ -58,6 +60,7 @@ final class DeskCommands implements MachineDesk.Handler {
             Members members,
             Supplier<List<String>> troubles,
             OfferPause pause) {
+        this.pause = pause;
         this.takeBack = new TakeBack(landlord, pause, members);
         this.troubles = troubles;
         this.tenant = tenant;
@@ -126,7 +129,13 @@ final class DeskCommands implements MachineDesk.Handler {
         boolean lent = request.path("lent").asBoolean();
         Wish wish = wishes.read(request);
         long waitSeconds = request.path("wait_seconds").asLong();
-        Rented rented = lent ? tenant.borrow(wish, waitSeconds, client) : tenant.request(wish, waitSeconds, client);
+        ProgressListener say = line -> client.line(members.annotate(line));
+        Rented rented;
+        try {
+            rented = lent ? tenant.borrow(wish, waitSeconds, say) : tenant.request(wish, waitSeconds, say);
+        } catch (RentException e) {
+            throw new RentException(members.annotate(String.valueOf(e.getMessage())), e);
+        }
         try {
             if (lent) {
                 tenant.lend(rented, client.channel()); // before the answer, which "keep" may follow at once
@@ -274,7 +283,7 @@ final class DeskCommands implements MachineDesk.Handler {
     }
 
     private ObjectNode rentedOut() {
-        ObjectNode answer = object();
+        ObjectNode answer = object().put("paused", pause.isOn());
         ArrayNode machines = answer.putArray("machines");
         ArrayNode waiting = answer.putArray("waiting");
         if (landlord != null) {

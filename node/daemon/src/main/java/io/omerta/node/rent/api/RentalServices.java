@@ -84,7 +84,8 @@ public final class RentalServices implements ComputePort, AutoCloseable {
             Architecture architecture,
             Function<String, Optional<String>> ids,
             Supplier<Preference> preference,
-            Members members) {
+            Members members,
+            OfferPause pause) {
         /** For this computer's architecture, and peers without names. */
         public Setup(
                 Kind kind,
@@ -105,7 +106,8 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                     Architecture.host(),
                     name -> Optional.empty(),
                     () -> Preference.CHEAPEST,
-                    Members.UNKNOWN);
+                    Members.UNKNOWN,
+                    new OfferPause(folder));
         }
     }
 
@@ -306,12 +308,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                 ofOwner,
                 new SwarmCommands(mine, ofOwner, setup.members()),
                 new DeskCommands(
-                        mine,
-                        hosting.providerService(),
-                        tunnels,
-                        setup.members(),
-                        this::troubles,
-                        new OfferPause(setup.folder())),
+                        mine, hosting.providerService(), tunnels, setup.members(), this::troubles, setup.pause()),
                 new LocalApi.Readiness(() -> notReady(peer), () -> acts || (isTrading && setup.kind() == Kind.QEMU))));
     }
 

@@ -45,9 +45,9 @@ public final class TakeBack {
         Predicate<HostedVm> chosen = chosen(request);
         ObjectNode answer = MachineDesk.JSON.createObjectNode();
         try {
-            pause.set(true);
+            pause.enforce();
         } catch (IOException e) {
-            answer.put("pause_problem", FileTrouble.describe(e)); // the VMs end all the same
+            answer.put("pause_problem", FileTrouble.describe(e));
         }
         answer.put("paused", pause.isOn());
         ArrayNode machines = answer.putArray("machines");

@@ -225,7 +225,7 @@ public record Offer(
                 .toList();
         return new RentException(
                 offers.stream().anyMatch(offer -> offer.wouldSuit(wish))
-                        ? "all matching VMs are taken; try again later"
+                        ? "all matching VMs are taken; try again later, or queue for one with --wait"
                         : "none of " + offers.size() + " offers matches: one " + String.join(", one ", lacking)
                                 + "; \"omerta machine offers\" shows all");
     }

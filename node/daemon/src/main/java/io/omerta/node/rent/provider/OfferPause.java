@@ -7,6 +7,7 @@ import java.nio.file.Path;
 /** Whether a provider has withdrawn its offer. It is a file in the node's folder, so it outlasts a restart and needs no running node. */
 public final class OfferPause {
     private final Path file;
+    private volatile boolean isUnstored;
 
     /** @param folder of the node */
     public OfferPause(Path folder) {
@@ -14,7 +15,22 @@ public final class OfferPause {
     }
 
     public boolean isOn() {
-        return Files.exists(file);
+        return isUnstored || Files.exists(file);
+    }
+
+    /** Pauses at least for as long as this object is in use, even if it then throws because the file cannot be written. */
+    public void enforce() throws IOException {
+        try {
+            set(true);
+        } catch (IOException e) {
+            isUnstored = true;
+            throw e;
+        }
+    }
+
+    /** Ends a pause that {@link #enforce} could not store. */
+    public void forgetUnstored() {
+        isUnstored = false;
     }
 
     public void set(boolean on) throws IOException {
