@@ -113,8 +113,8 @@ final class NodeAskCommand implements Callable<Integer> {
         JsonNode answer = answer(node.folder(), request);
         if (answer.has("machines_ended")) {
             terminal.err()
-                    .println("waiting up to " + Hosting.STOP_NOTICE_MILLIS_MAX / 1_000
-                            + " s while consumers save their work; machines.notice sets that time");
+                    .println("waiting while consumers save their work, for machines.notice and at most "
+                            + Hosting.STOP_NOTICE_MILLIS_MAX / 1_000 + " s");
         }
         if (question == NodeQuestion.STOP) {
             awaitEnd(node.folder());

@@ -45,7 +45,7 @@ final class Offering {
 
     /** 0 for no turns. */
     static long turn(String text) {
-        return text.equals("off") || text.equals("false") ? 0 : upToAYear(text);
+        return text.matches("off|false|0") ? 0 : upToAYear(text);
     }
 
     static long upToAYear(String text) {
@@ -58,7 +58,7 @@ final class Offering {
 
     /** 0 for none. */
     static long quota(String text) {
-        return text.equals("none") ? 0 : Quantity.bytes(text);
+        return text.matches("none|0") ? 0 : Quantity.bytes(text);
     }
 
     static long memory(String text) {
