@@ -49,3 +49,14 @@ def test_a_bad_option_is_named_before_the_node_is_asked(fake, name, value):
     with pytest.raises((TypeError, ValueError), match=name):
         Node(fake.folder).rent(**{name: value})
     assert "request" not in fake.requests
+
+
+def test_a_notice_is_logged_during_a_command_and_can_be_asked_for(fake, caplog):
+    notice = {"reason": "owner", "seconds": 24, "text": "the VM a ends in 24 s"}
+    fake.answers["find"] = lambda request: [{"done": {"id": "a", "provider": "b"}}]
+    fake.answers["exec"] = lambda request: [{"notice": notice}, {"done": {"exit_code": 0, "timed_out": False}}]
+    fake.answers["list"] = lambda request: [{"done": {"machines": [{"id": "c"}, {"id": "a", "notice": notice}]}}]
+    vm = Node(fake.folder).vm("a")
+    assert vm.run("true").stdout == ""
+    assert [(each.levelname, each.message) for each in caplog.records] == [("WARNING", notice["text"])]
+    assert vm.notice() == notice

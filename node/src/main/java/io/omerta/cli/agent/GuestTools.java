@@ -9,6 +9,7 @@ import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.GuestFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -36,6 +37,10 @@ final class GuestTools {
     }
 
     List<AgentTool> tools() {
+        return plainTools().stream().map(this::explaining).toList();
+    }
+
+    private List<AgentTool> plainTools() {
         return List.of(
                 new AgentTool(
                         "machine_run",
@@ -96,7 +101,7 @@ final class GuestTools {
     /** The tools that copy between a VM and the results folder. */
     List<AgentTool> transfers(ResultFiles out) {
         return List.of(
-                background.offer(new AgentTool(
+                background.offer(explaining(new AgentTool(
                         "machine_upload",
                         "Copies a file or folder from this computer to a VM, without passing it through your context.",
                         false,
@@ -107,8 +112,8 @@ final class GuestTools {
                                     local,
                                     new GuestFiles(machines, running(arguments))
                                             .upload(local, arguments.text("path"), List.of()));
-                        })),
-                background.offer(new AgentTool(
+                        }))),
+                background.offer(explaining(new AgentTool(
                         "machine_download",
                         "Copies a file or folder from a VM to this computer, without passing it through your context.",
                         false,
@@ -123,7 +128,32 @@ final class GuestTools {
                                                     arguments.text("path"),
                                                     local,
                                                     arguments.number("mib_max", 1_024) << 20));
-                        })));
+                        }))));
+    }
+
+    /** A connection that breaks does not tell why, so its error gets what the node knows of the VM's end. */
+    private AgentTool explaining(AgentTool tool) {
+        return tool.with((arguments, say) -> {
+            try {
+                return tool.action().run(arguments, say);
+            } catch (IOException | RentException | ToolException e) {
+                Matcher handle = COMMAND_HANDLE.matcher(arguments.text("handle"));
+                String ending = ending(handle.matches() ? handle.group(1) : arguments.text("machine"));
+                if (e instanceof FileSystemException
+                        || String.valueOf(e.getMessage()).contains(ending)) {
+                    throw e;
+                }
+                throw new ToolException(e.getMessage() + "; " + ending);
+            }
+        });
+    }
+
+    private String ending(String id) {
+        try {
+            return rentals.ending(id);
+        } catch (IOException | RentException | ToolException unknown) {
+            return "";
+        }
     }
 
     private static String copied(Path local, long bytes) {

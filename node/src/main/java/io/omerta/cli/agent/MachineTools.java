@@ -301,6 +301,12 @@ public final class MachineTools {
         return entry(id).at("/notice/text").asText();
     }
 
+    /** Why a VM of an agent has ended or is about to, or an empty text. */
+    String ending(String id) throws IOException {
+        JsonNode machine = entry(mine(id));
+        return machine.at("/notice/text").asText(machine.path("problem").asText());
+    }
+
     private String forward(ToolArguments arguments) throws IOException {
         int machinePort = (int) arguments.number("port", 1);
         int port = machines.forward(running(arguments.text("machine")), 0, machinePort);

@@ -84,6 +84,20 @@ class MachineToolsTest {
     }
 
     @Test
+    void workThatBreaksOffOnAVmWithANoticeSaysSo() throws Exception {
+        String id = json("machine_rent", Map.of("minutes", 10)).path("id").asText();
+        node.giveNotice(id, "its owner takes it back");
+        Map<String, Object> arguments = Map.of(
+                "machine", id, "command", "true", "path", "a", "local", "a", "handle", id + "-" + "0".repeat(16));
+
+        for (String tool : List.of("machine_run", "machine_output", "machine_read_file", "machine_download")) {
+            String said = assertThrows(ToolException.class, () -> call(tool, arguments))
+                    .getMessage();
+            assertTrue(said.endsWith("; its owner takes it back"), tool + ": " + said);
+        }
+    }
+
+    @Test
     void anAgentCanAskForFreeMachinesOnly() throws Exception {
         json("machine_rent", Map.of("minutes", 10, "price_max", "0"));
         assertEquals(0, node.last("request").required("micros_per_hour_max").asLong());

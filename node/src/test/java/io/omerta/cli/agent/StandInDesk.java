@@ -51,6 +51,10 @@ final class StandInDesk implements AutoCloseable {
         return machines.containsKey(id);
     }
 
+    void giveNotice(String id, String text) {
+        machines.get(id).putObject("notice").put("text", text);
+    }
+
     void refuse(String reason) {
         refusal = reason;
     }
@@ -122,6 +126,9 @@ final class StandInDesk implements AutoCloseable {
                         .put("credits", "0.5")
                         .put("credits_at_most", "0.5")
                         .put("settled", true);
+            }
+            case "find", "connect" -> {
+                return done.put("error", "the connection broke");
             }
             case "release" -> machines.remove(command.path("id").asText());
             case "provider" -> done.put(

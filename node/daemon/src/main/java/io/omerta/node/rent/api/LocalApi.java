@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -103,16 +104,22 @@ final class LocalApi implements MachineDesk.Handler {
                 GuestFiles files = new GuestFiles(machines, machine(request));
                 yield object().put(
                                 "bytes",
-                                client.<Long>whileConnected(() ->
-                                        files.upload(local(request), text(request, "path"), List.of(nodeFolder))));
+                                this.<Long>onVm(
+                                        request,
+                                        client,
+                                        () -> files.upload(
+                                                local(request), text(request, "path"), List.of(nodeFolder))));
             }
             case "download" -> {
                 GuestFiles files = new GuestFiles(machines, machine(request));
                 long bytesMax = request.path("bytes_max").asLong(TaskPlan.NONE.outputBytesMax());
                 yield object().put(
                                 "bytes",
-                                client.<Long>whileConnected(() ->
-                                        files.download(text(request, "path"), local(request), Math.max(0, bytesMax))));
+                                this.<Long>onVm(
+                                        request,
+                                        client,
+                                        () -> files.download(
+                                                text(request, "path"), local(request), Math.max(0, bytesMax))));
             }
             case "pool" -> pool(request, client);
             case "pool_scale" -> scale(request);
@@ -205,15 +212,22 @@ final class LocalApi implements MachineDesk.Handler {
     private JsonNode exec(JsonNode request, MachineDesk.Client client) throws Exception {
         GuestCommand command = new GuestCommand(machines, machine(request), GuestCommand.newName());
         byte[] input = Base64.getDecoder().decode(request.path("input").asText());
-        try (NoticeEvents notices = new NoticeEvents(consumer, consumer.find(text(request, "id")), client)) {
-            GuestCommand.Exit exit = notices.explaining(() -> client.whileConnected(() -> command.run(
-                    text(request, "line"),
-                    input,
-                    request.path("seconds").asLong(),
-                    events(client, "out"),
-                    events(client, "err"))));
+        try (NoticeEvents unused = new NoticeEvents(consumer, consumer.find(text(request, "id")), client)) {
+            GuestCommand.Exit exit = onVm(
+                    request,
+                    client,
+                    () -> command.run(
+                            text(request, "line"),
+                            input,
+                            request.path("seconds").asLong(),
+                            events(client, "out"),
+                            events(client, "err")));
             return object().put("exit_code", exit.status()).put("timed_out", exit.timedOut());
         }
+    }
+
+    private <T> T onVm(JsonNode request, MachineDesk.Client client, Callable<T> work) throws Exception {
+        return NoticeEvents.explaining(consumer, consumer.find(text(request, "id")), () -> client.whileConnected(work));
     }
 
     private static OutputStream events(MachineDesk.Client client, String key) {

@@ -13,6 +13,9 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends a client each notice of the VM on which its command runs, once. */
 final class NoticeEvents implements AutoCloseable {
+    /** A VM may end this long before the end that the node has noted. */
+    private static final long LAST_SECONDS = 3;
+
     private final ConsumerService consumer;
     private final Rented rented;
     private final MachineDesk.Client client;
@@ -44,12 +47,14 @@ final class NoticeEvents implements AutoCloseable {
         }
     }
 
-    /** Runs the command, and names the notice if its connection breaks after one. */
-    <T> T explaining(Callable<T> command) throws Exception {
+    /** Does some work on a VM, and names the notice if the connection breaks at its end. */
+    static <T> T explaining(ConsumerService consumer, Rented rented, Callable<T> work) throws Exception {
         try {
-            return command.call();
+            return work.call();
         } catch (IOException | RentException e) {
-            Notice notice = consumer.notice(rented).filter(Notice::isUrgent).orElseThrow(() -> e);
+            Notice notice = consumer.notice(rented)
+                    .filter(given -> given.secondsLeft(consumer.nowMillis()) <= LAST_SECONDS)
+                    .orElseThrow(() -> e);
             throw new RentException(
                     "the VM " + rented.id() + " has ended, because "
                             + notice.reason().meaning(),
