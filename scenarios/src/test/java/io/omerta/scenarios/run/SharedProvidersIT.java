@@ -44,6 +44,15 @@ class SharedProvidersIT {
     }
 
     @Test
+    void theVmOfAProviderThatAbusesNoticesEndsNoWait() {
+        Map<String, Double> metrics = run(
+                "others=[{consumer: node_1, at: 15 min, tasks: 1, work: 1 min}]",
+                "bad_providers={share: 0.5, kinds: [abuses-notices], breaks_after: 1 min}",
+                "without=turns");
+        assertTrue(metrics.get("job.others_wait") > 13, metrics::toString);
+    }
+
+    @Test
     void aConsumersJobsStartInTheOrderOfTheirSubmission() {
         Map<String, Double> metrics = run(
                 "tasks=2",

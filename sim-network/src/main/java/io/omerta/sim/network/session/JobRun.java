@@ -123,7 +123,9 @@ final class JobRun {
             world.timers()
                     .after(rental.provider, world.providers().untilNoticeNanos(rental.provider), () -> world.places()
                             .reclaim(rental.provider, rental.id));
-            servedNanos = Math.min(servedNanos, kernel.now());
+            if (!world.providers().abusesNotices(rental.provider)) {
+                servedNanos = Math.min(servedNanos, kernel.now());
+            }
             wakeAfter(rental.endNanos - kernel.now(), rental);
         }
 
@@ -372,7 +374,7 @@ final class JobRun {
         return endedNanos != Long.MAX_VALUE;
     }
 
-    /** From its submission until its first VM ran, or until now. */
+    /** From its submission until its first VM ran, or until now. An abuser's VM does no work, and ends no wait. */
     long waitedNanos() {
         return Math.max(0, Math.min(servedNanos, kernel.now()) - order.atNanos);
     }

@@ -135,9 +135,9 @@ final class SimulatedJobs {
             DoubleSummaryStatistics waits = ofOthers(JobRun::waitedNanos);
             int others = jobs.size() - 1;
             all.add(new Observation(
-                            "job.others_wait", "other jobs' mean wait for a first VM", "min", waits.getAverage())
+                            "job.others_wait", "other jobs' mean wait for a working VM", "min", waits.getAverage())
                     .ofFinished(served, others));
-            all.add(new Observation("job.others_wait_max", "their longest wait for a first VM", "min", waits.getMax())
+            all.add(new Observation("job.others_wait_max", "their longest wait for a working VM", "min", waits.getMax())
                     .ofFinished(served, others));
             all.add(new Observation(
                             "job.others_time",
