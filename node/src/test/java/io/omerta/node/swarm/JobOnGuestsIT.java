@@ -2,6 +2,7 @@ package io.omerta.node.swarm;
 
 import static io.omerta.node.swarm.ChecksumWork.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -11,8 +12,8 @@ import io.omerta.cli.Transcript;
 import io.omerta.node.devnet.Devnet;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.machine.Guests;
-import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
@@ -30,6 +31,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.security.MessageDigest;
+import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
@@ -38,6 +40,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -48,6 +51,9 @@ import org.junit.jupiter.api.io.TempDir;
 @EnabledIfSystemProperty(named = "omerta.machines", matches = "all")
 @Timeout(900)
 class JobOnGuestsIT {
+    private static final int CREDITS_PER_HOUR = 2;
+    private static final long RECEIPT_MILLIS = 10_000;
+
     @TempDir
     Path folder;
 
@@ -73,12 +79,8 @@ class JobOnGuestsIT {
             }
             Files.writeString(node.config(), config);
         }
-        ImageStore images = new ImageStore(nodes.get(0).images());
-        Image image = Guests.image(Guests.store());
-        for (Image.Part part : image.parts()) {
-            images.add(part.role(), Guests.store().file(part));
-        }
-        images.name("small", image);
+        Guests.copyImage(nodes.get(0).images());
+        Guests.copyImage(nodes.get(1).images()); // its trial of KVM needs one; later providers get it from the consumer
     }
 
     private void start(int node) throws IOException {
@@ -199,6 +201,149 @@ class JobOnGuestsIT {
             }
         }
         assertTrue(bytesSentByJob(port, "", sum, "damaged, so they were sent again") > input.length);
+    }
+
+    /** The task saves its state only when it is signalled. */
+    @Test
+    void aPauseEndsTheVmWithinItsNoticeAndCostsNoStep() throws Exception {
+        Interruption seen = interrupt(
+                "1h",
+                """
+                step=$(cat state/step || echo 0)
+                last=$((step == 0 ? 9999 : step + 3))
+                trap 'last=0' TERM
+                while [ $step -lt $last ]; do step=$((step + 1)); echo $step; sleep 1; done
+                echo $step >state/step
+                """);
+
+        assertTrue(seen.owner.contains("it was released within the notice"), seen.owner);
+        assertTrue(seen.seconds < 25, seen::toString);
+        long steps = seen.before.lines().count() + 3;
+        assertEquals(
+                LongStream.rangeClosed(1, steps).mapToObj(Long::toString).toList(),
+                (seen.before + seen.after).lines().toList());
+    }
+
+    @Test
+    void aTaskThatIgnoresTheSignalIsKilledAndGoesOnFromItsFiles() throws Exception {
+        Interruption seen = interrupt(
+                "1h",
+                """
+                ! cat state/old || exit 0
+                trap '' TERM
+                echo kept >state/old
+                while true; do echo 3; sleep 1; done
+                """);
+
+        assertTrue(seen.consumer.contains("it did not exit on SIGTERM in time and was killed"), seen.consumer);
+        assertEquals("kept\n", seen.after);
+    }
+
+    @Test
+    void aCheckpointTooLargeForTheNoticeLeavesTheOneBefore() throws Exception {
+        Interruption seen = interrupt(
+                "1s",
+                """
+                ! cat state/old || { ls state; exit 0; }
+                trap 'dd of=large bs=1M seek=900 count=0; mv large state; echo torn >state/old; exit' TERM
+                echo kept >state/old
+                sleep 10
+                while true; do echo 3; sleep 1; done
+                """);
+
+        assertTrue(seen.consumer.contains("could not be saved within the notice"), seen.consumer);
+        assertEquals("kept\nold\n", seen.after);
+    }
+
+    /**
+     * @param owner what {@code pause --now} has printed
+     * @param seconds how long it took
+     * @param consumer what the job has printed
+     * @param before the output of the interrupted attempt
+     * @param after that of the next
+     */
+    private record Interruption(String owner, double seconds, String consumer, String before, String after) {}
+
+    /** Pauses the only provider once a task with one try has printed a 3, and then resumes it. */
+    private Interruption interrupt(String checkpointEvery, String script) throws Exception {
+        found(3);
+        Files.writeString(folder.resolve("task.sh"), "mkdir -p state\n" + script);
+        Path file = Files.writeString(
+                folder.resolve("job.yaml"),
+                """
+                {run: sh task.sh, count: 1, in: task.sh, checkpoint: state, checkpoint_every: %s, tries: 1, queue: true,
+                 memory: 192MiB, allow: none, time: 15min}
+                """
+                        .formatted(checkpointEvery));
+        start(0);
+        start(1);
+        await(() -> ask("offers").path("offers").size() == 1);
+        Transcript said = Transcript.ofFiles();
+        CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(() -> Omerta.run(
+                said.terminal(), "swarm", "run", "--data", nodes.get(0).root().toString(), "-f", file.toString()));
+        long notUpNanos = System.nanoTime();
+        for (long askedNanos = notUpNanos;
+                !exit.isDone() && !ask("list").at("/machines/0/state").asText().equals("running");
+                askedNanos = System.nanoTime()) {
+            notUpNanos = askedNanos;
+        }
+        assertFalse(exit.isDone(), said::err);
+        Path log = new JobFolder(Path.of(ask("swarm_list").at("/jobs/0/results").asText()))
+                .logs()
+                .resolve("0.1.out");
+        await(() -> exit.isDone() || (Files.exists(log) && Files.readString(log).contains("3\n")));
+        assertEquals(1, guestsOf(1), said::err);
+
+        long beganNanos = System.nanoTime();
+        String owner = node(1, "pause", "--now");
+        double seconds = (System.nanoTime() - beganNanos) / 1e9;
+        double ranSecondsMax = (System.nanoTime() - notUpNanos) / 1e9;
+        assertEquals(0, guestsOf(1), owner);
+
+        await(() -> credits(0, "spent") > 0 && credits(0, "spent") == credits(1, "earned"));
+        double paid = credits(0, "spent");
+        double paidSeconds = paid * 3_600 / CREDITS_PER_HOUR;
+        System.out.printf(
+                "%sback after %.1f s; ran at most %.1f s, paid for %.1f s%n",
+                owner, seconds, ranSecondsMax, paidSeconds);
+        assertTrue(paidSeconds <= ranSecondsMax, () -> paidSeconds + " s paid");
+        Thread.sleep(3 * RECEIPT_MILLIS);
+        assertEquals(paid, credits(0, "spent"));
+
+        node(1, "resume");
+        assertEquals(0, exit.get(), said::err);
+        System.out.println(said.err());
+        JsonNode provider = ask("swarm_list").at("/jobs/0/providers/0");
+        assertEquals(
+                List.of(0, 1),
+                List.of(
+                        provider.required("failures").asInt(),
+                        provider.required("notices").asInt()));
+        await(() -> guestsOf(1) == 0);
+        return new Interruption(owner, seconds, said.err(), Files.readString(log), said.out());
+    }
+
+    private long guestsOf(int node) {
+        return processes
+                .get(node)
+                .descendants()
+                .filter(process -> process.info().command().orElse("").contains("qemu-system"))
+                .count();
+    }
+
+    private String node(int node, String... words) {
+        Transcript said = Transcript.ofFiles();
+        List<String> line = new ArrayList<>(List.of("node"));
+        line.addAll(List.of(words));
+        line.add("--data=" + nodes.get(node).root());
+        assertEquals(0, Omerta.run(said.terminal(), line.toArray(String[]::new)), said::err);
+        return said.out();
+    }
+
+    private double credits(int node, String kind) throws IOException {
+        return Double.parseDouble(AdminSocket.ask(nodes.get(node).socket(), DeskClient.command("wallet"))
+                .required(kind + "_credits")
+                .asText());
     }
 
     private void configure(int node, String old, String text) throws IOException {
