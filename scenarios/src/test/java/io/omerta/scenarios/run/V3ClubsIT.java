@@ -66,6 +66,60 @@ class V3ClubsIT {
     }
 
     @Test
+    void aRestoredPayerMustRepeatWhatHasLostItsSlot() {
+        Map<String, Double> metrics = Runs.metrics(forked("[]"));
+        assertEquals(1, metrics.get("club.good"));
+        assertTrue(metrics.get("club.contested") > 0);
+
+        RunOutcome control = forked("[repeat]");
+        assertEquals(Outcome.VIOLATED, Runs.verdict(control, "plain-sums").outcome());
+        assertEquals(
+                Outcome.VIOLATED, Runs.verdict(control, "balances-spendable").outcome());
+    }
+
+    @Test
+    void withoutTestimonyAFirmLockIsLost() {
+        assertEquals(
+                Outcome.VIOLATED,
+                Runs.verdict(forked("[repeat, testimony]"), "earnings-firm").outcome());
+    }
+
+    private static RunOutcome forked(String without) {
+        return club(
+                "clubs-v3",
+                -2526168263018515572L,
+                "workload.hardships.separation=0",
+                "workload.ledger.without=" + without);
+    }
+
+    /** The partition delays the audit until the lock is overdue. */
+    @ParameterizedTest
+    @CsvSource({"[], HELD", "[release], VIOLATED"})
+    void aLockThatItsProviderHasForgottenMustBeReleased(String without, Outcome expected) {
+        RunOutcome run = club(
+                "clubs-v3",
+                3,
+                "network.nodes=4",
+                "workload.days=4",
+                "workload.rentals_per_day=3",
+                "workload.grace=7 d",
+                "workload.hardships.rollback=1",
+                "workload.ledger.without=" + without,
+                "faults=[{type: partition, at: 4 d, duration: 11 d, groups: [[node_0], others]}]");
+
+        assertEquals(expected, Runs.verdict(run, "earnings-confirmed").outcome());
+    }
+
+    /** Version 2 takes 186,000 events for this club. */
+    @Test
+    void eventsFollowWhatTheMembersDo() {
+        RunOutcome run = club("clubs", 4100, "schema_version=3");
+
+        assertTrue(metricsOfGood(run).get("rentals.served") > 30);
+        assertTrue(run.traces().get(0).trace().events() < 40_000);
+    }
+
+    @Test
     void aPartitionThatNeverHealsIsNoticed() {
         RunOutcome run = club(
                 "clubs",
