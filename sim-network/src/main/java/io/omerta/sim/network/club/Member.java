@@ -9,6 +9,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.session.SessionWorkload;
 import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -99,7 +100,7 @@ final class Member {
     }
 
     void restoreKeys() {
-        Backup empty = new Backup(List.of(), store.sibling(), Map.of());
+        Backup empty = new Backup(List.of(), store.sibling(), Collections.emptyMap());
         backups.replaceAll((minute, lost) -> empty);
         chain = Chain.begin(0, identity.signer(), identity.hasher());
         restore(empty);

@@ -24,8 +24,8 @@ import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
+import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
@@ -48,7 +48,8 @@ final class V3Club implements ClubVersion {
         this.parts = parts;
         this.club = parts.club();
         this.settings = settings;
-        MoneyTerms locks = MoneyTerms.of(Map.of()).with(club.terms.rules()).withGrace(club.terms.graceSeconds(), 0);
+        MoneyTerms locks =
+                MoneyTerms.of(Collections.emptyMap()).with(club.terms.rules()).withGrace(club.terms.graceSeconds(), 0);
         LedgerTerms terms = new LedgerTerms(LedgerTerms.STANDARD.feeMicros(), settings.without());
         this.reader = new Reader(
                 new Network(Hash.of(new byte[Hash.BYTES]), locks, terms),
