@@ -1,5 +1,6 @@
 package io.omerta.scenarios.redteam;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -102,6 +103,14 @@ class V3SearchIT {
 
         attempt.result().moves().forEach(move -> assertEquals(PlanResult.Status.DONE, move.status(), move.reason()));
         assertEquals("nobody lost anything", attempt.reason());
+    }
+
+    @Test
+    void aFlawThatMakesLedgersDependOnTheOrderOfArrivalIsNoInternalError() {
+        Challenge flawed = challenge("v3-lying-witness").withFlaws(List.of(Flaw.LASTING_TESTIMONY));
+        WorldSearch search = new WorldSearch(Referee.of(flawed));
+
+        assertDoesNotThrow(() -> search.run(WorldSearch.attacker(AttackerKind.SEARCH, flawed, 501), 100, () -> true));
     }
 
     @Test

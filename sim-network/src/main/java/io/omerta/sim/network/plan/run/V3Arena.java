@@ -274,6 +274,9 @@ final class V3Arena extends Arena {
 
     @Override
     void requireInvariants() {
+        if (challenge.planted().contains(Flaw.LASTING_TESTIMONY)) {
+            return; // that flaw makes a ledger depend on the order of arrival, so it cannot be recomputed
+        }
         for (int node = 0; node < nodes(); node++) {
             Audit.recompute(history(node), new HeapStore());
         }
