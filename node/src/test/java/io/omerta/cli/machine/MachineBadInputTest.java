@@ -349,7 +349,9 @@ class MachineBadInputTest {
             await(() ->
                     output(provider, "node machines").contains("is not gone: " + busy + ": Device or resource busy"));
             assertTrue(output(provider, "node status").contains("is not gone"), transcript.out());
-            assertRefused("machine request --image junk", "all matching VMs are taken; try again later");
+            assertRefused(
+                    "machine request --image junk",
+                    "all matching VMs are taken; try again later, or queue for one with --wait");
         } finally {
             assertTrue(Guests.succeeds("umount", busy));
         }
