@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -97,7 +98,7 @@ public enum ShippedTransactions {
      */
     @API(status = API.Status.INTERNAL)
     public static Map<String, String> parametersOfVersion(int version) {
-        return version == 3 ? Map.of("OFFER_LIFE", "360000") : Map.of();
+        return version == 3 ? Collections.singletonMap("OFFER_LIFE", "360000") : Collections.emptyMap();
     }
 
     /** Whether an id is that of {@link #CLOSING} or {@link #CLOSING_V3}, whose consumers and providers have the same triggers. */
