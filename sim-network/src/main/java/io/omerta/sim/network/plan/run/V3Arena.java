@@ -97,7 +97,7 @@ final class V3Arena extends Arena {
         for (Flaw flaw : challenge.planted()) {
             terms = flaw.ruleOfV3().map(terms::without).orElse(terms);
         }
-        MoneyTerms locks = MoneyTerms.of(Map.of())
+        MoneyTerms locks = MoneyTerms.of(new TreeMap<>())
                 .with(challenge.rules())
                 .withGrace(challenge.world().graceSeconds(), 0);
         return new Reader(
