@@ -20,6 +20,8 @@ public enum Count {
     RENTALS_LOST,
     /** A condition of plain sums: payments and closings of which no copy has survived a restore. They are left out of the sums. */
     STATEMENTS_WITHOUT_A_COPY(true),
+    /** A condition of equal ledgers: lists that were signed again, because restores had taken every copy of a head. */
+    LISTS_WITH_A_LOST_HEAD(true),
     /** A condition of plain sums: histories in which an honest member has overspent. */
     NEGATIVE_PLAIN_SUMS(true),
     /** A condition of firmness: decided slots that were overturned while over a third of the witnesses lied, or were restored or replaced. */

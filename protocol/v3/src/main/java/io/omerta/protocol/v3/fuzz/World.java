@@ -4,6 +4,7 @@ import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
+import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -112,6 +113,16 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         }
     }
 
+    /** A list that names a lost statement never reaches a ledger, so the steward's owner has to sign another. */
+    private void replaceStuckList(Member member) {
+        LedgerList list = member.roll().list();
+        if (list.members().steward().equals(member.id) && !list.names().stream().allMatch(member::holds)) {
+            log.note(member + " signs its member list again, since no copy of a head that it names has survived");
+            log.count(Count.LISTS_WITH_A_LOST_HEAD, 1);
+            member.signList(list.members().witnesses(), member.roll().listed());
+        }
+    }
+
     /** Links everybody for longer than any deadline, and checks that they agree. Nothing is handed over but by their own exchange. */
     final void heal() {
         log.note("all members are connected");
@@ -124,6 +135,7 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         club.linkAll(present);
         club.run(Club.HOUR);
         present.forEach(member -> member.run(node -> node.confirmRestore(member.now())));
+        present.forEach(this::replaceStuckList);
         // The longest deadline is that of a provider for a lock that does not count.
         club.run(Belief.RISK_SECONDS * Club.SECOND + Club.GRACE);
         Member first = present.get(0);

@@ -48,6 +48,14 @@ class FuzzTest {
         assertTrue(result.counts().get(Count.OVERTURNED_BY_OVER_A_THIRD) > 0);
     }
 
+    @Test
+    void aNewListBringsLedgersTogetherAfterEveryCopyOfAHeadWasLost() {
+        Fuzzer.Result result = Fuzzer.run(9_200_186, List.of());
+
+        assertNull(result.violation());
+        assertEquals(1, result.counts().get(Count.LISTS_WITH_A_LOST_HEAD));
+    }
+
     /** Each search begins at a seed that has failed before, which only saves time. */
     @ParameterizedTest
     @CsvSource({
