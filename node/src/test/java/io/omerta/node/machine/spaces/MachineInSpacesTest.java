@@ -18,7 +18,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
-import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -32,6 +32,10 @@ class MachineInSpacesTest {
     private static final boolean ALL = "all".equals(System.getProperty("omerta.machines"));
     private static final int FIGURE_MEBIBYTES = 128;
     private static final int CUT_MEBIBYTES = 64;
+
+    /** The mesh's packets, and the kernel's errors that quote one which found no way: bytes 28 to 31 are its ports. */
+    private static final String MESH = "udp port 9999 or (tcp port 9999 and net 203.0.113.0/24) or arp"
+            + " or (icmp[icmptype] = icmp-unreach and (icmp[28:2] = 9999 or icmp[30:2] = 9999))";
 
     @TempDir
     private Path folder;
@@ -78,33 +82,27 @@ class MachineInSpacesTest {
             BufferedReader answers = consumer.inputReader(StandardCharsets.UTF_8);
             assertEquals("up", provider.inputReader().readLine());
             assertEquals("ready", answers.readLine());
-            AtomicInteger leaked = new AtomicInteger();
-            Process capture = spaces.start(
-                    'p',
-                    List.of(
-                            "sh",
-                            "-c",
-                            "exec tcpdump -i any -nn -l 'not (udp port 9999 or (tcp port 9999 and net 203.0.113.0/24) or arp)' 2>&1"));
+            List<String> leaked = new CopyOnWriteArrayList<>();
+            Process capture =
+                    spaces.start('p', List.of("sh", "-c", "exec tcpdump -i any -nn -l 'not (" + MESH + ")' 2>&1"));
             assertTrue(
                     capture.inputReader().lines().anyMatch(line -> line.startsWith("listening on")),
                     "tcpdump has not started");
-            Thread counting =
-                    new Thread(() -> capture.inputReader().lines().forEach(packet -> leaked.incrementAndGet()));
+            Thread counting = new Thread(() -> capture.inputReader().lines().forEach(leaked::add));
             counting.start();
             Shell shell = new Shell(new PrintStream(consumer.getOutputStream(), true, StandardCharsets.UTF_8), answers);
             tryToLeave(shell);
-            assertEquals(0, leaked.get(), "packets that left at the provider");
+            assertEquals(List.of(), leaked, "packets that left at the provider");
             if (ALL) {
                 cutAndMeasure(spaces, shell, provider, consumer);
             }
-            int before = leaked.get();
             spaces.blockUdp();
             tryToLeave(shell);
-            assertEquals(before, leaked.get(), "packets that left at the provider while the mesh used TCP");
+            assertEquals(List.of(), leaked, "packets that left at the provider while the mesh used TCP");
             // The capture would have seen it.
             spaces.start('p', List.of("bash", "-c", "echo >/dev/tcp/" + Spaces.NEIGHBOUR + "/80"))
                     .waitFor();
-            while (leaked.get() == 0) {
+            while (leaked.isEmpty()) {
                 Thread.sleep(10);
             }
         }
