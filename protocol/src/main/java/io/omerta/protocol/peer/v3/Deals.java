@@ -1,6 +1,7 @@
 package io.omerta.protocol.peer.v3;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
@@ -23,7 +24,7 @@ final class Deals {
     private final Map<Hash, Hash> lockOfSession = new LinkedHashMap<>();
 
     Deals(Store store) {
-        this.byLock = store.summary("host.deals");
+        this.byLock = store.summary("host.deals", Codec.HASH, Codec.of(Deal.class));
         byLock.forEach((lock, deal) -> lockOfSession.put(deal.session(), lock));
     }
 

@@ -49,7 +49,7 @@ public final class Founding {
         long grantMicros = balancesMicros.values().stream().reduce(0L, Math::max);
         Members first = new Members(steward.peerId(), witnesses, grantMicros, List.of());
         HeapStore store = new HeapStore();
-        Archive archive = new Archive(store, reader.hasher());
+        Archive archive = new Archive(store, reader);
         History history = new History(store, reader.network().ledger(), first, History.Observer.NONE);
         Author author = new Author(reader, steward.signer());
         Hash head = null;

@@ -8,6 +8,7 @@ import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.protocol.v3.statement.LedgerList;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collections;
 import java.util.Comparator;
@@ -41,8 +42,8 @@ final class MemberLists {
         this.node = node;
         this.clock = clock;
         this.observer = setup.observer();
-        this.followed = setup.store().summary("host.list");
-        this.seenMillis = setup.store().summary("host.seen");
+        this.followed = setup.store().summary("host.list", Codec.TEXT, Codec.of(LedgerList.class));
+        this.seenMillis = setup.store().summary("host.seen", Codec.PEER, Codec.LONG);
     }
 
     Membership members() {

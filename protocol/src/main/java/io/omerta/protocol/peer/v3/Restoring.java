@@ -2,6 +2,7 @@ package io.omerta.protocol.peer.v3;
 
 import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collection;
@@ -40,12 +41,16 @@ final class Restoring {
         this.self = self;
         this.node = node;
         this.clock = clock;
-        this.mark = store.summary(MARK);
-        this.known = store.summary("host.restore_known");
+        this.mark = markIn(store);
+        this.known = store.summary("host.restore_known", Codec.PEER, Codec.FLAG);
     }
 
     static void mark(Store store, Collection<PeerId> knownPeers) {
-        store.<String, List<PeerId>>summary(MARK).put(MARK, List.copyOf(knownPeers));
+        markIn(store).put(MARK, List.copyOf(knownPeers));
+    }
+
+    private static Map<String, List<PeerId>> markIn(Store store) {
+        return store.summary(MARK, Codec.TEXT, Codec.listOf(PeerId.class));
     }
 
     void begin(List<PeerId> listed) {

@@ -54,7 +54,7 @@ import java.util.function.UnaryOperator;
 
 /** One peer of a {@link Town} with its store and journal. Its VMs start at once. */
 final class Resident {
-    record Backup(HeapStore store, List<byte[]> journal) {}
+    record Backup(Store store, List<byte[]> journal) {}
 
     final int index;
     final PeerId id;
@@ -72,7 +72,7 @@ final class Resident {
     private final Chain chain;
     private final Host host = new Host();
     private List<byte[]> journal = new ArrayList<>();
-    private HeapStore store = new HeapStore();
+    private Store store = new HeapStore();
     private Function<Store, V3Setup> setup;
     private Peer peer;
 
@@ -85,7 +85,7 @@ final class Resident {
         this.chain = Chain.begin(0, identity.signer(), identity.hasher());
     }
 
-    void begin(HeapStore first, Function<Store, V3Setup> ofStore) {
+    void begin(Store first, Function<Store, V3Setup> ofStore) {
         store = first;
         setup = ofStore;
         restart();
@@ -111,14 +111,18 @@ final class Resident {
     }
 
     Backup backup() {
-        return new Backup(store.copy(), List.copyOf(journal));
+        return new Backup(copyOf(store), List.copyOf(journal));
     }
 
     void restore(Backup backup) {
-        store = backup.store().copy();
+        store = copyOf(backup.store());
         journal = new ArrayList<>(backup.journal());
         V3Setup.markRestored(store, List.of());
         restart();
+    }
+
+    private static Store copyOf(Store store) {
+        return store instanceof ByteStore bytes ? bytes.copy() : ((HeapStore) store).copy();
     }
 
     private long nowNanos() {

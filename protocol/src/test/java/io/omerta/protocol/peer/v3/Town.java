@@ -20,6 +20,7 @@ import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -32,6 +33,7 @@ import java.util.PriorityQueue;
 import java.util.TreeMap;
 import java.util.function.BiConsumer;
 import java.util.function.BiPredicate;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
@@ -108,10 +110,14 @@ final class Town {
 
     /** Peers with empty stores that all know each other, and follow a steward that has signed nothing yet. */
     static Town empty(int size) {
+        return empty(size, HeapStore::new);
+    }
+
+    static Town empty(int size, Supplier<Store> stores) {
         Town town = new Town(size, LedgerTerms.STANDARD);
         PeerId founder = town.get(0).id;
         for (Resident resident : town.residents) {
-            resident.begin(new HeapStore(), store -> V3Setup.of(town.reader, store, founder, RATE));
+            resident.begin(stores.get(), store -> V3Setup.of(town.reader, store, founder, RATE));
             resident.take(new MemberCommand.Follow(new Appointment(founder, "first")).toInput());
             town.residents.subList(0, resident.index).forEach(other -> town.link(resident, other));
         }

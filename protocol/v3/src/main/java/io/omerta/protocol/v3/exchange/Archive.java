@@ -1,23 +1,40 @@
 package io.omerta.protocol.v3.exchange;
 
-import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.v3.statement.Kind;
+import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.Struct;
 import java.util.function.Consumer;
 
 /** The signed statements that a node holds. With each one it holds all that it names. */
 public final class Archive {
-    record Held(Statement statement, Key key) {}
+    record Held(Statement statement, Key key) {
+        Stored stored() {
+            return new Stored(statement.struct(), key.rank());
+        }
+    }
+
+    /** A row on disk: what was signed, without what a {@link Reader} works out. */
+    record Stored(Struct struct, int rank) {
+        Held held(Reader reader) {
+            Statement statement = reader.read(struct, refusal -> {})
+                    .orElseThrow(() -> new IllegalArgumentException(
+                            "the store is damaged or of another network: a row is no statement of this one"));
+            return new Held(statement, new Key(rank, statement.id()));
+        }
+    }
 
     private final Table<Hash, Held> held;
     private final Index index;
 
-    public Archive(Store store, Hasher hasher) {
-        this.held = store.history("statements");
-        this.index = new Index(store, hasher);
+    public Archive(Store store, Reader reader) {
+        this.held = store.history(
+                "statements", Codec.HASH, Codec.of(Stored.class).map(row -> row.held(reader), Held::stored));
+        this.index = new Index(store, reader.hasher());
     }
 
     public boolean holds(Hash id) {

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
@@ -50,8 +51,8 @@ final class Index {
 
     Index(Store store, Hasher hasher) {
         this.hasher = hasher;
-        this.nodes = store.history("index.nodes");
-        this.pending = store.summary("index.pending");
+        this.nodes = store.history("index.nodes", Codec.of(Range.class), Codec.of(Node.class));
+        this.pending = store.summary("index.pending", Codec.of(Key.class), Codec.FLAG);
     }
 
     void set(Key key, boolean isIncluded) {

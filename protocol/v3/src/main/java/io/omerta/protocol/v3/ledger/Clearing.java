@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.ledger;
 
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
@@ -32,8 +33,8 @@ final class Clearing {
         this.recounted = recounted;
         this.feeMicros = feeMicros;
         this.items = items;
-        this.accounts = store.summary(name + ".accounts");
-        this.unsettled = store.summary(name + ".unsettled");
+        this.accounts = store.summary(name + ".accounts", Codec.PEER, Codec.of(Account.class));
+        this.unsettled = store.summary(name + ".unsettled", Codec.PEER, Codec.FLAG);
     }
 
     /** The account, whose balance and count may be out of date. */

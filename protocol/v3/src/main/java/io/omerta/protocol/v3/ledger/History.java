@@ -6,6 +6,7 @@ import io.omerta.protocol.v3.ledger.Fact.Entry;
 import io.omerta.protocol.v3.ledger.Fact.Seal;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
@@ -57,9 +58,9 @@ public final class History {
     public History(Store store, LedgerTerms terms, Members first, Observer observer) {
         this.terms = terms;
         this.observer = observer;
-        this.facts = store.history("facts");
-        this.testimonies = store.history("testimonies");
-        this.list = store.summary("members");
+        this.facts = store.history("facts", Codec.HASH, Codec.of(Fact.class));
+        this.testimonies = store.history("testimonies", Codec.HASH, Codec.of(Testimony.class));
+        this.list = store.summary("members", Codec.TEXT, Codec.of(Members.class));
         this.stewards = new Stewards(store, terms, list.computeIfAbsent(IN_FORCE, unused -> first));
         this.votes = new Votes(store, observer);
         this.slots = new Slots(store, terms, stewards, votes);

@@ -9,6 +9,7 @@ import io.omerta.protocol.v3.ledger.Fact.Outcome;
 import io.omerta.protocol.v3.ledger.Fact.Payment;
 import io.omerta.protocol.v3.ledger.Fact.Repeat;
 import io.omerta.protocol.v3.ledger.Fact.TopUp;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
@@ -47,7 +48,7 @@ public final class Ledger {
         this.feeMicros = feeMicros;
         this.winners = winners;
         this.displaced = displaced;
-        this.items = store.history(name + ".items");
+        this.items = store.history(name + ".items", Codec.HASH, Codec.of(Item.class));
         this.clearing = new Clearing(store, name, items, feeMicros, recounted);
     }
 

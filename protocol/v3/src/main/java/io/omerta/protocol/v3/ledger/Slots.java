@@ -3,6 +3,7 @@ package io.omerta.protocol.v3.ledger;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Outcome;
 import io.omerta.protocol.v3.ledger.Fact.Seal;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
@@ -49,10 +50,10 @@ public final class Slots {
         this.terms = terms;
         this.stewards = stewards;
         this.votes = votes;
-        this.candidates = store.history("slots.candidates");
-        this.seals = store.history("slots.seals");
-        this.unsealed = store.summary("slots.unsealed");
-        this.doubleTestimonies = store.summary("slots.double_testimonies");
+        this.candidates = store.history("slots.candidates", Codec.of(Slot.class), Codec.listOf(Candidate.class));
+        this.seals = store.history("slots.seals", Codec.HASH, Codec.listOf(Hash.class));
+        this.unsealed = store.summary("slots.unsealed", Codec.of(Slot.class), Codec.of(Standing.class));
+        this.doubleTestimonies = store.summary("slots.double_testimonies", Codec.PEER, Codec.of(DoubleTestimony.class));
     }
 
     public List<Candidate> candidates(Slot slot) {

@@ -3,6 +3,7 @@ package io.omerta.protocol.v3.ledger;
 import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Seal;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
@@ -53,9 +54,9 @@ final class Stewards {
 
     Stewards(Store store, LedgerTerms terms, Members members) {
         this.terms = terms;
-        this.acts = store.summary("steward.acts");
-        this.filed = store.history("steward.filed");
-        this.lastFiled = store.history("steward.last_filed");
+        this.acts = store.summary("steward.acts", Codec.HASH, Codec.of(StewardAct.class));
+        this.filed = store.history("steward.filed", Codec.HASH, Codec.of(Filed.class));
+        this.lastFiled = store.history("steward.last_filed", Codec.PEER, Codec.HASH);
         this.members = members;
         follow(members);
     }

@@ -1,6 +1,7 @@
 package io.omerta.protocol.v3.ledger;
 
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -22,8 +23,8 @@ final class Votes {
     private final History.Observer observer;
 
     Votes(Store store, History.Observer observer) {
-        this.byCandidate = store.summary("votes");
-        this.remaining = store.summary("votes.remaining");
+        this.byCandidate = store.summary("votes", Codec.HASH, Codec.listOf(Vote.class));
+        this.remaining = store.summary("votes.remaining", Codec.HASH, Codec.of(Integer.class));
         this.observer = observer;
     }
 

@@ -12,6 +12,7 @@ import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -78,7 +79,7 @@ final class Intake {
         this.archive = archive;
         this.isListed = isListed;
         this.listener = listener;
-        this.takenFromUnlisted = store.summary("intake.unlisted");
+        this.takenFromUnlisted = store.summary("intake.unlisted", Codec.LONG, Codec.of(Integer.class));
     }
 
     Map<Refusal, Long> refusals() {

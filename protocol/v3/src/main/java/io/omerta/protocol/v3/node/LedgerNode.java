@@ -20,6 +20,7 @@ import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -78,7 +79,7 @@ public final class LedgerNode {
         this.self = setup.signer().peerId();
         this.reader = setup.reader();
         this.author = new Author(reader, setup.signer());
-        this.archive = new Archive(store, reader.hasher());
+        this.archive = new Archive(store, reader);
         this.history = new History(
                 store, network.ledger(), LedgerList.founding(setup.founder()).members(), wiring);
         this.newest = new NewestList(self, history.members());
@@ -90,7 +91,7 @@ public final class LedgerNode {
         duties.put(Role.PAYER, payer);
         duties.put(Role.WITNESS, new Witness(author, store, history, this::maySign));
         duties.put(Role.STEWARD, steward);
-        this.abstentions = store.summary("duties.abstentions");
+        this.abstentions = store.summary("duties.abstentions", Codec.of(Role.class), Codec.FLAG);
         this.provider = new Provider(self, network, store, history, archive, setup.limits(), newest::isListed);
         this.witnessChoice = new WitnessChoice(store, history);
         this.restore = new Restore(store);

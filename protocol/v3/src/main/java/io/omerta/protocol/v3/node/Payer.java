@@ -16,6 +16,7 @@ import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
@@ -55,9 +56,9 @@ final class Payer implements Duty {
         this.author = author;
         this.history = history;
         this.archive = archive;
-        this.watched = store.summary("payer.watched");
-        this.receipts = store.summary("payer.receipts");
-        this.lastTopUpMillis = store.history("payer.top_ups");
+        this.watched = store.summary("payer.watched", Codec.HASH, Codec.LONG);
+        this.receipts = store.summary("payer.receipts", Codec.HASH, Codec.LONG);
+        this.lastTopUpMillis = store.history("payer.top_ups", Codec.HASH, Codec.LONG);
     }
 
     /** The most that one more payment or lock may take. */

@@ -14,6 +14,7 @@ import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -86,7 +87,7 @@ final class Provider {
         this.archive = archive;
         this.limits = limits;
         this.isListed = isListed;
-        this.sales = store.summary("provider.sales");
+        this.sales = store.summary("provider.sales", Codec.HASH, Codec.of(Sale.class));
         sales.values().forEach(sale -> addRisk(sale.consumer(), sale.memberMicros()));
     }
 

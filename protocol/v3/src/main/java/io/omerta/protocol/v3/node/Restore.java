@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
@@ -16,7 +17,7 @@ final class Restore {
     private final Map<PeerId, Long> unheard;
 
     Restore(Store store) {
-        this.unheard = store.summary("restore.unheard");
+        this.unheard = store.summary("restore.unheard", Codec.PEER, Codec.LONG);
     }
 
     List<PeerId> unheard() {

@@ -11,6 +11,7 @@ import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -55,8 +56,8 @@ final class Steward implements Duty {
         this.history = history;
         this.archive = archive;
         this.maySign = maySign;
-        this.times = store.summary("steward.times");
-        this.splits = store.summary("steward.splits");
+        this.times = store.summary("steward.times", Codec.TEXT, Codec.LONG);
+        this.splits = store.summary("steward.splits", Codec.of(Slot.class), Codec.of(Split.class));
         this.changed = new ArrayDeque<>(history.slots().unsealed());
     }
 

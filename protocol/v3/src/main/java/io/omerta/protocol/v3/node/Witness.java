@@ -11,6 +11,7 @@ import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.v3.statement.Author;
 import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import java.util.ArrayDeque;
@@ -44,7 +45,7 @@ final class Witness implements Duty {
         this.author = author;
         this.history = history;
         this.maySign = maySign;
-        this.times = store.summary("witness.times");
+        this.times = store.summary("witness.times", Codec.TEXT, Codec.LONG);
         this.changed = new ArrayDeque<>(history.slots().unsealed());
     }
 

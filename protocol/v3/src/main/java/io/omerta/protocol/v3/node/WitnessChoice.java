@@ -5,6 +5,7 @@ import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Seal;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -26,7 +27,7 @@ public final class WitnessChoice {
 
     WitnessChoice(Store store, History history) {
         this.history = history;
-        this.owingSinceMillis = store.summary("witnesses.owing");
+        this.owingSinceMillis = store.summary("witnesses.owing", Codec.PEER, Codec.LONG);
     }
 
     /**

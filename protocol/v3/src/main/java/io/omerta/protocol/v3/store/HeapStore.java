@@ -40,14 +40,14 @@ public final class HeapStore implements Store {
 
     @Override
     @SuppressWarnings("unchecked") // a name has one type
-    public <K, V> Table<K, V> history(String name) {
-        SharedTable.Rows<?, ?> rows = shared.computeIfAbsent(name, unused -> new SharedTable.Rows<>());
-        return (Table<K, V>) histories.computeIfAbsent(name, unused -> new SharedTable<>(rows));
+    public <K, V> Table<K, V> history(String name, Codec<K> keys, Codec<V> rows) {
+        SharedTable.Rows<?, ?> common = shared.computeIfAbsent(name, unused -> new SharedTable.Rows<>());
+        return (Table<K, V>) histories.computeIfAbsent(name, unused -> new SharedTable<>(common));
     }
 
     @Override
     @SuppressWarnings("unchecked") // a name has one type
-    public <K, V> Map<K, V> summary(String name) {
+    public <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows) {
         return (Map<K, V>) summaries.computeIfAbsent(name, unused -> new LinkedHashMap<>());
     }
 }

@@ -5,13 +5,17 @@ import java.util.Map;
 /**
  * Port: all that a node must still know after a restart. A node that is built on a used store goes on where the last one stopped.
  *
- * <p>Keys and values are immutable, and each name has one type of key and one of value. A store on disk must commit the changes of
- * one call of the node together, and before the messages of that call leave: a witness that forgets its testimony may testify twice.
+ * <p>Keys and values are immutable, and each name has one type of key and one of value. A store on disk writes them with their
+ * {@link Codec}s. It must commit the changes of one call of the node together, and before the messages of that call leave:
+ * a witness that forgets its testimony may testify twice.
  */
 public interface Store {
     /** A table that grows with the history. It need not fit the heap, and a start does not read it. */
-    <K, V> Table<K, V> history(String name);
+    <K, V> Table<K, V> history(String name, Codec<K> keys, Codec<V> rows);
 
-    /** A table of what is open or unsealed, or with a row for each account. It is in the heap, and iterates in a repeatable order. */
-    <K, V> Map<K, V> summary(String name);
+    /**
+     * A table of what is open or unsealed, or with a row for each account. It is in the heap, and iterates in the order of insertion,
+     * also after a restart.
+     */
+    <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows);
 }

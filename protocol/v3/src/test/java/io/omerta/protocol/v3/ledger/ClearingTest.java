@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Payment;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -80,7 +81,7 @@ class ClearingTest {
     void anAuditFindsAChangedBalance() {
         admit(A, 10);
         pay(A, B, 5);
-        Map<PeerId, Account> accounts = store.summary("ledger.accounts");
+        Map<PeerId, Account> accounts = store.summary("ledger.accounts", Codec.PEER, Codec.of(Account.class));
         accounts.put(B, history.ledger().account(B).withBalance(Sum.ZERO.plus(6)));
 
         var broken = assertThrows(IllegalStateException.class, () -> Audit.recompute(history, new HeapStore()));

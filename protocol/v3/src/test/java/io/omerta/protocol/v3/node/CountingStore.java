@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.node;
 
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
@@ -13,13 +14,13 @@ final class CountingStore implements Store {
     long accesses;
 
     @Override
-    public <K, V> Map<K, V> summary(String name) {
-        return heap.summary(name);
+    public <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows) {
+        return heap.summary(name, keys, rows);
     }
 
     @Override
-    public <K, V> Table<K, V> history(String name) {
-        Table<K, V> table = heap.history(name);
+    public <K, V> Table<K, V> history(String name, Codec<K> keys, Codec<V> rows) {
+        Table<K, V> table = heap.history(name, keys, rows);
         return new Table<>() {
             @Override
             public @Nullable V get(K key) {

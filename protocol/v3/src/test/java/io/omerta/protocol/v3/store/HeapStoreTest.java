@@ -17,7 +17,8 @@ class HeapStoreTest {
         List<Map<Integer, Integer>> expected = new ArrayList<>(List.of(new TreeMap<>()));
         for (int step = 0; step < 5_000; step++) {
             int index = random.nextInt(stores.size());
-            Table<Integer, Integer> table = stores.get(index).history("rows");
+            Table<Integer, Integer> table =
+                    stores.get(index).history("rows", Codec.of(Integer.class), Codec.of(Integer.class));
             int key = random.nextInt(100);
             assertEquals(expected.get(index).get(key), table.get(key));
             if (step % 500 == 0) {
@@ -34,7 +35,9 @@ class HeapStoreTest {
             }
         }
         List<Integer> values = new ArrayList<>();
-        stores.get(3).<Integer, Integer>history("rows").forEach(values::add);
+        stores.get(3)
+                .<Integer, Integer>history("rows", Codec.of(Integer.class), Codec.of(Integer.class))
+                .forEach(values::add);
         assertEquals(
                 List.copyOf(expected.get(3).values()), values.stream().sorted().toList());
     }
