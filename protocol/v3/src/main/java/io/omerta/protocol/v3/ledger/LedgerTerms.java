@@ -2,6 +2,7 @@ package io.omerta.protocol.v3.ledger;
 
 import java.util.List;
 import java.util.stream.Stream;
+import org.apiguardian.api.API;
 
 /**
  * The constants of a network's ledger.
@@ -9,6 +10,7 @@ import java.util.stream.Stream;
  * @param feeMicros what each entry burns
  * @param disabled empty except in experiments
  */
+@API(status = API.Status.INTERNAL)
 public record LedgerTerms(long feeMicros, List<Rule> disabled) {
     public static final LedgerTerms STANDARD = new LedgerTerms(1_000, List.of());
 

@@ -1,6 +1,9 @@
 package io.omerta.protocol.v3.ledger;
 
+import org.apiguardian.api.API;
+
 /** A defence that an experiment can switch off, to show that an attack succeeds without it. A real network has all of them. */
+@API(status = API.Status.INTERNAL)
 public enum Rule {
     /** An account repeats an entry that has lost its slot. */
     REPEAT,
