@@ -114,6 +114,22 @@ class V3SearchIT {
     }
 
     @Test
+    void aProviderThatLosesItsDiskIsExcusedHoweverTheLockIsDated() {
+        Challenge world = challenge("v3-everything");
+        Attempt attempt = Referee.of(world)
+                .judge(
+                        1,
+                        new ChallengeLanguage(world)
+                                .parse(
+                                        """
+                [{"type": "rent", "at": "0 s", "name": "sale", "by": "thief", "to": "node_3", "amount": "30 cr", "starts_in": "4 h"},
+                 {"type": "restore", "at": "10 min", "node": "node_3"}]""",
+                                        ""));
+
+        assertTrue(attempt.reason().startsWith("not guaranteed, since the provider lost its disk"), attempt::reason);
+    }
+
+    @Test
     void searchUsesEveryMoveOfADrawnWorldWithinItsMeans() {
         Challenge world = new DrawnWorlds(ChallengeLoader.load("v3-everything"), 3)
                 .draw(1)

@@ -31,9 +31,9 @@ final class Rental {
     }
 
     final int provider;
+    final long requestedSeconds;
 
     private final Arena arena;
-    private final long requestedSeconds;
     private @Nullable Hash offer;
     private long aheadSeconds;
     private @Nullable AttackLock lock;

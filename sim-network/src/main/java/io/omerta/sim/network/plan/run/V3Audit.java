@@ -203,7 +203,7 @@ final class V3Audit {
             long unpaid = Math.max(0, arena.priceMicros(rental.servedSeconds()) - paidMicros(lock.id()));
             int parts = 1 + rental.suspensions();
             Optional<String> broken = unpaid > parts * arena.challenge.bound().perSessionMicros()
-                    ? conditions.ofRental(node, lock)
+                    ? conditions.ofRental(rental)
                     : Optional.empty();
             if (broken.isPresent()) {
                 add(unpaid, Challenge.nodeName(node) + " lost %s", broken);

@@ -70,8 +70,11 @@ final class V3Conditions {
     }
 
     /** For what an honest provider has served the attacker. */
-    Optional<String> ofRental(int provider, MoneyLock lock) {
-        if (isRestoredSince(provider, lock.startSeconds())) {
+    Optional<String> ofRental(Rental rental) {
+        int provider = rental.provider;
+        MoneyLock lock = rental.lock().lock;
+        // The attacker chooses the lock's start, which says nothing about when the VM ran.
+        if (isRestoredSince(provider, Members.EPOCH_SECONDS + rental.requestedSeconds)) {
             return Optional.of("the provider lost its disk");
         }
         if (!arena.challenge.world().stays(provider)
