@@ -166,6 +166,7 @@ final class LedgerHost implements ProtocolVersion {
             ledger.announce(turn.nowMillis());
         } else if (timer == MEMBERS_TIMER) {
             isMembersTimerRunning = false;
+            members.doubtOffers();
             members.tick(new MemberTurn(turn, ledger));
             scheduleMembers(turn);
         }

@@ -40,6 +40,10 @@ public final class MemberNode {
         boolean hasAnswered;
         boolean owesList;
         boolean isForked;
+
+        /** Whether its next answer may lower {@link #number}. */
+        boolean isDoubted;
+
         int listsSent;
 
         /** When it was last asked, or else joined: reconnecting does not jump the queue. */
@@ -133,6 +137,17 @@ public final class MemberNode {
         }
     }
 
+    /**
+     * Has the next {@link #tick} ask each neighbour whose list is still wanted which list it has now. One that was restored may have lost
+     * the list that it has offered, and would otherwise be asked for it as long as the link lasts.
+     */
+    public void doubtOffers() {
+        for (Link link : links.values()) {
+            link.isDoubted = state.wants(link.number);
+            link.hasAnswered &= !link.isDoubted;
+        }
+    }
+
     /** @param chain the node's own */
     public void obey(MemberCommand command, Chain chain, MemberEffects effects) {
         if (command instanceof MemberCommand.Follow follow) {
@@ -206,6 +221,10 @@ public final class MemberNode {
             send(from, ListMessage.ANSWER, message.serial(), effects);
         } else if (message.step() == ListMessage.ANSWER) {
             link.hasAnswered |= message.serial() == serial;
+            if (link.isDoubted) {
+                link.isDoubted = false;
+                link.number = 0;
+            }
         }
         Appointment own = state.appointment;
         if (own == null || !own.equals(message.appointment())) {
@@ -249,8 +268,10 @@ public final class MemberNode {
                 highestSeen = header.number();
                 highestSeenTick = ticks;
             }
-            if (header.number() == message.number()) {
-                link.number = Math.max(link.number, header.number()); // messages may be reordered
+            // Messages may be reordered.
+            if (header.number() == message.number() && header.number() >= link.number) {
+                link.number = header.number();
+                link.isDoubted = false;
             }
             for (ListHeader other : known) {
                 if (!state.hasConflict() && other.conflictsWith(header)) {

@@ -205,4 +205,38 @@ class StewardOnV3Test {
 
         assertEquals(town.ids(0, 3), town.get(2).witnesses());
     }
+
+    @Test
+    void aListThatWasLostWithARestoreIsNotRequestedForEver() {
+        Town town = admitted(3);
+        Resident steward = town.get(0);
+        Resident.Backup backup = steward.backup();
+        steward.order(new MemberCommand.SetWitnesses(town.ids(1, 3)));
+        steward.restore(backup);
+        town.run(10 * MINUTE);
+        List<Resident> senders = new ArrayList<>();
+        town.isLost = (from, frame) -> !Town.isOfLedger(frame) && !senders.add(from);
+
+        town.run(HOUR);
+
+        assertEquals(0, senders.size());
+        town.residents.forEach(member -> assertEquals(town.ids(0, 1), member.witnesses()));
+        steward.order(new MemberCommand.SetGrant(2 * BALANCE));
+        town.run(5);
+        assertEquals(2 * BALANCE, town.get(2).balanceOf(town.get(1)));
+    }
+
+    @Test
+    void aListIsStillFetchedAfterItsRequestsWereLostForMinutes() {
+        Town town = admitted(3);
+        town.get(0).order(new MemberCommand.SetWitnesses(town.ids(1, 3)));
+        town.isCut = (from, to) -> true;
+        town.run(5 * MINUTE);
+        town.isCut = (from, to) -> false;
+        assertEquals(1, town.get(2).witnesses().size());
+
+        town.run(61);
+
+        assertEquals(town.ids(0, 3), town.get(2).witnesses());
+    }
 }
