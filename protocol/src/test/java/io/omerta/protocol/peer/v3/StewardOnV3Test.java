@@ -13,6 +13,7 @@ import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
@@ -238,5 +239,48 @@ class StewardOnV3Test {
         town.run(61);
 
         assertEquals(town.ids(0, 3), town.get(2).witnesses());
+    }
+
+    @Test
+    void aNewcomerHoldsNoFormerStewardsTermUnsealed() {
+        int daily = 20;
+        Town town = Town.empty(5);
+        Resident newcomer = town.get(4);
+        town.split(newcomer);
+        town.get(0).order(new MemberCommand.SetGrant(BALANCE));
+        town.get(0).order(new MemberCommand.Admit(town.ids(1, 3)));
+        town.get(0).order(new MemberCommand.Admit(town.ids(3, 5), false));
+        town.run(5);
+        // The founder returns to office, and the last steward is appointed.
+        for (int term = 0; term < 4; term++) {
+            for (int day = 0; day < 15; day++) {
+                for (int i = 0; i < daily; i++) {
+                    town.get(i % 3).pay(town.get((i + 1) % 3), 1);
+                }
+                town.run(DAY);
+            }
+            if (term < 3) {
+                town.get(term).order(new MemberCommand.HandOver(town.get((term + 1) % 3).id));
+                town.run(5);
+            }
+        }
+        Appointment appointment = new Appointment(town.get(3).id, "second");
+        town.residents.forEach(each -> each.order(new MemberCommand.Follow(appointment)));
+        town.get(3)
+                .order(new MemberCommand.Admit(
+                        town.residents.stream().map(each -> each.id).toList(), false));
+        town.run(2 * DAY);
+        List<Integer> unsealed = new ArrayList<>();
+        town.isLost = (from, frame) ->
+                !unsealed.add(newcomer.node().history().slots().unsealed().size());
+
+        town.heal();
+        town.run(HOUR);
+
+        town.assertAgreement();
+        assertEquals(
+                town.get(3).node().history().members(),
+                newcomer.node().history().members());
+        assertTrue(Collections.max(unsealed) <= 3 * daily, "at most " + Collections.max(unsealed) + " unsealed slots");
     }
 }

@@ -65,19 +65,23 @@ final class NewestList {
     }
 
     /**
-     * A newcomer gets the present steward's heads last. Unless that steward's seals count before, all that they seal stays in its heap.
-     * So a ledger that has no grant yet follows the steward ahead of the list, which gives it no money and this node no office.
+     * A newcomer gets each steward's heads at the end of its term. Unless that steward's seals count before, all that they seal stays in
+     * its heap. So a ledger that has no grant yet follows one steward after the other ahead of the list, which gives it no money and
+     * this node no office.
      */
     private boolean handStewardTo(History history, Archive archive) {
         Members inForce = history.members();
-        List<Hash> pinned = list.members().pinned();
-        if (inForce.grantMicros() > 0
-                || inForce.steward().equals(steward())
-                || self.equals(steward())
-                || !pinned.stream().allMatch(archive::holds)) {
+        if (inForce.grantMicros() > 0) {
             return false;
         }
-        history.follow(new Members(steward(), List.of(steward()), 0, pinned));
+        List<Hash> held =
+                list.members().pinned().stream().takeWhile(archive::holds).toList();
+        PeerId next =
+                held.size() < list.pinnedSigners().size() ? list.pinnedSigners().get(held.size()) : steward();
+        if (next.equals(inForce.steward()) || next.equals(self)) {
+            return false;
+        }
+        history.follow(new Members(next, List.of(next), 0, held));
         return true;
     }
 }

@@ -3,6 +3,7 @@ package io.omerta.protocol.v3.node;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.ledger.Rule;
@@ -97,6 +98,9 @@ final class Steward implements Duty {
         }
         return new LedgerList(
                 new Members(steward, witnesses, grantMicros, List.copyOf(pinned)),
+                pinned.stream()
+                        .map(head -> history.fact(head) instanceof StewardAct act ? act.steward() : steward)
+                        .toList(),
                 history.heads(steward),
                 last.number() + 1);
     }

@@ -18,31 +18,45 @@ import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
  * The ledger's part of a member list. The list has its steward and grant already; the rest travels in its {@link #extension}.
  *
+ * @param pinnedSigners the former steward of each pinned head. No balance depends on them: they tell a newcomer whose seals come next.
  * @param heads of the steward's chain when the list was signed. A node that followed the list without them would empty all accounts.
  * @param number one more than that of the list before it
  */
-public record LedgerList(Members members, List<Hash> heads, long number) {
+public record LedgerList(Members members, List<PeerId> pinnedSigners, List<Hash> heads, long number) {
     /** The first byte of an extension, so that any release can tell it whatever follows. */
     public static final int VERSION = 1;
 
     /** Of the pinned heads, and of the steward's own. */
     public static final int HEADS_MAX = 256;
 
+    private static final StructShape PIN = StructShape.of("Pin", "steward", "head");
     private static final StructShape SHAPE = StructShape.of("LedgerList", "witnesses", "pinned", "heads", "number");
     private static final RecordCodec<List<Value>> CODEC = new RecordCodec<>(
-            new StructOf(SHAPE, List.of(new ListOf(PEER_ID), new ListOf(HASH), new ListOf(HASH), UINT)),
-            20 << 10,
+            new StructOf(
+                    SHAPE,
+                    List.of(
+                            new ListOf(PEER_ID),
+                            new ListOf(new StructOf(PIN, List.of(PEER_ID, HASH))),
+                            new ListOf(HASH),
+                            UINT)),
+            32 << 10,
             values -> Struct.of(SHAPE, values),
             values -> values);
 
     public LedgerList {
+        pinnedSigners = List.copyOf(pinnedSigners);
         heads = List.copyOf(heads);
+        if (pinnedSigners.size() != members.pinned().size()) {
+            throw new IllegalArgumentException("a member list names one signer for each pinned head");
+        }
         if (members.witnesses().indexOf(members.steward()) != 0) {
             throw new IllegalArgumentException("the first witness must be the steward, " + members.steward());
         }
@@ -50,6 +64,11 @@ public record LedgerList(Members members, List<Hash> heads, long number) {
             throw new IllegalArgumentException(
                     "a member list names at most " + HEADS_MAX + " heads of stewards' chains");
         }
+    }
+
+    /** For a caller that does not know the former stewards. */
+    public LedgerList(Members members, List<Hash> heads, long number) {
+        this(members, Collections.nCopies(members.pinned().size(), members.steward()), heads, number);
     }
 
     /** A list with none before it. */
@@ -80,14 +99,18 @@ public record LedgerList(Members members, List<Hash> heads, long number) {
         List<Value> fields = ((Parsed.Read<List<Value>>) parsed).record();
         List<ValueList> lists =
                 fields.stream().limit(3).map(ValueList.class::cast).toList();
+        List<Struct> pins = lists.get(1).elements(Struct.class);
         try {
             Members members = new Members(
                     steward,
                     lists.get(0).elements(PeerId.class),
                     grantMicros,
-                    lists.get(1).elements(Hash.class));
-            return new Parsed.Read<>(
-                    new LedgerList(members, lists.get(2).elements(Hash.class), ((Value.Int) fields.get(3)).value()));
+                    pins.stream().map(pin -> (Hash) pin.get(1)).toList());
+            return new Parsed.Read<>(new LedgerList(
+                    members,
+                    pins.stream().map(pin -> (PeerId) pin.get(0)).toList(),
+                    lists.get(2).elements(Hash.class),
+                    ((Value.Int) fields.get(3)).value()));
         } catch (IllegalArgumentException broken) {
             return new Parsed.Unreadable<>(String.valueOf(broken.getMessage()));
         }
@@ -96,7 +119,11 @@ public record LedgerList(Members members, List<Hash> heads, long number) {
     public ByteString extension() {
         byte[] fields = CODEC.encode(List.of(
                 ValueList.of(members.witnesses()),
-                ValueList.of(members.pinned()),
+                ValueList.of(IntStream.range(0, pinnedSigners.size())
+                        .mapToObj(i -> Struct.of(
+                                PIN,
+                                List.of(pinnedSigners.get(i), members.pinned().get(i))))
+                        .toList()),
                 ValueList.of(heads),
                 new Value.Int(number)));
         return ByteString.ofOwned(ByteBuffer.allocate(1 + fields.length)

@@ -20,6 +20,7 @@ import io.omerta.protocol.v3.fuzz.Identity;
 import io.omerta.protocol.v3.fuzz.Member;
 import io.omerta.protocol.v3.fuzz.PlainSums;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Reader;
@@ -387,5 +388,18 @@ class IntakeTest {
                 new Parsed.Unreadable<>("the first witness must be the steward, " + node.id),
                 LedgerList.read(node.id, Club.GRANT, list.extension()));
         assertInstanceOf(Parsed.Unreadable.class, LedgerList.read(node.id, Club.GRANT, ByteString.EMPTY));
+    }
+
+    @Test
+    void aListWithTheMostHeadsIsReadBack() {
+        List<Hash> heads = IntStream.range(0, LedgerList.HEADS_MAX)
+                .mapToObj(i -> Hash.ofWords(i, 1, 1, 1))
+                .toList();
+        List<PeerId> peers =
+                heads.stream().map(head -> PeerId.of(head.toByteArray())).toList();
+        Members members = new Members(peers.get(0), peers.subList(0, Members.WITNESSES_MAX), Club.GRANT, heads);
+        LedgerList list = new LedgerList(members, peers, heads, Long.MAX_VALUE);
+
+        assertEquals(new Parsed.Read<>(list), LedgerList.read(peers.get(0), Club.GRANT, list.extension()));
     }
 }
