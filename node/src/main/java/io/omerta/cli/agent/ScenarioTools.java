@@ -1,5 +1,6 @@
 package io.omerta.cli.agent;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
@@ -7,7 +8,10 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Semaphore;
 import java.util.function.Consumer;
@@ -41,6 +45,9 @@ public final class ScenarioTools {
 
     /** Below the results: the scenarios that were given as text. */
     private static final String WRITTEN = "scenarios-of-agents";
+
+    /** Begins the line in which a run names its report. */
+    private static final String REPORT = "report  ";
 
     private final Program program;
     private final Path results;
@@ -199,7 +206,25 @@ public final class ScenarioTools {
         if (output.results().isBlank()) {
             throw new ToolException(late + cut(output.notes()).strip());
         }
-        return late + answer(output);
+        return late + answer(output) + warningIds(output);
+    }
+
+    /** A line with the ids of a run's warnings, if it has any. The text has only their messages, which may be reworded. */
+    private String warningIds(Output output) throws IOException {
+        // The last such line: a scenario's own words come before it.
+        Optional<Path> summary = output.results()
+                .lines()
+                .filter(line -> line.startsWith(REPORT + results))
+                .reduce((earlier, later) -> later)
+                .map(line -> Path.of(line.substring(REPORT.length())).resolveSibling("summary.json"))
+                .filter(Files::isRegularFile);
+        if (summary.isEmpty()) {
+            return "";
+        }
+        JsonMapper json = new JsonMapper();
+        Set<String> ids = new LinkedHashSet<>(
+                json.readTree(summary.get().toFile()).path("warnings").findValuesAsText("id"));
+        return ids.isEmpty() ? "" : "warning_ids  " + json.writeValueAsString(ids) + "\n";
     }
 
     /** Its results, after the warnings among its notes; the others tell how far it was. */

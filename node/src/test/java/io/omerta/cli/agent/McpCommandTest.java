@@ -146,6 +146,15 @@ class McpCommandTest {
         assertTrue(metrics.contains("network.sent"), metrics);
         String replayed = text(ran).replaceFirst("(?s).*\nreplay +\\S+ run (\\S+).*", "$1");
         assertEquals(SmallScenario.GOSSIP, Files.readString(Path.of(replayed)));
+        assertFalse(text(ran).contains("warning_ids"), text(ran));
+    }
+
+    @Test
+    void aRunNamesEachIdOfItsWarningsOnce() {
+        List<String> unused = List.of("network.groups={a: {count: 1}, b: {count: 1}}");
+        String answer = text(call("scenario_run", Map.of("text", SmallScenario.GOSSIP, "set", unused)));
+
+        assertTrue(answer.endsWith("\nwarning_ids  [\"unused_setting\"]\n"), answer);
     }
 
     @Test
