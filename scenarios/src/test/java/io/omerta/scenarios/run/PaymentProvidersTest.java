@@ -3,7 +3,10 @@ package io.omerta.scenarios.run;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** Providers in `payments` learn what a node would, and put it to the same policy. */
 class PaymentProvidersTest {
@@ -51,6 +54,32 @@ class PaymentProvidersTest {
 
         assertEquals(18, metric("payments.served", rents, "workload.grace=7 d"));
         assertEquals(0, metric("payments.served", rents, "workload.grace=7 d", "workload.attack.graces=[]"));
+    }
+
+    /** Each length is nine hours of service, and whole days of grace. */
+    @ParameterizedTest
+    @CsvSource({"7 d, 33 h", "7 d, 177 h", "14 d, 177 h", "14 d, 345 h"})
+    void aGracePeriodInTheLengthOfALockIsNotOfferedTwice(String grace, String length) {
+        String rents = "workload.attack.moves=[" + FRIEND_RENTS.replace("9 h", length) + "]";
+
+        assertEquals(18, metric("payments.served", rents, "workload.grace=" + grace));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"7 d, 1 d, too short", "7 d, 14 d, too long", "0 d, 7 d, too long", "7 d, 7 d,"})
+    void anAttackWhoseGraceIsRefusedNeverActed(String grace, String offered, String fault) {
+        List<String> warnings = Runs.run(Runs.scenario(
+                        YAML,
+                        "workload.attack.moves=[" + FRIEND_RENTS + "]",
+                        "workload.grace=" + grace,
+                        "workload.attack.graces=[" + offered + "]"))
+                .result()
+                .warnings();
+
+        String expected =
+                "Warning: workload.attack never acted: providers refused its locks, because their grace period is "
+                        + fault + "; set workload.attack.graces: [" + grace + "]";
+        assertEquals(fault == null ? List.of() : List.of(expected), warnings);
     }
 
     @Test

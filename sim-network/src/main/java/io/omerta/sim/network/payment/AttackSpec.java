@@ -1,5 +1,7 @@
 package io.omerta.sim.network.payment;
 
+import io.omerta.protocol.money.Grace;
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.sim.random.RandomStream;
 import java.util.List;
 
@@ -44,7 +46,7 @@ public record AttackSpec(
                         .anyMatch(move ->
                                 move instanceof Lock lock && lock.to().stream().anyMatch(providers::contains));
         return rents && !statesGraces
-                ? new AttackSpec(accounts, moves, drawnMoves, tries, List.of(graceSeconds))
+                ? new AttackSpec(accounts, moves, drawnMoves, tries, List.of(graceSeconds), false)
                 : this;
     }
 
@@ -56,9 +58,21 @@ public record AttackSpec(
     List<Move> movesWithGrace(RandomStream stream) {
         return moves.stream()
                 .map(move -> move instanceof Lock lock
-                        ? lock.with(lock.atSeconds(), lock.amountMicros(), lock.seconds() + drawGraceSeconds(stream))
+                        ? lock.with(
+                                lock.atSeconds(), lock.amountMicros(), lengthSeconds(lock, drawGraceSeconds(stream)))
                         : move)
                 .toList();
+    }
+
+    /** A lock of over a day has a grace period of its own. An implied one replaces that only if providers would refuse it. */
+    private long lengthSeconds(Lock lock, long graceSeconds) {
+        if (statesGraces) {
+            return lock.seconds() + graceSeconds;
+        }
+        long own = MoneyLock.graceSeconds(lock.seconds());
+        return own >= Math.min(Grace.SHORT_SECONDS, graceSeconds)
+                ? lock.seconds()
+                : lock.seconds() - own + graceSeconds;
     }
 
     /**

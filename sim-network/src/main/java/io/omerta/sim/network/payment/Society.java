@@ -63,6 +63,7 @@ final class Society {
     private final RandomStream lies;
     private long forgottenLocks;
     private boolean hasShortGrace;
+    private boolean hasLongGrace;
 
     Society(PaymentsSpec spec, int count, Names names, AwakeTimes awake, RandomStreams streams) {
         this.spec = spec;
@@ -164,17 +165,25 @@ final class Society {
     void shown(MoneyLock lock) {
         shown.add(lock);
         ledgers.attacked(lock);
-        hasShortGrace |= names.provider(lock) >= 0 && !Grace.isEnough(lock, terms);
+        if (names.provider(lock) >= 0) {
+            hasShortGrace |= !Grace.isEnough(lock, terms);
+            // Without stated grace periods, a lock that is too long tests the limit on its length.
+            hasLongGrace |= !spec.attack().gracesSeconds().isEmpty() && lock.graceSeconds() > spec.graceSeconds();
+        }
     }
 
     List<Notice> notices() {
         long least = Grace.leastSeconds(terms, EPOCH_SECONDS);
-        if (!hasShortGrace || spec.attack().gracesSeconds().stream().anyMatch(grace -> grace >= least)) {
+        boolean offersOneThatFits = spec.attack().gracesSeconds().stream()
+                .anyMatch(grace ->
+                        (grace >= least || !terms.has(MoneyRule.MINIMUM_GRACE)) && grace <= spec.graceSeconds());
+        if (!(hasShortGrace || hasLongGrace) || offersOneThatFits) {
             return List.of();
         }
         return List.of(Notice.neverActed(
                 "workload.attack",
-                "providers refused its locks, because their grace period is too short; set workload.attack.graces: ["
+                "providers refused its locks, because their grace period is too " + (hasLongGrace ? "long" : "short")
+                        + "; set workload.attack.graces: ["
                         + least / MoneyTerms.DAY + " d]"));
     }
 
