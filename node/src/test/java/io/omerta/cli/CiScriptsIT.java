@@ -110,6 +110,14 @@ class CiScriptsIT {
     }
 
     @Test
+    void optionsThatWouldDropTestsUnseenAreRefused() throws Exception {
+        assertFails(3, "one value for the match", list("--match", ""));
+        assertFails(3, "one value for the parts", list("--all", "--only", "quick"));
+        assertFails(3, "one value for the shard", list("1/2", "2/2"));
+        assertFails(3, "leave out 1/2", list("--match", "IT", "1/2"));
+    }
+
+    @Test
     void aClassThatDidNotRunAsPlannedFails() throws Exception {
         write("plan.tsv", run("integration", "SocketIT"));
 
@@ -191,8 +199,17 @@ class CiScriptsIT {
     }
 
     private Result java(String... words) throws Exception {
-        ProcessBuilder builder = new ProcessBuilder(
-                Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", classes.toString());
+        return finish(
+                new ProcessBuilder(
+                        Path.of(System.getProperty("java.home"), "bin", "java").toString(), "-cp", classes.toString()),
+                words);
+    }
+
+    private Result list(String... words) throws Exception {
+        return finish(new ProcessBuilder("bash", Project.ROOT.resolve(".ci/run").toString(), "--list"), words);
+    }
+
+    private Result finish(ProcessBuilder builder, String... words) throws Exception {
         builder.command().addAll(List.of(words));
         Process process =
                 builder.directory(checkout.toFile()).redirectErrorStream(true).start();
