@@ -1,6 +1,7 @@
 package io.omerta.node.machine.spaces;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTimeoutPreemptively;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
@@ -15,6 +16,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.DigestOutputStream;
 import java.security.MessageDigest;
+import java.time.Duration;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -102,9 +104,11 @@ class MachineInSpacesTest {
             // The capture would have seen it.
             spaces.start('p', List.of("bash", "-c", "echo >/dev/tcp/" + Spaces.NEIGHBOUR + "/80"))
                     .waitFor();
-            while (leaked.isEmpty()) {
-                Thread.sleep(10);
-            }
+            assertTimeoutPreemptively(Duration.ofMinutes(1), () -> {
+                while (leaked.isEmpty()) {
+                    Thread.sleep(10);
+                }
+            });
         }
     }
 
