@@ -120,6 +120,13 @@ class V3ClubsIT {
     }
 
     @Test
+    void theAuditWaitsForAnAppointmentOfItsOwnMinute() {
+        RunOutcome run = club("clubs-v3", 5664298159154515481L, "workload.hardships.separation=0");
+
+        assertEquals(1, metricsOfGood(run).get("club.appointments"));
+    }
+
+    @Test
     void aPartitionThatNeverHealsIsNoticed() {
         RunOutcome run = club(
                 "clubs",

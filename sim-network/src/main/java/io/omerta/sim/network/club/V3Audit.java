@@ -81,7 +81,9 @@ final class V3Audit {
         }
         LedgerVerdict now =
                 new LedgerVerdict(club, copies, staying, parts.trade().rentals());
-        if (now.holds() || minute >= club.plan.settledMinute()) {
+        // What an owner has just ordered is still under way.
+        boolean isCalm = parts.steward().done().stream().allMatch(act -> act.minute() + Habit.HOUR <= minute);
+        if ((isCalm && now.holds()) || minute >= club.plan.settledMinute()) {
             verdict = now;
             judgedMinute = minute;
             club.requireInvariants();
