@@ -2,7 +2,9 @@ package io.omerta.protocol.job;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
 
 /**
@@ -102,8 +104,8 @@ public final class JobQueue {
 
     private final Set<String> claimed = new TreeSet<>();
 
-    /** Demands that wait behind a refused job: what was refused to it would be refused to them. */
-    private final Set<String> refused = new TreeSet<>();
+    /** By demand, the providers that a refused job could use: what they refuse to it they would refuse to its equals. */
+    private final Map<String, Set<String>> refused = new TreeMap<>();
 
     private long loadedBytes;
     private int stalled;
@@ -127,7 +129,8 @@ public final class JobQueue {
             if (verdict == Verdict.START || job.stage == Stage.SEEKING || job.stage == Stage.DORMANT) {
                 job.affordable().forEach(offer -> queue.claimed.add(offer.provider()));
             } else if (job.stage == Stage.REFUSED) {
-                queue.refused.add(job.demand);
+                Set<String> providers = queue.refused.computeIfAbsent(job.demand, unused -> new TreeSet<>());
+                job.affordable().forEach(offer -> providers.add(offer.provider()));
             }
             verdicts.add(verdict);
         }
@@ -160,7 +163,8 @@ public final class JobQueue {
         if (free.isEmpty()) {
             return Verdict.TAKEN;
         }
-        return refused.contains(job.demand) || free.stream().allMatch(offer -> claimed.contains(offer.provider()))
+        Set<String> refusing = refused.getOrDefault(job.demand, Set.of());
+        return free.stream().map(VmOffer::provider).allMatch(id -> claimed.contains(id) || refusing.contains(id))
                 ? Verdict.BEHIND
                 : Verdict.START;
     }

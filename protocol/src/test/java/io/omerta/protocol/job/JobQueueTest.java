@@ -78,6 +78,15 @@ class JobQueueTest {
     }
 
     @Test
+    void aRefusedJobHoldsUpNoneThatCanUseAnotherProvider() {
+        VmOffer dear = new VmOffer("bob", "bob", 1, 20, false, ProviderRecord.NONE);
+        Entry rich = new Entry(Stage.STORED, "small", List.of(ANN, dear), 20, List.of(), List.of(), 1);
+        assertEquals(List.of(LOADED, START), decide(job(Stage.REFUSED, "small", ANN, dear), rich));
+        Entry checking = new Entry(Stage.REFUSED, "small", List.of(ANN, BOB), 10, List.of("bob"), List.of(), 1);
+        assertEquals(List.of(LOADED, START), decide(checking, stored(ANN, BOB)));
+    }
+
+    @Test
     void aJobWithResultsToJudgeNeedsNoOffer() {
         assertEquals(List.of(START), decide(job(Stage.DUE, "small")));
     }
