@@ -39,7 +39,7 @@ final class Board {
     }
 
     void restore(Collection<TaskState> saved, List<JobEvent.Rented> present) {
-        present.forEach(vm -> add(vm.vm(), vm.provider()));
+        present.forEach(vm -> add(vm.vm(), vm.provider()).isRestored = true);
         List<Attempt> running = new ArrayList<>();
         for (TaskState state : saved) {
             Task task = tasks.get(state.task());

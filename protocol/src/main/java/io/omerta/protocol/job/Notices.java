@@ -93,7 +93,9 @@ final class Notices {
             vm.keptUntilMillis = Math.min(vm.keptUntilMillis, vm.sinceMillis);
         }
         if (!vm.isGone) { // else this node was down, and cannot tell what was lost
-            Waste waste = Waste.ofNotice(board.nowMillis, vm.keptMillis(), board.nowMillis - vm.keptUntilMillis);
+            Waste waste = vm.isRestored || (vm.isIdle() && vm.tasksEnded > 0)
+                    ? Waste.ofWork(vm.keptMillis())
+                    : Waste.ofNotice(board.nowMillis, vm.keptMillis(), board.nowMillis - vm.keptUntilMillis);
             board.rate(vm.provider, ProviderRecord.of(waste.notices() == 0 && vm.hasServed(), waste));
         }
         List<Attempt> attempts = board.release(vm);

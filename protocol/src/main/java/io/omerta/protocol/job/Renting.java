@@ -210,8 +210,8 @@ final class Renting {
 
     private static String whyPaused(Provider provider) {
         Waste waste = provider.offer.record().waste();
-        return provider.name() + " has ended " + waste.notices()
-                + " VMs before their work could be kept, so it is not asked until "
+        return provider.name() + " has ended VMs " + waste.notices()
+                + " times before their work could be kept, so it is not asked until "
                 + Instant.ofEpochSecond(waste.pausedUntilMillis() / 1_000)
                 + "; a --checkpoint or shorter tasks avoid that, and you can clear its record in rented/providers";
     }

@@ -25,6 +25,9 @@ final class Vm {
     /** It ended while the consumer was down. */
     boolean isGone;
 
+    /** An earlier scheduler has rented it, so its earlier work is unknown. */
+    boolean isRestored;
+
     JobEvent.@Nullable Noticed notice;
 
     /** Its notice is so near that no task may go on. */

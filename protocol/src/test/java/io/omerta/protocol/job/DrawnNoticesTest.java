@@ -29,6 +29,9 @@ class DrawnNoticesTest {
         final long turnMillis;
         long longestWaitMillis;
 
+        /** How often the honest provider's owner has taken the computer back so far. */
+        int takenBack;
+
         Draw(long seed) {
             SplittableRandom random = new SplittableRandom(seed);
             turnMillis = random.nextLong(1_000, 5 * MINUTE);
@@ -84,7 +87,10 @@ class DrawnNoticesTest {
                 atMillis += random.nextLong(20 * MINUTE);
                 long noticeMillis = random.nextLong(60_000);
                 long pauseMillis = random.nextLong(10 * MINUTE);
-                clock.after(atMillis, () -> shared.pause(clock, noticeMillis, pauseMillis));
+                clock.after(atMillis, () -> {
+                    takenBack += number == 0 ? 1 : 0;
+                    shared.pause(clock, noticeMillis, pauseMillis);
+                });
                 atMillis += pauseMillis;
             }
         }
@@ -111,6 +117,8 @@ class DrawnNoticesTest {
             long since = waits ? sinceMillis : member.now;
             longestWaitMillis = Math.max(longestWaitMillis, member.now - since);
             assertTrue(member.now - since <= waitMillisMax(), () -> "starved: " + member.name + " " + status);
+            Waste waste = member.provider("p0").record.waste();
+            assertTrue(waste.notices() <= takenBack, () -> "overcharged: " + waste + " for " + takenBack);
             member.after(10_000, () -> watch(member, since));
         }
 

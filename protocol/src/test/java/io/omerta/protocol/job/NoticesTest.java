@@ -202,12 +202,58 @@ class NoticesTest {
     }
 
     @Test
+    void anOwnerWhoEndsEightVmsAtOnceHasGivenOneNotice() {
+        host.tasks = 8;
+        host.workMillis = task -> 50 * MINUTE;
+        a.places = new FakePlaces(8, 0);
+        pauseAt(45 * MINUTE, 25_000);
+        host.after(46 * MINUTE, () -> assertEquals(1, a.record.waste().notices()));
+        host.run();
+        assertEquals(List.of(8L, 8), List.of(host.right(), a.places.notices));
+        assertTrue(host.now < 2 * HOUR, () -> host.now / MINUTE + " minutes");
+    }
+
+    @Test
+    void aConsumerThatHasRestartedDoesNotTakeItsVmForFruitless() {
+        host.tasks = 6;
+        host.after(55 * MINUTE, () -> host.crash(3_000));
+        pauseAt(56 * MINUTE, 25_000);
+        host.after(57 * MINUTE, () -> assertEquals(Waste.NONE, a.record.waste()));
+        host.run();
+        assertEquals(List.of(6L, 1), List.of(host.right(), a.places.notices));
+    }
+
+    @Test
+    void wasteOnVmsThatAlwaysOverlapStillCounts() {
+        Waste waste = Waste.NONE;
+        for (long vm = 0; vm < 7; vm++) {
+            waste = waste.plus(Waste.ofNotice(HOUR + vm * 4 * MINUTE, 0, 10 * MINUTE));
+        }
+        assertEquals(new Waste(3, 70 * MINUTE, HOUR + 24 * MINUTE, 10 * MINUTE), waste);
+    }
+
+    /** Each night ends with an unfinished task, which at worst was nearly as long as the finished one. */
+    @ParameterizedTest
+    @ValueSource(longs = {170, 245})
+    void anOwnerWhoseNightsAreLongEnoughForATaskIsNeverPaused(long taskMinutes) {
+        host.tasks = 8;
+        host.tickMillis = MINUTE;
+        host.workMillis = task -> taskMinutes * MINUTE;
+        for (int day = 0; day < 8; day++) {
+            host.after((day * 24 + 8) * HOUR, () -> a.places.pause(host, 25_000, 16 * HOUR));
+            host.after((day * 24 + 9) * HOUR, () -> assertEquals(Waste.NONE, a.record.waste()));
+        }
+        host.run();
+        assertEquals(8, host.right());
+    }
+
+    @Test
     void usefulWorkPaysOffWhatNoticesHaveWasted() {
-        Waste twice = Waste.ofNotice(1, 0, 10 * MINUTE).plus(Waste.ofNotice(2, 0, 10 * MINUTE));
+        Waste twice = Waste.ofNotice(1, 0, 10 * MINUTE).plus(Waste.ofNotice(HOUR / 2, 0, 10 * MINUTE));
         Waste thrice = twice.plus(Waste.ofNotice(HOUR, 0, 0));
         assertEquals(List.of(0L, HOUR + 4 * MINUTE), List.of(twice.pausedUntilMillis(), thrice.pausedUntilMillis()));
-        assertEquals(3, thrice.plus(Waste.ofWork(83 * MINUTE)).notices());
-        assertEquals(Waste.NONE, thrice.plus(Waste.ofWork(84 * MINUTE)));
+        assertEquals(3, thrice.plus(Waste.ofWork(20 * MINUTE)).notices());
+        assertEquals(Waste.NONE, thrice.plus(Waste.ofWork(21 * MINUTE)));
 
         a.record = ProviderRecord.of(false, twice);
         host.tasks = 9;

@@ -239,7 +239,7 @@ class JobNoticesIT {
             await(() -> fleet.rented() == 0);
             fleet.resume(1);
         }
-        await(() -> job.view(0, 0).waitingFor().contains("has ended 3 VMs before their work could be kept"));
+        await(() -> job.view(0, 0).waitingFor().contains("has ended VMs 3 times before their work could be kept"));
         ProviderRecord record = records.of(PROVIDER);
         jobs.close();
         start();
