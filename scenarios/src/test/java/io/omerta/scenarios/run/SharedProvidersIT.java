@@ -43,6 +43,26 @@ class SharedProvidersIT {
         assertTrue(run(others, "without=turns").get("job.others_wait") > 13);
     }
 
+    /** A paused VM is deleted after ten minutes and the time that it has run. */
+    @Test
+    void theVmsOfAMemberThatIsGoneMakeRoomForTheNext() {
+        RunOutcome outcome = Runs.run(Runs.scenario(
+                SCENARIO,
+                "duration=40 min",
+                "faults=[{type: crash, at: 3 min, nodes: [node_0]}]",
+                "workload.metered.job.others=[{consumer: node_1, at: 5 min, tasks: 1, work: 1 min}]"));
+        assertEquals(13, Runs.metrics(outcome).get("job.others_wait"), 2);
+        String warnings = outcome.result().warnings().toString();
+        assertTrue(warnings.contains("without 12 of 13 tasks"), warnings);
+        assertEquals("job.others_wait", outcome.result().highlights().lead().get(0));
+    }
+
+    @Test
+    void aMemberWithAJobOfItsOwnStillProvides() {
+        Map<String, Double> metrics = run("others=[{consumer: node_2, at: 30 min, tasks: 1, work: 1 min}]");
+        assertEquals(List.of(2.0, 0.0), List.of(metrics.get("job.machines"), metrics.get("sessions.ended.no_machine")));
+    }
+
     @Test
     void theVmOfAProviderThatAbusesNoticesEndsNoWait() {
         Map<String, Double> metrics = run(

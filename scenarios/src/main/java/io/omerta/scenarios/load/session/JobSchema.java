@@ -149,9 +149,7 @@ final class JobSchema {
     private static final Key<TakenBack> TAKEN_BACK = Key.optional(
             "taken_back",
             ObjectSchema.of(
-                    "the owners' use",
-                    List.of(LENT, KEPT),
-                    fields -> new TakenBack(fields.get(LENT), fields.get(KEPT))),
+                    "a schedule", List.of(LENT, KEPT), fields -> new TakenBack(fields.get(LENT), fields.get(KEPT))),
             "never",
             "The providers' owners take their computers back from time to time, with a notice.");
 

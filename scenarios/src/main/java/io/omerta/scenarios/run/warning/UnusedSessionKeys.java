@@ -4,6 +4,8 @@ import io.omerta.protocol.money.MoneyLock;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.session.behaviour.Behaviour;
+import io.omerta.sim.network.workload.BadProviders;
+import io.omerta.sim.network.workload.JobSharing;
 import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.NodeGossip;
 import io.omerta.sim.network.workload.SessionProtocol;
@@ -16,6 +18,7 @@ import io.omerta.sim.schema.ChoiceSchema;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The {@link UnusedSettings} of sessions: mostly what is of the other version of the protocol. */
 final class UnusedSessionKeys {
@@ -87,6 +90,9 @@ final class UnusedSessionKeys {
                     WarningId.UNUSED_SETTING,
                     "no task of workload.metered.job gets done: it needs " + otherVersion(spec)));
         }
+        if (spec.isMetered() && spec.metered().job() != null) {
+            addSharing(spec.metered().job(), duration, idle);
+        }
         for (Part part : OF_VERSION_2) {
             if (Objects.equals(part.value.apply(spec.metered()), part.value.apply(Metered.USUAL))) {
                 continue;
@@ -95,6 +101,27 @@ final class UnusedSessionKeys {
                 idle.add(unused("metered." + part.key, "only " + otherVersion(spec) + " has it"));
             } else if (spec.metered().members().founders() != null && part.key.equals("dealt")) {
                 idle.add(unused("metered." + part.key, "with founders, nodes start without earlier trades"));
+            }
+        }
+    }
+
+    private static void addSharing(SessionsSpec.Job job, @Nullable Long durationNanos, List<Warning> idle) {
+        JobSharing sharing = job.rules().sharing();
+        List<JobSharing.Other> others = sharing.others();
+        if (sharing.turnNanos() > 0
+                && others.stream().allMatch(other -> other.consumer().equals(job.consumer()))) {
+            idle.add(unused(
+                    "metered.job.turns", "nobody waits for a turn unless \"others\" has another consumer's job"));
+        }
+        if (sharing.noticeNanos() != JobSharing.NONE.noticeNanos()
+                && sharing.lentNanos() == 0
+                && !job.badProviders().kinds().contains(BadProviders.Kind.ABUSES_NOTICES)) {
+            idle.add(unused(
+                    "metered.job.notice", "it applies only to \"taken_back\" and to providers that abuse notices"));
+        }
+        for (int i = 0; i < others.size(); i++) {
+            if (durationNanos != null && others.get(i).atNanos() > durationNanos) {
+                idle.add(unused("metered.job.others[" + i + "]", "the run ends before it"));
             }
         }
     }

@@ -172,6 +172,26 @@ class UnusedSettingsTest {
         assertEquals(trace(run(2)), trace(attested));
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "turns | turns: 1 min | others: [{consumer: node_1, tasks: 1, work: 1 s}]",
+                "notice | notice: 1 min | taken_back: {after: 1 h, for: 1 h}",
+                "notice | notice: 1 min | bad_providers: {share: 0.5, kinds: [abuses-notices]}",
+                "others[0] | others: [{consumer: node_1, at: 4 min, tasks: 1, work: 1 s}] |"
+            })
+    void sharingKeysOfAJobThatNobodyShares(String key, String setting, String remedy) {
+        String job = "workload.metered.job={consumer: node_0, tasks: 3, work: 10 s, " + setting;
+        List<String> idle = UnusedSettings.of(Runs.scenario(SESSIONS, "workload.version=2", job + "}"));
+        assertEquals(1, idle.size(), idle::toString);
+        assertTrue(idle.get(0).contains("workload.metered.job." + key + " has no effect"), idle::toString);
+        String[] used = remedy == null
+                ? new String[] {"workload.version=2", job + "}", "duration=5 min"}
+                : new String[] {"workload.version=2", job + ", " + remedy + "}"};
+        assertEquals(List.of(), UnusedSettings.of(Runs.scenario(SESSIONS, used)));
+    }
+
     @Test
     void aWarmUpThatAModelDoesNotHave() {
         assertEquals(

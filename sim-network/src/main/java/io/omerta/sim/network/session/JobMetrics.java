@@ -4,7 +4,6 @@ import io.omerta.protocol.job.TaskResult;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ArrivalPanel;
 import io.omerta.sim.study.Panel;
-import io.omerta.sim.study.Undone;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
@@ -14,6 +13,7 @@ final class JobMetrics {
     private static final double HOUR_NANOS = TimeUnit.HOURS.toNanos(1);
     private static final double MICROS = 1e6;
 
+    final int tasks;
     int booted;
     int renewals;
     int lost;
@@ -22,7 +22,6 @@ final class JobMetrics {
     long savingNanos;
     long paidMicros;
 
-    private final int tasks;
     private final List<Long> doneAt = new ArrayList<>();
     private int failed;
     private int wrong;
@@ -47,8 +46,8 @@ final class JobMetrics {
         }
     }
 
-    String undone() {
-        return Undone.of((long) doneAt.size() + failed, tasks, "tasks");
+    int undone() {
+        return tasks - doneAt.size() - failed;
     }
 
     List<Observation> observations() {

@@ -25,6 +25,9 @@ final class JobPlaces {
         void noticed(@Nullable Notice notice);
 
         void ended(Notice notice);
+
+        /** Whether the provider has deleted the VM or will not start it, which its consumer may not know. */
+        boolean isGone();
     }
 
     private static final class Place {
@@ -66,6 +69,11 @@ final class JobPlaces {
     }
 
     private void step(int provider) {
+        new TreeMap<>(of(provider).tenants).forEach((vm, tenant) -> {
+            if (tenant.isGone()) {
+                gone(provider, vm);
+            }
+        });
         decide(provider);
         timers.after(provider, STEP_NANOS, () -> step(provider));
     }

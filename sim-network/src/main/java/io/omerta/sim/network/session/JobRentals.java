@@ -200,6 +200,11 @@ final class JobRentals {
                 listener.tell(new JobEvent.NotRented(Integer.toString(rental.provider), false, "it was taken back"));
             }
         }
+
+        @Override
+        public boolean isGone() {
+            return (rental.isUp || rental.isReleased) && !machines.holds(rental.session);
+        }
     }
 
     private void locks(Hash session, JobRental rental) {

@@ -389,9 +389,9 @@ final class JobRun {
         return hasEnded() && rentals.open().isEmpty();
     }
 
-    /** What the run had no time for. Version 1 does no task in any time. */
-    String undone() {
-        return world.spec().isMetered() && !hasEnded() ? metrics.undone() : "";
+    /** How many tasks the run had no time for. Version 1 does no task in any time. */
+    int undone() {
+        return world.spec().isMetered() && !hasEnded() ? metrics.undone() : 0;
     }
 
     JobMetrics metrics() {

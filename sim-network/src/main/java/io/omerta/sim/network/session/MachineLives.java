@@ -247,6 +247,12 @@ final class MachineLives implements SessionListener, NodeLifecycle {
         return life != null && life.isUp && !life.isGone && network.isUp(life.provider);
     }
 
+    /** Whether a provider has a VM for a session, which may be booting or paused. */
+    boolean holds(Hash session) {
+        Life life = lives.get(session);
+        return life != null && !life.isGone && !life.isReleased;
+    }
+
     /** How long the machine of a session has worked until now. */
     long workedNanos(Hash session) {
         Life life = lives.get(session);

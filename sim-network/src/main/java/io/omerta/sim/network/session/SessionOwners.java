@@ -17,6 +17,7 @@ import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.network.session.owner.NodeOwner;
 import io.omerta.sim.network.workload.SessionsSpec;
 import java.nio.ByteBuffer;
+import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -67,6 +68,7 @@ final class SessionOwners {
     private final LongSupplier nowMillis;
     private final Commands commands;
     private final Map<Integer, NodeOwner> others = new LinkedHashMap<>();
+    private final BitSet providing = new BitSet();
     private final Map<Integer, Long> boundMicros = new LinkedHashMap<>();
     private final Map<Hash, Long> wanted = new LinkedHashMap<>();
     private final Set<Hash> allocated = new LinkedHashSet<>();
@@ -98,6 +100,11 @@ final class SessionOwners {
     /** From now on a node is not one of these owners' but another's. */
     void leave(int node, NodeOwner other) {
         others.put(node, other);
+    }
+
+    /** These owners still start the VMs of a node that they have left to another. */
+    void provideFor(int node) {
+        providing.set(node);
     }
 
     /** Whether these owners decide for a node. */
@@ -210,7 +217,7 @@ final class SessionOwners {
                 if (Variables.of(machine, "lock") instanceof Struct lock) {
                     economy.serves(key.session(), lock);
                 }
-                if (own(node)) {
+                if (own(node) || providing.get(node)) {
                     start(node, key, "ready");
                 }
             }

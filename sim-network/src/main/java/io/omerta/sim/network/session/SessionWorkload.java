@@ -386,7 +386,7 @@ public final class SessionWorkload implements Workload {
     @Override
     public Highlights highlights() {
         return new Highlights(
-                List.of(),
+                job == null ? List.of() : job.lead(),
                 Stream.concat(population.members().nights(kernel.now()).stream(), version.marks().stream())
                         .toList());
     }

@@ -9,6 +9,7 @@ import io.omerta.sim.network.workload.SessionsSpec.Job;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Panel;
+import io.omerta.sim.study.Undone;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.DoubleSummaryStatistics;
@@ -16,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
 
 /** The batch jobs of a run, with their consumers and providers. The metrics of a job are those of the first. */
 final class SimulatedJobs {
@@ -64,6 +64,7 @@ final class SimulatedJobs {
                 .distinct()
                 .sorted()
                 .toList();
+        providers.forEach(owners::provideFor);
     }
 
     private static List<JobRun.Order> orders(Job first) {
@@ -120,11 +121,28 @@ final class SimulatedJobs {
 
     /** What the run had no time for. */
     String undone() {
-        return jobs.stream().map(JobRun::undone).filter(text -> !text.isEmpty()).collect(Collectors.joining(" and "));
+        long tasks = jobs.stream().mapToLong(job -> job.metrics().tasks).sum();
+        return Undone.of(tasks - jobs.stream().mapToLong(JobRun::undone).sum(), tasks, "tasks");
     }
 
     Panel panel() {
         return jobs.get(0).metrics().panel();
+    }
+
+    /** What a study of shared providers is about. Those metrics come late among the sessions' own, where a summary omits them. */
+    List<String> lead() {
+        List<String> lead = new ArrayList<>();
+        if (jobs.size() > 1) {
+            lead.addAll(List.of("job.others_wait", "job.others_wait_max"));
+        }
+        if (isShared) {
+            lead.addAll(
+                    List.of("job.time", "job.cost", "job.work_lost", "job.done", "job.failed", "job.notices", "job"));
+        }
+        if (providers.stream().anyMatch(world.providers()::abusesNotices)) {
+            lead.addAll(List.of("job.abuser_income", "job.provider_income"));
+        }
+        return lead;
     }
 
     List<Observation> observations() {
