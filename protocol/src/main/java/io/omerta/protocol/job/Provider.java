@@ -27,6 +27,10 @@ final class Provider {
 
     int vms;
     int refusalsInARow;
+
+    /** Rentals that were under way at its last counted refusal. One pause of its owner ends them all, so they count with it. */
+    int rentalsAtRefusal;
+
     int backoffs;
     long backoffUntilMillis;
     int losses;

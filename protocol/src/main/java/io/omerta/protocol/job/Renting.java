@@ -235,7 +235,9 @@ final class Renting {
     }
 
     Vm rented(JobEvent.Rented rented) {
-        answered(rented.provider()).refusalsInARow = 0;
+        Provider provider = answered(rented.provider());
+        provider.refusalsInARow = 0;
+        provider.rentalsAtRefusal = 0;
         lackOfMoney = "";
         wasRefused = false;
         return board.add(rented.vm(), rented.provider());
@@ -250,8 +252,11 @@ final class Renting {
         lackOfMoney = refusal.lacksMoney() ? refusal.why() : "";
         if (refusal.lacksMoney()) {
             provider.backoffs = 0; // not its fault, so the pause does not grow
+        } else if (provider.rentalsAtRefusal > 0) {
+            provider.rentalsAtRefusal--;
         } else {
             provider.refusalsInARow++;
+            provider.rentalsAtRefusal = provider.renting.size();
         }
         backOff(provider);
         board.say(provider.name() + ": no VM: " + refusal.why());

@@ -110,6 +110,18 @@ class NoticesTest {
         assertEquals(List.of(1L, 1), List.of(host.right(), broken.rentals));
     }
 
+    @Test
+    void aPauseWhileSeveralVmsBootIsOneRefusal() {
+        host.provider("b").failsSetup = true;
+        host.tasks = 8;
+        a.places = new FakePlaces(4, 0);
+        a.places.withdrawsOffer = false;
+        a.bootMillis = MINUTE;
+        pauseAt(MINUTE / 2, 25_000);
+        host.run();
+        assertEquals(8, host.right());
+    }
+
     private FakeHost bob(long atMillis) {
         FakeHost bob = host.member("bob", atMillis);
         bob.tasks = 1;
