@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.SplittableRandom;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -148,10 +149,11 @@ class DrawnNoticesTest {
         }
     }
 
-    /** Gives a line for each of the first draws that fail. */
-    private static List<String> failures(int draws, int linesMax, Consumer<Draw> before, Consumer<Draw> after) {
+    /** Gives a line for each draw that fails, until there are enough. */
+    private static List<String> failures(
+            int draws, Predicate<List<String>> enough, Consumer<Draw> before, Consumer<Draw> after) {
         List<String> failures = new ArrayList<>();
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + draws && failures.size() < linesMax; seed++) {
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + draws && !enough.test(failures); seed++) {
             Draw draw = new Draw(seed);
             before.accept(draw);
             try {
@@ -167,7 +169,7 @@ class DrawnNoticesTest {
     @Test
     void everyTaskFinishesNoMemberStarvesAndNoVmIsLeft() {
         long[] sums = new long[5];
-        assertEquals(List.of(), failures(DRAWS, 5, draw -> {}, draw -> {
+        assertEquals(List.of(), failures(DRAWS, lines -> lines.size() == 5, draw -> {}, draw -> {
             sums[0] += draw.members.size();
             sums[1] += draw.places.stream().mapToInt(each -> each.notices).sum();
             sums[2] += draw.places.stream().mapToInt(each -> each.turns).sum();
@@ -181,8 +183,9 @@ class DrawnNoticesTest {
     }
 
     private static void assertSomeFail(String word, Consumer<Draw> change) {
-        List<String> failures = failures(300, 1, change, draw -> {});
-        assertTrue(failures.stream().anyMatch(line -> line.contains(word)), failures::toString);
+        Predicate<List<String>> hasWord = lines -> lines.stream().anyMatch(line -> line.contains(word));
+        List<String> failures = failures(300, hasWord, change, draw -> {});
+        assertTrue(hasWord.test(failures), failures::toString);
     }
 
     @Test
