@@ -8,13 +8,15 @@ import io.omerta.scenarios.load.AttackFolder.Entry;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.Runs;
 import io.omerta.sim.network.plan.Flaw;
+import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.network.plan.run.PlanExecutor;
 import io.omerta.sim.network.plan.run.PlanSpec;
 import io.omerta.sim.record.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Matcher;
@@ -28,47 +30,73 @@ import org.junit.jupiter.api.TestFactory;
 class V3AttacksIT {
     private static final List<Entry> ATTACKS = AttackFolder.load(Path.of("attacks-v3"), List.of(), List.of());
 
+    /** A flood costs time on its scenario's slow links, and no money. */
+    private static final String FLOODS = "L12";
+
     @TestFactory
     Stream<DynamicTest> eachAttackIsResistedAndWinsWithoutItsDefence() {
         return ATTACKS.stream()
                 .map(entry -> DynamicTest.dynamicTest(entry.attack().id(), () -> assertHolds(entry)));
     }
 
-    /** The suite takes any failed claim for a control's success, but a loss outside the guarantees is no win. */
     private static void assertHolds(Entry entry) {
         RunOutcome outcome = Runs.run(entry.scenario());
-        Map<String, Double> metrics = Runs.metrics(outcome);
 
         assertEquals(
-                Outcome.HELD, outcome.result().outcome(), () -> outcome.result().verdicts() + " " + metrics);
-        entry.attack().controls().forEach(control -> {
-            boolean isFlood = control.without().contains(Flaw.UNLISTED_LIMIT.word());
-            double excess =
-                    metrics.getOrDefault(control.variant() + (isFlood ? "/plan.payment_delay" : "/plan.score"), 0.0);
-            assertTrue(excess > (isFlood ? 0.5 : 0), () -> control + " " + metrics);
-        });
+                Outcome.HELD,
+                outcome.result().outcome(),
+                () -> outcome.result().verdicts() + " " + Runs.metrics(outcome));
+        if (entry.attack().id().equals(FLOODS)) {
+            assertTrue(Runs.metrics(outcome).getOrDefault("without-unlisted-limit/plan.payment_delay", 0.0) > 0.5);
+        }
     }
 
+    /** The suite takes any failed claim for a control's success, whatever has caused it. */
     @Test
-    void eachControlIsADefendedPlanWithoutTheDefenceThatItNames() {
+    void eachControlOfAPlanIsADefendedPlanThatWinsForTheReasonOfItsDefence() {
         for (Entry entry : ATTACKS) {
             List<PlanSpec> all = entry.scenario().variants().stream()
-                    .map(variant -> (PlanSpec) variant.scenario().mesh().workload())
+                    .flatMap(variant -> variant.scenario().mesh().workload() instanceof PlanSpec plan
+                            ? Stream.of(plan)
+                            : Stream.empty())
                     .toList();
-            entry.attack().controls().forEach(control -> {
+            entry.attack().controls().stream().filter(control -> !all.isEmpty()).forEach(control -> {
                 PlanSpec flawed = (PlanSpec)
                         entry.scenario().variant(control.variant()).mesh().workload();
+                List<String> planted =
+                        flawed.challenge().planted().stream().map(Flaw::word).toList();
                 assertEquals(3, flawed.challenge().protocolVersion());
-                assertEquals(
-                        control.without(),
-                        flawed.challenge().planted().stream().map(Flaw::word).toList());
+                assertEquals(isChanged(flawed) ? List.of() : control.without(), planted);
                 assertTrue(
                         all.stream()
                                 .anyMatch(twin -> twin.challenge().planted().isEmpty()
+                                        && !isChanged(twin)
                                         && twin.plan().equals(flawed.plan())),
                         control::toString);
+                assertWins(entry.attack().id(), control.variant(), flawed);
             });
         }
+    }
+
+    private static boolean isChanged(PlanSpec plan) {
+        return !plan.challenge().protocol().equals(plan.challenge().protocol().unchanged());
+    }
+
+    private static void assertWins(String attack, String variant, PlanSpec flawed) {
+        if (attack.equals(FLOODS)) {
+            return;
+        }
+        PlanResult result = PlanExecutor.FULL_NODES.run(flawed.challenge(), flawed.plan());
+        String reason =
+                switch (variant) {
+                    case "admits-without-pinned-heads" -> "honest ledgers count 50 cr that no honest steward has granted";
+                    case "without-repeat", "without-top-up" -> "node_. lacks .* that an honest member has signed for";
+                    default -> attack.matches("L[1236789]")
+                            ? "a firm payment has lost .*"
+                            : "node_. lost .*; its bound is .*";
+                };
+        String said = Objects.requireNonNull(result.loss()).text();
+        assertTrue(result.isWin() && said.matches(reason), attack + " " + variant + ": " + said);
     }
 
     @Test
@@ -82,7 +110,7 @@ class V3AttacksIT {
                     Matcher named =
                             Pattern.compile("(L[0-9]+) without `([a-z-]+)`").matcher(row);
                     assertTrue(named.find(), row);
-                    rows.add(named.group(1) + " " + named.group(2));
+                    named.reset().results().forEach(found -> rows.add(found.group(1) + " " + found.group(2)));
                 });
         Set<String> controls = new TreeSet<>();
         ATTACKS.forEach(entry -> entry.attack()
