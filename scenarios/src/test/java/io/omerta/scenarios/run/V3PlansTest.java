@@ -28,7 +28,7 @@ class V3PlansTest {
             MoveKind.of(3).stream().map(MoveKind::word).collect(Collectors.joining(", "));
 
     /** @param moves one in each line, without braces and the word "type" */
-    private static String scenario(String world, String ledger, String moves) {
+    static String scenario(String world, String ledger, String moves) {
         return "schema_version: 3\nnetwork: {preset: omerta, nodes: 9}\nworkload: {type: plan, challenge: {name: n, title: t, world: {"
                 + world + "}, ledger: {" + ledger
                 + "}, means: {accounts: [{name: thief, money: 41 cr}, {name: mule}, {name: liar}], moves: ["

@@ -3,8 +3,8 @@ package io.omerta.sim.network.plan;
 /**
  * What the ledgers of protocol v3 went through in one run of a plan.
  *
- * @param firmPayments payments and locks that paid something in the firm ledger of some honest node
- * @param lostFirmPayments those of them that pay less in the end, whether or not that was guaranteed against
+ * @param firmPayments payments and locks that counted in the firm ledger of some honest node
+ * @param lostFirmPayments those of them that pay less or do not count in the end, whether or not that was guaranteed against
  * @param contestedSlots slots with several candidates
  * @param doubleWitnesses witnesses against which an honest node holds a proof of double testimony
  * @param differenceMicros the most by which two honest ledgers differ on one account in the end

@@ -92,7 +92,8 @@ final class SessionsV3 implements SessionVersion {
         Audited audited = new Audited();
         this.audit = new HistoryAudit(audited);
         boolean retransmits = spec.delivery() == SessionsSpec.Delivery.REPEATED;
-        this.connections = new Connections(facts.network(), overlay, this::isPresent, retransmits, new Changes());
+        this.connections =
+                new Connections(facts.network(), overlay, (from, to) -> isPresent(from), retransmits, new Changes());
         this.watch = new HistoryWatch(facts.network(), audited, audit, connections, this::isPresent);
         this.metering = new MeteringMarks(facts.honest(), node -> population.serves(population.peer(node)));
         this.endings = new SessionEndings(facts.honest());

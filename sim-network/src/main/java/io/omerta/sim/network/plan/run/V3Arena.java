@@ -84,7 +84,7 @@ final class V3Arena extends Arena {
                         .collect(Collectors.toMap(Map.Entry::getKey, Map.Entry::getValue, Long::sum, TreeMap::new)));
         this.disks = Stream.generate(this::firstDisk).limit(nodes()).toArray(Disk[]::new);
         this.full = new FullNodes(this, network, this::honest, (node, locks) -> Optional.empty());
-        this.links = new V3Links(full);
+        this.links = new V3Links(full, network);
         this.watch = new V3Watch(this);
         this.attacker = new V3Attacker(this);
         this.floods = new V3Floods(this);
@@ -142,7 +142,6 @@ final class V3Arena extends Arena {
         return (nowNanos, input, effects) -> {
             if (input instanceof Input.Start) {
                 step(node, nowNanos, new Input.Start(journal(node)), effects);
-                links.started(node);
             } else {
                 step(node, nowNanos, input, effects);
             }
@@ -192,11 +191,11 @@ final class V3Arena extends Arena {
     }
 
     /** The node must be online. */
-    void restore(int node, Disk backup) {
+    void restore(int node, Disk backup, long backupSeconds) {
         network.control().crash(node, true);
         disks[node] = new Disk(backup.store().copy(), backup.journal());
         V3Setup.markRestored(disks[node].store(), List.of());
-        watch.restored(node);
+        watch.restored(node, backupSeconds);
         network.control().restart(node);
     }
 

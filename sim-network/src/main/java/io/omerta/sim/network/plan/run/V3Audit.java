@@ -15,6 +15,7 @@ import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.PlanResult.Loss;
 import io.omerta.sim.network.plan.Units;
+import io.omerta.sim.network.session.history.FirmPayment;
 import io.omerta.sim.network.session.history.HistoryAudit;
 import io.omerta.sim.network.session.history.PlainSums;
 import java.util.ArrayList;
@@ -58,7 +59,11 @@ final class V3Audit {
                 Optional.of("the steward was dishonest").filter(reason -> createdMicros() <= admittedInOfficeMicros));
         for (V3Watch.Watched entry : arena.watch.entries()) {
             if (lostMicros(entry) > 0) {
-                add(lostMicros(entry), "a firm payment has lost %s", conditions.ofFirm(entry));
+                boolean hasPaid = firm(entry).anyMatch(payment -> payment.micros() > 0);
+                add(
+                        lostMicros(entry),
+                        hasPaid ? "a firm payment has lost %s" : "a firm lock no longer counts",
+                        conditions.ofFirm(entry));
             }
         }
         IntStream.range(0, arena.nodes()).forEach(node -> {
@@ -146,15 +151,15 @@ final class V3Audit {
                 .reduce(0, Math::max);
     }
 
-    private long firmMicros(V3Watch.Watched entry) {
-        return arena.staying()
-                .mapToLong(node -> entry.firmMicros.getOrDefault(node, 0L))
-                .max()
-                .orElse(0);
+    /** As it was at each node that stays. */
+    private Stream<FirmPayment> firm(V3Watch.Watched entry) {
+        return arena.staying().boxed().flatMap(node -> Stream.ofNullable(entry.firm.get(node)));
     }
 
     private long lostMicros(V3Watch.Watched entry) {
-        return Math.max(0, firmMicros(entry) - paidMicros(entry.id));
+        return firm(entry)
+                .flatMapToLong(payment -> histories().mapToLong(history -> payment.lostMicros(history.ledger())))
+                .reduce(0, Math::max);
     }
 
     /** Finds an error that all ledgers share. */
@@ -174,10 +179,7 @@ final class V3Audit {
             Hash id = order.id;
             if (id != null && arena.members.node(order.payee) == node) {
                 long signed = Members.EPOCH_SECONDS + TimeUnit.NANOSECONDS.toSeconds(order.orderedNanos);
-                add(
-                        order.micros - paidMicros(id),
-                        text,
-                        conditions.ofHonest(order.payer, node, id, order.micros, signed));
+                add(order.micros - paidMicros(id), text, conditions.ofHonest(order.payer, id, order.micros, signed));
             }
         }
         for (Hires.Hire hire : arena.full.hires.all()) {
@@ -186,7 +188,7 @@ final class V3Audit {
                 add(
                         hire.owedMicros - paidMicros(lock.id()),
                         text,
-                        conditions.ofHonest(hire.consumer, node, lock.id(), hire.owedMicros, lock.startSeconds()));
+                        conditions.ofHire(hire.consumer, node, lock, hire.owedMicros));
             }
         }
     }
@@ -200,18 +202,27 @@ final class V3Audit {
                 rentals.stream().filter(rental -> rental.provider == node).toList();
         for (Rental rental : served) {
             MoneyLock lock = rental.lock().lock;
-            long unpaid = Math.max(0, arena.priceMicros(rental.servedSeconds()) - paidMicros(lock.id()));
+            long worth = arena.priceMicros(rental.servedSeconds());
+            long paid = paidMicros(lock.id());
+            long unpaid = Math.max(0, worth - paid);
             int parts = 1 + rental.suspensions();
-            Optional<String> broken = unpaid > parts * arena.challenge.bound().perSessionMicros()
-                    ? conditions.ofRental(rental)
-                    : Optional.empty();
-            if (broken.isPresent()) {
-                add(unpaid, Challenge.nodeName(node) + " lost %s", broken);
-                continue;
+            Optional<V3Conditions.Excuse> excuse =
+                    unpaid > parts * arena.challenge.bound().perSessionMicros()
+                            ? conditions.ofRental(rental, worth, paid)
+                            : Optional.empty();
+            if (excuse.isPresent()) {
+                add(
+                        excuse.get().micros(),
+                        Challenge.nodeName(node) + " lost %s",
+                        excuse.map(V3Conditions.Excuse::reason));
+                unpaid -= excuse.get().micros();
+                if (unpaid == 0) {
+                    continue;
+                }
             }
             boolean wasFirm = arena.watch
                     .entry(lock.id())
-                    .filter(entry -> entry.firmMicros.containsKey(node))
+                    .filter(entry -> entry.firm.containsKey(node))
                     .isPresent();
             lost += unpaid;
             neverFirm += wasFirm ? 0 : unpaid;
@@ -255,15 +266,23 @@ final class V3Audit {
 
     /**
      * A provider's trust in the attacker's identities and its allowance, once for each begun 14 days of their rentals and each loss of
-     * its disk. They cover only locks that never became firm, so what is left of them does not raise the bound of other losses.
+     * its disk in that time. They cover only locks that never became firm, so what is left of them does not raise the bound of other losses.
      */
     private long limitsMicros(int node, List<Rental> served, long neverFirmMicros, long lostMicros) {
         List<MoneyLock> locks =
                 served.stream().map(rental -> rental.lock().lock).toList();
         List<PeerId> consumers =
                 locks.stream().map(MoneyLock::account).distinct().toList();
-        long first = locks.stream().mapToLong(MoneyLock::startSeconds).min().orElseThrow();
-        long last = locks.stream().mapToLong(MoneyLock::endSeconds).max().orElseThrow();
+        long first = Members.EPOCH_SECONDS
+                + served.stream()
+                        .mapToLong(rental -> rental.requestedSeconds)
+                        .min()
+                        .orElseThrow();
+        long last = served.stream()
+                .mapToLong(rental -> Math.min(
+                        rental.lock().lock.endSeconds(),
+                        rental.isOver() ? Members.EPOCH_SECONDS + rental.endedSeconds() : Long.MAX_VALUE))
+                .reduce(first, Math::max);
         long allowance = Allowance.ofServingMicros(
                 List.of(new long[] {Members.EPOCH_SECONDS, last}),
                 arena.challenge.world().allowanceMicros(),
@@ -275,11 +294,17 @@ final class V3Audit {
                         .sum()
                 + locks.stream()
                         .flatMap(lock -> arena.watch.entry(lock.id()).stream())
-                        .mapToLong(entry -> entry.firmMicros.getOrDefault(node, 0L))
+                        .mapToLong(entry -> Stream.of(entry.firm, entry.forgotten)
+                                .flatMap(byNode -> Stream.ofNullable(byNode.get(node)))
+                                .mapToLong(FirmPayment::micros)
+                                .reduce(0, Math::max))
                         .sum();
         long periods = 1
                 + (last - first) / RISK_SECONDS
-                + (arena.watch.restoredSeconds().containsKey(node) ? 1 : 0);
+                + arena.watch
+                        .restores(node)
+                        .filter(restore -> first <= restore.clockSeconds() && restore.clockSeconds() < last)
+                        .count();
         long limits = periods * (allowance + trust);
         return lostMicros == neverFirmMicros ? limits : Math.min(limits, neverFirmMicros);
     }
@@ -287,7 +312,7 @@ final class V3Audit {
     LedgerFigures figures() {
         return new LedgerFigures(
                 arena.watch.entries().stream()
-                        .filter(entry -> firmMicros(entry) > 0)
+                        .filter(entry -> firm(entry).findAny().isPresent())
                         .count(),
                 arena.watch.entries().stream()
                         .filter(entry -> lostMicros(entry) > 0)

@@ -1,16 +1,26 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collection;
 import java.util.Optional;
 
-/** The conditions of guarantees.md that a plan or a world can break. Each method gives the broken one in words, for one loss. */
+/**
+ * The conditions of guarantees.md that a plan or a world can break. Each method gives the broken one in words, for one loss. A
+ * condition excuses only what it explains, so that a mishap hides no flaw elsewhere in the same run.
+ */
 final class V3Conditions {
     /** A witness may wait this long before it testifies again. */
     private static final long TESTIMONY_SECONDS = 10 * 60;
+
+    private static final String LOST_DISK = "the provider lost its disk";
+    private static final String LEFT = "the provider left before its closing reached a member that stays";
+    private static final String PAYER_LEFT = "its payer has left for good";
+    private static final String NO_COPY = "no copy of a statement has survived";
+
+    /** A part of a rental's price, and why it is not guaranteed. */
+    record Excuse(long micros, String reason) {}
 
     private final V3Arena arena;
     private final V3Watch watch;
@@ -22,12 +32,11 @@ final class V3Conditions {
 
     /** For a payment or lock that was firm. One that an honest steward has sealed, or had to seal, has no conditions left. */
     Optional<String> ofFirm(V3Watch.Watched entry) {
-        boolean breaksSeal = entry.sealedMicros.entrySet().stream()
+        boolean breaksSeal = entry.sealed.entrySet().stream()
                 .filter(bySteward -> arena.challenge.world().stays(bySteward.getKey()))
                 .anyMatch(bySteward -> arena.staying()
                         .mapToObj(node -> arena.history(node).ledger())
-                        .anyMatch(ledger ->
-                                !ledger.counts(entry.id) || ledger.paidMicros(entry.id) < bySteward.getValue()));
+                        .anyMatch(bySteward.getValue()::isLostIn));
         if (breaksSeal) {
             return Optional.empty();
         }
@@ -50,7 +59,7 @@ final class V3Conditions {
 
     private static boolean wasUnheard(V3Watch.Watched entry, V3Watch.SealedSplit split) {
         return entry.firmSeconds > split.seconds() - V3Links.TRANSIT_SECONDS
-                || split.inTouch().stream().noneMatch(entry.firmMicros::containsKey);
+                || split.inTouch().stream().noneMatch(entry.firm::containsKey);
     }
 
     /** The witnesses of a list that may lie or have forgotten their testimony, and those that other lists drop or add. */
@@ -60,7 +69,8 @@ final class V3Conditions {
                 .distinct()
                 .filter(witness -> isAttacker(witness)
                         || (!witness.equals(list.steward())
-                                && watch.restoredSeconds().containsKey(arena.members.node(witness)))
+                                && watch.restores(arena.members.node(witness))
+                                        .anyMatch(V3Watch.Restore::forgetsTestimony))
                         || all.stream().anyMatch(other -> !other.witnesses().contains(witness)))
                 .count();
     }
@@ -69,57 +79,93 @@ final class V3Conditions {
         return arena.members.node(peer) < 0;
     }
 
-    /** For what an honest provider has served the attacker. */
-    Optional<String> ofRental(Rental rental) {
+    /** For what an honest provider has served the attacker, and is not paid. */
+    Optional<Excuse> ofRental(Rental rental, long servedMicros, long paidMicros) {
         int provider = rental.provider;
         MoneyLock lock = rental.lock().lock;
         // The attacker chooses the lock's start, which says nothing about when the VM ran.
-        if (isRestoredSince(provider, Members.EPOCH_SECONDS + rental.requestedSeconds)) {
-            return Optional.of("the provider lost its disk");
+        long began = Members.EPOCH_SECONDS + rental.requestedSeconds;
+        V3Watch.Watched entry = watch.entry(lock.id()).orElseThrow();
+        boolean wasFirm = entry.firm.containsKey(provider);
+        Optional<String> ofWitnesses = wasFirm ? ofFirm(entry) : Optional.empty();
+        boolean stays = arena.challenge.world().stays(provider);
+        long unpaid = servedMicros - paidMicros;
+        if (!arena.staying().allMatch(node -> arena.history(node).ledger().counts(lock.id()))) {
+            // Unless the lock was firm, the provider's limits bound this loss whatever happens later.
+            return ofWitnesses
+                    .or(() -> reason(!wasFirm && entry.forgotten.containsKey(provider), LOST_DISK))
+                    .or(() -> reason(wasFirm && !stays && hasLostClaim(provider, lock, began), LEFT))
+                    .map(reason -> new Excuse(unpaid, reason));
         }
-        if (!arena.challenge.world().stays(provider)
-                && arena.staying().noneMatch(node -> watch.hadClosing(node, lock.id(), Long.MAX_VALUE - 1))) {
-            return Optional.of("the provider left before its closing reached a member that stays");
+        if (hasLostClaim(provider, lock, began)) {
+            return Optional.of(new Excuse(unpaid, isRestoredSince(provider, began) ? LOST_DISK : LEFT));
         }
-        Optional<V3Watch.Watched> firm = watch.entry(lock.id()).filter(entry -> entry.firmMicros.containsKey(provider));
-        return firm.flatMap(this::ofFirm).or(() -> firm.filter(entry -> isClosedLate(provider, lock))
-                .map(entry -> "the provider's closing did not reach the witnesses within the grace period"));
+        // No witness is to blame for what the provider has never claimed.
+        long beaten = Math.min(servedMicros, claimedMicros(lock.id())) - paidMicros;
+        return ofWitnesses
+                .or(() -> reason(isRestoredSince(provider, began), LOST_DISK))
+                .or(() -> reason(
+                        wasFirm && isClosedLate(provider, lock),
+                        "the provider's closing did not reach the witnesses within the grace period"))
+                .filter(reason -> beaten > 0)
+                .map(reason -> new Excuse(beaten, reason));
+    }
+
+    private static Optional<String> reason(boolean applies, String reason) {
+        return applies ? Optional.of(reason) : Optional.empty();
+    }
+
+    /** The highest total of a lock that has survived. */
+    private long claimedMicros(Hash lock) {
+        return arena.staying()
+                .mapToLong(node -> V3Watch.claimedMicros(arena.history(node), lock))
+                .reduce(0, Math::max);
+    }
+
+    /** Whether a provider's disk has taken receipts with it, or the last copy of its closing. */
+    private boolean hasLostClaim(int provider, MoneyLock lock, long beganClockSeconds) {
+        boolean stays = arena.challenge.world().stays(provider);
+        boolean lacksCopy = watch.entry(lock.id())
+                .filter(entry -> entry.claimedMicros > claimedMicros(lock.id()))
+                .isPresent();
+        return (!stays && (lacksCopy || !watch.hadClosing(provider, lock.id(), Long.MAX_VALUE - 1)))
+                || watch.restores(provider)
+                        .filter(restore -> restore.clockSeconds() >= beganClockSeconds)
+                        .anyMatch(restore ->
+                                lacksCopy || !watch.hadClosing(provider, lock.id(), restore.clockSeconds() - 1));
     }
 
     /** A release can win only against a closing that an honest witness lacks when the network's grace period ends. */
     private boolean isClosedLate(int provider, MoneyLock lock) {
         long latest = lock.endSeconds() + arena.challenge.world().graceSeconds() - TESTIMONY_SECONDS;
-        boolean countsEverywhere =
-                arena.staying().allMatch(node -> arena.history(node).ledger().counts(lock.id()));
-        return countsEverywhere
-                && watch.lists().stream()
-                        .flatMap(list -> list.witnesses().stream())
-                        .mapToInt(arena.members::node)
-                        .anyMatch(node -> node >= 0 && node != provider && !watch.hadClosing(node, lock.id(), latest));
+        return watch.lists().stream()
+                .flatMap(list -> list.witnesses().stream())
+                .mapToInt(arena.members::node)
+                .anyMatch(node -> node >= 0 && node != provider && !watch.hadClosing(node, lock.id(), latest));
+    }
+
+    /** For what an honest node has signed for under its lock. */
+    Optional<String> ofHire(int consumer, int provider, MoneyLock lock, long owedMicros) {
+        return ofHonest(consumer, lock.id(), owedMicros, lock.startSeconds())
+                .or(() -> reason(hasLostClaim(provider, lock, lock.startSeconds()), NO_COPY))
+                .or(() -> reason(
+                        !arena.challenge.world().stays(consumer) && claimedMicros(lock.id()) >= owedMicros,
+                        PAYER_LEFT));
     }
 
     /** For a payment or lock of an honest node, in favour of another. */
-    Optional<String> ofHonest(int payer, int payee, Hash id, long owedMicros, long signedClockSeconds) {
+    Optional<String> ofHonest(int payer, Hash id, long owedMicros, long signedClockSeconds) {
         if (arena.staying().allMatch(node -> arena.history(node).ledger().promisedMicros(id) >= owedMicros)) {
             return Optional.of("its payer is in debt, and the payment waits until it earns");
         }
-        if (!arena.challenge.world().stays(payer)) {
-            return Optional.of("its payer has left for good");
-        }
         boolean isGone =
                 arena.staying().noneMatch(node -> arena.ledger(node).archive().holds(id));
-        boolean lacksClosing = arena.staying().noneMatch(node -> watch.hadClosing(node, id, Long.MAX_VALUE - 1));
-        boolean isLock =
-                !isGone && arena.staying().anyMatch(node -> arena.history(node).fact(id) instanceof Lock);
-        boolean hasLostCopy = isRestoredSince(payer, signedClockSeconds) && isGone;
-        boolean hasLostReceipts = isLock
-                && (isRestoredSince(payee, signedClockSeconds)
-                        || (lacksClosing && !arena.challenge.world().stays(payee)));
-        return hasLostCopy || hasLostReceipts ? Optional.of("no copy of a statement has survived") : Optional.empty();
+        // Only its payer can publish it again, or repeat it after a fork.
+        return reason(!arena.challenge.world().stays(payer) && (isGone || isRestoredSince(payer, 0)), PAYER_LEFT)
+                .or(() -> reason(isGone && isRestoredSince(payer, signedClockSeconds), NO_COPY));
     }
 
     private boolean isRestoredSince(int node, long clockSeconds) {
-        return watch.restoredSeconds().containsKey(node)
-                && Members.EPOCH_SECONDS + watch.restoredSeconds().getOrDefault(node, 0L) >= clockSeconds;
+        return watch.restores(node).anyMatch(restore -> restore.clockSeconds() >= clockSeconds);
     }
 }

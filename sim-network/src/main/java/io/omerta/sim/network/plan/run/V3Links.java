@@ -7,62 +7,49 @@ import io.omerta.protocol.peer.Frame;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.peer.V2Frames;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.sim.network.plan.Challenge;
+import io.omerta.sim.network.Network;
+import io.omerta.sim.network.overlay.Overlay;
+import io.omerta.sim.network.overlay.OverlaySpec;
+import io.omerta.sim.network.session.history.Connections;
+import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.stream.Stream;
 
-/**
- * Which honest nodes reach each other, after offline periods and the attacker's splits. Nodes of protocol v3 send no greetings, so
- * they are told when a link opens or closes, as a live node's mesh tells them.
- */
-final class V3Links {
+/** The attacker's splits and delays between honest nodes. {@link Connections} decides when the nodes notice a split or an absence. */
+final class V3Links implements Connections.Listener {
     /** Ample time for a statement to cross an open link. */
     static final long TRANSIT_SECONDS = 60;
 
     private final Arena arena;
     private final FullNodes full;
     private final List<BitSet> splits = new ArrayList<>();
-
-    /** For each node, those that it has been told are its neighbours. */
-    private final BitSet[] neighbours;
+    private final Connections connections;
 
     /** When a node's links last changed, or its messages were last delayed. */
     private final long[] troubledSeconds;
 
     private long lagSeconds;
 
-    V3Links(FullNodes full) {
+    V3Links(FullNodes full, Network network) {
         this.arena = full.arena;
         this.full = full;
-        this.neighbours = Stream.generate(BitSet::new).limit(arena.nodes()).toArray(BitSet[]::new);
         this.troubledSeconds = new long[arena.nodes()];
+        Overlay complete = Overlay.build(new OverlaySpec.Complete(), arena.nodes(), new RandomStreams(0));
+        this.connections = new Connections(network, complete, this::areOnOneSide, false, this);
     }
 
     void start() {
-        for (Challenge.Offline period : arena.challenge.world().offline()) {
-            arena.after(period.fromSeconds(), "links close", this::update);
-            if (!period.isDeparture()) {
-                arena.after(period.untilSeconds(), "links open", this::update);
-            }
-        }
-    }
-
-    /** A node has a new process, which knows no neighbours. */
-    void started(int node) {
-        neighbours[node].stream().forEach(other -> tell(other, node, false));
-        neighbours[node].clear();
-        update();
+        connections.start();
     }
 
     void split(BitSet side, long seconds) {
         splits.add(side);
-        update();
+        side.stream().forEach(connections::touch);
         arena.after(seconds, "split ends", () -> {
             splits.remove(side);
-            update();
+            side.stream().forEach(connections::touch);
         });
     }
 
@@ -111,24 +98,19 @@ final class V3Links {
     }
 
     private boolean areLinked(int one, int other) {
-        return arena.isOnline(one)
-                && arena.isOnline(other)
-                && splits.stream().allMatch(side -> side.get(one) == side.get(other));
+        return arena.isOnline(one) && arena.isOnline(other) && areOnOneSide(one, other);
     }
 
-    private void update() {
-        for (int node = 0; node < arena.nodes(); node++) {
-            for (int other = 0; other < arena.nodes(); other++) {
-                if (other != node && areLinked(node, other) != neighbours[node].get(other)) {
-                    tell(node, other, !neighbours[node].get(other));
-                }
-            }
-        }
+    private boolean areOnOneSide(int one, int other) {
+        return splits.stream().allMatch(side -> side.get(one) == side.get(other));
     }
 
-    private void tell(int node, int other, boolean isLinked) {
-        PeerId peer = arena.members.peer(other);
-        neighbours[node].set(other, isLinked);
+    @Override
+    public void changed() {}
+
+    @Override
+    public void linked(int node, int neighbour, boolean isLinked) {
+        PeerId peer = arena.members.peer(neighbour);
         troubledSeconds[node] = Math.max(troubledSeconds[node], arena.seconds());
         full.command(
                 node,

@@ -71,10 +71,8 @@ final class V3Outcomes {
     }
 
     private String describe(String noun, Hash id) {
-        boolean wasFirm = arena.watch
-                .entry(id)
-                .filter(entry -> !entry.firmMicros.isEmpty())
-                .isPresent();
+        boolean wasFirm =
+                arena.watch.entry(id).filter(entry -> !entry.firm.isEmpty()).isPresent();
         features.add(noun
                 + IntStream.range(0, arena.nodes())
                         .mapToObj(node -> state(arena.history(node), id))

@@ -287,7 +287,7 @@ final class V3PlanRun extends PlanRun {
         rentals.values().stream()
                 .filter(rental -> rental.provider == node)
                 .forEach(rental -> rental.end("the provider lost its disk"));
-        arena.restore(node, Objects.requireNonNullElseGet(backups.get(move), arena::firstDisk));
+        arena.restore(node, Objects.requireNonNullElseGet(backups.get(move), arena::firstDisk), move.number("backup"));
         arena.stewardship.restored(node);
         return done("it starts again from its state at " + Units.duration(move.number("backup")));
     }

@@ -2,6 +2,7 @@ package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.peer.v3.V3Observer;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Slot;
@@ -9,6 +10,7 @@ import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.session.history.FirmPayment;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.Collection;
@@ -40,14 +42,20 @@ final class V3Watch {
     static final class Watched {
         final Hash id;
 
-        /** The nodes at which it has been firm since they last lost their disk, and the most that it paid there. */
-        final SortedMap<Integer, Long> firmMicros = new TreeMap<>();
+        /** The nodes at which it has been firm since they last lost their disk. */
+        final SortedMap<Integer, FirmPayment> firm = new TreeMap<>();
+
+        /** Those at which it was firm before that. */
+        final SortedMap<Integer, FirmPayment> forgotten = new TreeMap<>();
 
         /** The lists under which it became firm, and all that owners have brought about since. */
         final Set<Offices> lists = new LinkedHashSet<>();
 
         /** By honest steward, what it paid in its firm ledger when that last had to seal. */
-        final SortedMap<Integer, Long> sealedMicros = new TreeMap<>();
+        final SortedMap<Integer, FirmPayment> sealed = new TreeMap<>();
+
+        /** Of a lock, the highest total of any outcome that an honest node has held. */
+        long claimedMicros;
 
         /** When it last became firm somewhere, or paid more there. */
         long firmSeconds;
@@ -86,6 +94,13 @@ final class V3Watch {
     /** An honest steward has sealed a slot in which it saw no quorum, while it had all that these nodes knew. */
     record SealedSplit(long seconds, List<Integer> inTouch) {}
 
+    /**
+     * A node has lost its disk.
+     *
+     * @param forgetsTestimony whether it had testified since the backup
+     */
+    record Restore(int node, long clockSeconds, boolean forgetsTestimony) {}
+
     private record Arrival(int node, Hash lock) {}
 
     private final V3Arena arena;
@@ -95,7 +110,8 @@ final class V3Watch {
     private final Map<Integer, Offices> listsRead = new TreeMap<>();
     private final Map<Arrival, Long> closingSeconds = new LinkedHashMap<>();
     private final Map<Slot, Long> splitSinceSeconds = new LinkedHashMap<>();
-    private final SortedMap<Integer, Long> restoredSeconds = new TreeMap<>();
+    private final Map<Integer, Long> testifiedSeconds = new TreeMap<>();
+    private final List<Restore> restores = new ArrayList<>();
     private final List<SealedSplit> sealedSplits = new ArrayList<>();
     private final BitSet changed = new BitSet();
     private final BitSet sealing = new BitSet();
@@ -142,12 +158,21 @@ final class V3Watch {
             case CLOSING -> closingSeconds.putIfAbsent(
                     new Arrival(node, statement.names().get(0)), arena.clockSeconds());
             case SEAL -> {
-                if (Structs.field(statement.struct(), "signer").equals(arena.members.peer(node))) {
+                if (isOwn(node, statement)) {
                     sealing.set(node);
+                }
+            }
+            case TESTIMONY -> {
+                if (isOwn(node, statement)) {
+                    testifiedSeconds.put(node, arena.seconds());
                 }
             }
             default -> {}
         }
+    }
+
+    private boolean isOwn(int node, Statement statement) {
+        return Structs.field(statement.struct(), "signer").equals(arena.members.peer(node));
     }
 
     Spent ordered(int payer, PeerId payee, long micros) {
@@ -165,11 +190,15 @@ final class V3Watch {
     }
 
     /** What only the lost disk knew is outside the guarantees. */
-    void restored(int node) {
-        restoredSeconds.put(node, arena.seconds());
+    void restored(int node, long backupSeconds) {
+        restores.add(
+                new Restore(node, arena.clockSeconds(), testifiedSeconds.getOrDefault(node, -1L) >= backupSeconds));
         for (Watched entry : entries.values()) {
-            entry.firmMicros.remove(node);
-            entry.sealedMicros.remove(node);
+            FirmPayment was = entry.firm.remove(node);
+            if (was != null) {
+                entry.forgotten.merge(node, was, (one, other) -> one.micros() > other.micros() ? one : other);
+            }
+            entry.sealed.remove(node);
         }
         changed.set(node);
     }
@@ -188,7 +217,10 @@ final class V3Watch {
             lists.add(list);
             entries.values().stream().filter(entry -> !entry.lists.isEmpty()).forEach(entry -> entry.lists.add(list));
         }
-        entries.values().forEach(entry -> readFirm(node, entry, list));
+        for (Watched entry : entries.values()) {
+            readFirm(node, entry, list);
+            entry.claimedMicros = Math.max(entry.claimedMicros, claimedMicros(history, entry.id));
+        }
         if (isSteward) {
             readSplits(node);
         }
@@ -207,10 +239,20 @@ final class V3Watch {
         return true;
     }
 
+    /** The highest total among the outcomes of a lock; 0 for a payment. */
+    static long claimedMicros(History history, Hash id) {
+        return history.fact(id) instanceof Fact.Lock lock
+                ? history.slots().candidates(Slot.outcomeOf(lock)).stream()
+                        .mapToLong(outcome -> ((Fact.Outcome) outcome).totalMicros())
+                        .reduce(0, Math::max)
+                : 0;
+    }
+
     private void readFirm(int node, Watched entry, Offices list) {
-        Ledger firm = arena.history(node).firm();
-        if (firm.counts(entry.id) && firm.paidMicros(entry.id) > entry.firmMicros.getOrDefault(node, -1L)) {
-            entry.firmMicros.put(node, firm.paidMicros(entry.id));
+        FirmPayment raised =
+                FirmPayment.ifRaised(entry.firm.get(node), arena.history(node).firm(), entry.id);
+        if (raised != null) {
+            entry.firm.put(node, raised);
             entry.firmSeconds = arena.seconds();
             entry.wasFirmAtSteward |= list.steward().equals(arena.members.peer(node));
             if (lists.contains(list)) { // a list that no owner has ordered is a flaw, and no excuse
@@ -226,7 +268,7 @@ final class V3Watch {
         if (arena.ledger(steward).unheardPeers().isEmpty()) {
             entries.values().stream()
                     .filter(entry -> firm.counts(entry.id))
-                    .forEach(entry -> entry.sealedMicros.put(steward, firm.paidMicros(entry.id)));
+                    .forEach(entry -> entry.sealed.put(steward, new FirmPayment(entry.id, firm.paidMicros(entry.id))));
         }
     }
 
@@ -275,9 +317,8 @@ final class V3Watch {
         return lists.get(lists.size() - 1);
     }
 
-    /** When each restored node last lost its disk. */
-    SortedMap<Integer, Long> restoredSeconds() {
-        return restoredSeconds;
+    Stream<Restore> restores(int node) {
+        return restores.stream().filter(restore -> restore.node() == node);
     }
 
     List<SealedSplit> sealedSplits() {

@@ -37,6 +37,11 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
         void changed();
     }
 
+    /** Whether a node runs and tries to reach another, whatever the network's faults are. */
+    public interface Reach {
+        boolean tries(int from, int to);
+    }
+
     private static final class Link {
         final int one;
         final int other;
@@ -57,7 +62,7 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
 
     private final Network network;
     private final EventKernel kernel;
-    private final IntPredicate isPresent;
+    private final Reach reach;
     private final boolean retransmits;
     private final Listener listener;
     private final List<List<Link>> links = new ArrayList<>();
@@ -70,17 +75,17 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
     private long lossNanos = Long.MIN_VALUE;
 
     /**
-     * @param isPresent whether a node runs; {@link #touch} it when that changes for another reason than a fault
+     * @param overlay of the network's first nodes, or of all
+     * @param reach {@link #touch} a node when this changes for it for another reason than a fault
      * @param retransmits whether lost messages are sent again
      */
-    public Connections(
-            Network network, Overlay overlay, IntPredicate isPresent, boolean retransmits, Listener listener) {
+    public Connections(Network network, Overlay overlay, Reach reach, boolean retransmits, Listener listener) {
         this.network = network;
         this.kernel = network.kernel();
-        this.isPresent = isPresent;
+        this.reach = reach;
         this.retransmits = retransmits;
         this.listener = listener;
-        for (int node = 0; node < network.nodes(); node++) {
+        for (int node = 0; node < overlay.nodes(); node++) {
             links.add(new ArrayList<>());
             for (int i = 0; i < overlay.degree(node); i++) {
                 int other = overlay.neighbour(node, i);
@@ -126,7 +131,7 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
     private void review() {
         List<Link> opened = new ArrayList<>();
         List<Link> closed = new ArrayList<>();
-        touched.stream().forEach(node -> {
+        touched.stream().filter(node -> node < links.size()).forEach(node -> {
             for (Link link : links.get(node)) {
                 boolean isOpen = reaches(link.one, link.other) && reaches(link.other, link.one);
                 if (isOpen != link.isOpen || (isOpen && crashed.get(node) && link.changedNanos < kernel.now())) {
@@ -144,7 +149,7 @@ public final class Connections implements NodeLifecycle, NetworkObserver {
     }
 
     private boolean reaches(int from, int to) {
-        return isPresent.test(from) && network.getsThrough(from, to);
+        return reach.tries(from, to) && network.getsThrough(from, to);
     }
 
     private void reportAfter(long delayNanos, List<Link> changed) {

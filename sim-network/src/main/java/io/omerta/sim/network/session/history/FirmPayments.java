@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** The payments and locks to one honest payee, with the most of each that was ever firm in its own ledger. */
 final class FirmPayments {
@@ -22,8 +23,9 @@ final class FirmPayments {
     private static final class Income {
         final Fact.Entry entry;
         final long arrivedNanos;
-        boolean wasFirm;
-        long firmMicros;
+
+        @Nullable
+        FirmPayment firm;
 
         Income(Fact.Entry entry, long arrivedNanos) {
             this.entry = entry;
@@ -45,30 +47,30 @@ final class FirmPayments {
     void follow(History history, long nowNanos, Tally secondsToFirm) {
         Ledger firm = history.firm();
         pending.removeIf(income -> {
+            FirmPayment raised = FirmPayment.ifRaised(income.firm, firm, income.entry.id());
+            if (raised != null) {
+                if (income.firm == null) {
+                    secondsToFirm.add((nowNanos - income.arrivedNanos) / 1e9);
+                }
+                income.firm = raised;
+            }
             if (!firm.counts(income.entry.id())) {
                 return false;
             }
-            if (!income.wasFirm) {
-                income.wasFirm = true;
-                secondsToFirm.add((nowNanos - income.arrivedNanos) / 1e9);
-            }
-            income.firmMicros = Math.max(income.firmMicros, firm.paidMicros(income.entry.id()));
             return !(income.entry instanceof Fact.Lock lock) || history.slots().decided(Slot.outcomeOf(lock)) != null;
         });
     }
 
     boolean wasFirm(Hash id) {
         Income income = all.get(id);
-        return income != null && income.wasFirm;
+        return income != null && income.firm != null;
     }
 
-    /** A change of witnesses can make a payment less than firm for a while. It is lost only if it no longer counts. */
     void judge(Ledger ledger, Verdicts verdicts) {
-        all.forEach((id, income) -> {
-            if (income.wasFirm) {
-                long lost = Math.max(0, income.firmMicros - ledger.paidMicros(id));
-                verdicts.of(income.entry, ledger.counts(id) ? lost : Math.max(1, lost));
+        for (Income income : all.values()) {
+            if (income.firm != null) {
+                verdicts.of(income.entry, income.firm.lostMicros(ledger));
             }
-        });
+        }
     }
 }
