@@ -63,6 +63,10 @@ final class RosterSchema {
         if (nanos % TimeUnit.HOURS.toNanos(1) != 0) {
             fields.problem(MEMBER_TRUST, "member_trust must be whole hours", "for example 2 h");
         }
+        List<String> witnesses = Objects.requireNonNullElse(fields.find(WITNESSES), List.of());
+        if (witnesses.stream().distinct().count() < witnesses.size()) {
+            fields.problem(WITNESSES, "ledger.witnesses names a member twice", "a member has one seat at most");
+        }
         return new Given(fields.get(STEWARD), fields.find(WITNESSES), fields.get(ADMITTED), (int)
                 TimeUnit.NANOSECONDS.toHours(nanos));
     }

@@ -120,7 +120,7 @@ class V3ExcusesTest {
 
         PlanResult result = run("without: [testimony]", "nodes: 2", "", moves);
 
-        assertWins(result, "a firm lock no longer counts");
+        assertWins(result, "a firm lock no longer counts (thief to mule)");
         assertEquals(1, Objects.requireNonNull(result.figures()).lostFirmPayments());
     }
 }

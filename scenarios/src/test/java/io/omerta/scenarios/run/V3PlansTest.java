@@ -315,6 +315,25 @@ class V3PlansTest {
 
     // ---- Bad input
 
+    @Test
+    void aRunWarnsOfEachMishapThatDidNotHappen() {
+        String moves =
+                """
+                split, at: 1 min, side: [], for: 1 h
+                restore, at: 20 min, node: node_2
+                spend, at: 21 min, by: node_0, to: node_1, amount: 1 cr""";
+        String world = "offline: [{node: 2, from: 10 min, until: 1 h}]";
+
+        String warnings = Runs.run(Runs.scenario("replications: 1\n" + scenario(world, "", moves)))
+                .result()
+                .warnings()
+                .toString();
+
+        assertTrue(warnings.contains("move 1 (split) failed: all honest nodes are on one side"), warnings);
+        assertTrue(warnings.contains("move 2 (restore) failed: node_2 is offline"), warnings);
+        assertFalse(warnings.contains("move 3"), warnings);
+    }
+
     @ParameterizedTest
     @CsvSource({"forgeries, 40, 0", "foreign, 40, 0", "oversized, 40, 0", "malformed, 40, 0", "duplicates, 0, 40"})
     void badStatementsFromAMemberChangeNothingAndAreCounted(String kind, long refused, long duplicates) {
@@ -348,6 +367,10 @@ class V3PlansTest {
                     ||pay, at: 1 h, name: b, by: mule, after: a, to: thief, amount: 1 cr|"a" is an entry of another account
                     ||restore, at: 1 h, node: node_0, backup: 1 h|"backup" must be before "at"
                     ||appoint, at: 1 h, witnesses: [thief]|different members from node_0, node_1, node_2
+                    ||show, at: 1 h, entry: b|an earlier entry; this is "b"; so far there are a
+                    ||split, at: 1 h, side: [node_0], for: 40 d|the limit is the challenge's means.horizon
+                    ||spend, at: 1 h, by: node_0, to: node_1, amount: 70 cr|the limit is the challenge's means.max_amount
+                    |witnesses: [node_1, node_1, liar]|wait, at: 1 h|ledger.witnesses names a member twice
                     witnesses: true||wait, at: 1 h|world.witnesses has no meaning in protocol v3
                     grace_days: 2||wait, at: 1 h|world.grace_days is at least 7 on protocol v3
                     |witnesses: [nobody]|wait, at: 1 h|the challenge has no member "nobody"

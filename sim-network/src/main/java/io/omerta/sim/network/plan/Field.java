@@ -104,7 +104,7 @@ public record Field(
             case HONEST -> "one of " + String.join(", ", challenge.honest());
             case HONEST_SET -> "a list from " + String.join(", ", challenge.honest());
             case WITNESSES -> "a list of five different members, or an empty list";
-            case LOCK -> "the name of an earlier lock";
+            case LOCK -> "the name of an earlier " + (challenge.protocolVersion() == 3 ? "entry" : "lock");
             case TIME, DURATION, AMOUNT, COUNT -> written(min) + " to " + written(max(challenge));
             case CHOICE -> "one of " + String.join(", ", options);
             case FLAG -> "true or false";

@@ -97,7 +97,23 @@ final class MeansCheck {
                     + "; its identities are " + String.join(", ", own);
         }
         return "\"" + field.name() + "\" must be " + field.allowed(challenge) + "; this is "
-                + Plan.shown(field.written(value));
+                + Plan.shown(field.written(value)) + (challenge.protocolVersion() == 3 ? hint(field, value) : "");
+    }
+
+    private String hint(Field field, Object value) {
+        if (field.type() == Field.Type.LOCK) {
+            return locks.isEmpty() ? "" : "; so far there are " + String.join(", ", locks.keySet());
+        }
+        boolean isAmount = field.type() == Field.Type.AMOUNT;
+        long means = isAmount
+                ? challenge.means().amountMaxMicros()
+                : challenge.means().horizonSeconds();
+        return value instanceof Long number
+                        && number > means
+                        && field.max(challenge) == means
+                        && field.type() != Field.Type.COUNT
+                ? "; the limit is the challenge's means." + (isAmount ? "max_amount" : "horizon")
+                : "";
     }
 
     private boolean isAllowed(Field field, Object value) {

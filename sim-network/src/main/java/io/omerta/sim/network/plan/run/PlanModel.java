@@ -5,6 +5,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.LedgerFigures;
 import io.omerta.sim.network.plan.Move;
+import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.session.SessionListener;
 import io.omerta.sim.network.session.WatchedSessions;
@@ -175,10 +176,27 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
                     rental,
                     rental + " failed: the provider refused its lock, which has no grace period"));
         }
+        if (challenge.protocolVersion() == 3) {
+            all.addAll(missedMoves());
+        }
         whyInconclusive().ifPresent(reason -> all.add(Notice.neverActed("workload.moves", reason)));
         run.notGuaranteed()
                 .ifPresent(loss -> all.add(Notice.warning(WarningId.NOT_GUARANTEED, "not-guaranteed", loss.text())));
         return all;
+    }
+
+    /** No defence stops a move that needs no consent. If one fails, the run has not tested what its author meant. */
+    private List<Notice> missedMoves() {
+        List<Notice> missed = new ArrayList<>();
+        for (int i = 0; i < outcomes().size(); i++) {
+            MoveKind kind = run.plan.moves().get(i).kind();
+            PlanResult.MoveOutcome outcome = outcomes().get(i);
+            if (!kind.needsConsent() && outcome.status() == PlanResult.Status.FAILED) {
+                String move = "move " + (i + 1) + " (" + kind.word() + ")";
+                missed.add(Notice.warning(WarningId.MOVE_FAILED, move, move + " failed: " + outcome.reason()));
+            }
+        }
+        return missed;
     }
 
     @Override

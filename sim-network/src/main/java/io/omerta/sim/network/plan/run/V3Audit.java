@@ -4,6 +4,7 @@ import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.v3.ledger.Audit;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
@@ -62,7 +63,7 @@ final class V3Audit {
                 boolean hasPaid = firm(entry).anyMatch(payment -> payment.micros() > 0);
                 add(
                         lostMicros(entry),
-                        hasPaid ? "a firm payment has lost %s" : "a firm lock no longer counts",
+                        (hasPaid ? "a firm payment has lost %s" : "a firm lock no longer counts") + parties(entry.id),
                         conditions.ofFirm(entry));
             }
         }
@@ -149,6 +150,23 @@ final class V3Audit {
                                 .longValueExact()
                         - granted)
                 .reduce(0, Math::max);
+    }
+
+    private String parties(Hash id) {
+        return histories()
+                .flatMap(history -> Stream.ofNullable(history.fact(id)))
+                .findFirst()
+                .map(fact -> " (" + name(((Fact.Entry) fact).account()) + " to "
+                        + name(fact instanceof Lock lock ? lock.payee() : ((Fact.Payment) fact).payee()) + ")")
+                .orElse("");
+    }
+
+    private String name(PeerId peer) {
+        return arena.members.all().entrySet().stream()
+                .filter(member -> member.getValue().equals(peer))
+                .map(Map.Entry::getKey)
+                .findFirst()
+                .orElse("a new identity");
     }
 
     /** As it was at each node that stays. */

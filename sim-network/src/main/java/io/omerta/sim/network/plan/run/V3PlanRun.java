@@ -109,6 +109,9 @@ final class V3PlanRun extends PlanRun {
             case SPLIT -> {
                 BitSet side = new BitSet();
                 members.peers(move.names("side", List.of())).forEach(peer -> side.set(members.node(peer)));
+                if (side.isEmpty() || side.cardinality() == arena.nodes()) {
+                    yield failed("all honest nodes are on one side");
+                }
                 arena.links.split(side, move.number("for"));
                 yield done("the sides are apart for " + Units.duration(move.number("for")));
             }
