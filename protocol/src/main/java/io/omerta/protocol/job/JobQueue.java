@@ -163,7 +163,7 @@ public final class JobQueue {
         if (free.isEmpty()) {
             return Verdict.TAKEN;
         }
-        Set<String> refusing = refused.getOrDefault(job.demand, Set.of());
+        Set<String> refusing = refused.getOrDefault(job.demand, new TreeSet<>());
         return free.stream().map(VmOffer::provider).allMatch(id -> claimed.contains(id) || refusing.contains(id))
                 ? Verdict.BEHIND
                 : Verdict.START;
