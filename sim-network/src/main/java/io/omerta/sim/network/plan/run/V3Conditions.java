@@ -3,8 +3,12 @@ package io.omerta.sim.network.plan.run;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.network.plan.Challenge;
 import java.util.Collection;
 import java.util.Optional;
+import java.util.function.IntPredicate;
+import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The conditions of guarantees.md that a plan or a world can break. Each method gives the broken one in words, for one loss. A
@@ -13,6 +17,9 @@ import java.util.Optional;
 final class V3Conditions {
     /** A witness may wait this long before it testifies again. */
     private static final long TESTIMONY_SECONDS = 10 * 60;
+
+    /** Ample time for a provider to close a lock that has ended. */
+    private static final long CLOSING_SECONDS = 10 * 60;
 
     private static final String LOST_DISK = "the provider lost its disk";
     private static final String LEFT = "the provider left before its closing reached a member that stays";
@@ -44,14 +51,13 @@ final class V3Conditions {
             return Optional.of("the steward was dishonest");
         }
         if (entry.lists.stream()
-                .anyMatch(list ->
-                        3 * unreliable(list, entry.lists) > list.witnesses().size())) {
+                .anyMatch(list -> 3 * unreliable(list, entry) > list.witnesses().size())) {
             return Optional.of("over a third of the witnesses were the attacker's, restored or changed");
         }
         return watch.sealedSplits().stream().anyMatch(split -> wasUnheard(entry, split))
                         && !entry.wasFirmAtSteward
                         && entry.lists.stream()
-                                .anyMatch(list -> 6 * unreliable(list, entry.lists)
+                                .anyMatch(list -> 6 * unreliable(list, entry)
                                         >= list.witnesses().size())
                 ? Optional.of("the steward sealed a split before the payee's testimonies reached it")
                 : Optional.empty();
@@ -62,15 +68,18 @@ final class V3Conditions {
                 || split.inTouch().stream().noneMatch(entry.firm::containsKey);
     }
 
-    /** The witnesses of a list that may lie or have forgotten their testimony, and those that other lists drop or add. */
-    private long unreliable(V3Watch.Offices list, Collection<V3Watch.Offices> all) {
+    /** The witnesses of a list that may lie or have forgotten their testimony before the loss, and those that other lists drop or add. */
+    private long unreliable(V3Watch.Offices list, V3Watch.Watched entry) {
+        Collection<V3Watch.Offices> all = entry.lists;
+        long lost = entry.lostClockSeconds.values().stream().reduce(Long.MAX_VALUE, Math::min);
         return all.stream()
                 .flatMap(any -> any.witnesses().stream())
                 .distinct()
                 .filter(witness -> isAttacker(witness)
                         || (!witness.equals(list.steward())
                                 && watch.restores(arena.members.node(witness))
-                                        .anyMatch(V3Watch.Restore::forgetsTestimony))
+                                        .anyMatch(restore ->
+                                                restore.forgetsTestimony() && restore.clockSeconds() <= lost))
                         || all.stream().anyMatch(other -> !other.witnesses().contains(witness)))
                 .count();
     }
@@ -103,7 +112,8 @@ final class V3Conditions {
         // No witness is to blame for what the provider has never claimed.
         long beaten = Math.min(servedMicros, claimedMicros(lock.id())) - paidMicros;
         return ofWitnesses
-                .or(() -> reason(isRestoredSince(provider, began), LOST_DISK))
+                .or(() -> reason(
+                        restoresSince(provider, began).anyMatch(at -> !hasSpread(provider, lock, at - 1)), LOST_DISK))
                 .or(() -> reason(
                         wasFirm && isClosedLate(provider, lock),
                         "the provider's closing did not reach the witnesses within the grace period"))
@@ -128,20 +138,44 @@ final class V3Conditions {
         boolean lacksCopy = watch.entry(lock.id())
                 .filter(entry -> entry.claimedMicros > claimedMicros(lock.id()))
                 .isPresent();
+        // A provider that was awake after the lock's end has had its chance to close.
+        long end = Math.max(lock.endSeconds(), beganClockSeconds) - Members.EPOCH_SECONDS;
         return (!stays && (lacksCopy || !watch.hadClosing(provider, lock.id(), Long.MAX_VALUE - 1)))
-                || watch.restores(provider)
-                        .filter(restore -> restore.clockSeconds() >= beganClockSeconds)
-                        .anyMatch(restore ->
-                                lacksCopy || !watch.hadClosing(provider, lock.id(), restore.clockSeconds() - 1));
+                || restoresSince(provider, beganClockSeconds)
+                        .anyMatch(at -> lacksCopy
+                                || (!watch.hadClosing(provider, lock.id(), at - 1)
+                                        && !wasAwakeToClose(provider, end, at - Members.EPOCH_SECONDS)));
+    }
+
+    private boolean wasAwakeToClose(int provider, long fromSeconds, long untilSeconds) {
+        Challenge.World world = arena.challenge.world();
+        return LongStream.concat(
+                        LongStream.of(fromSeconds),
+                        world.absences().stream().mapToLong(Challenge.Offline::untilSeconds))
+                .anyMatch(from -> fromSeconds <= from
+                        && from + CLOSING_SECONDS < untilSeconds
+                        && world.isOnline(provider, from, from + CLOSING_SECONDS));
+    }
+
+    /** Whether a closing no longer depends on its provider's disk: all honest witnesses have it, and some other node does. */
+    private boolean hasSpread(int provider, MoneyLock lock, long clockSeconds) {
+        IntPredicate hasClosing = node -> watch.hadClosing(node, lock.id(), clockSeconds);
+        return otherWitnesses(provider).allMatch(hasClosing)
+                && arena.staying().filter(node -> node != provider).anyMatch(hasClosing);
     }
 
     /** A release can win only against a closing that an honest witness lacks when the network's grace period ends. */
     private boolean isClosedLate(int provider, MoneyLock lock) {
         long latest = lock.endSeconds() + arena.challenge.world().graceSeconds() - TESTIMONY_SECONDS;
+        return otherWitnesses(provider).anyMatch(node -> !watch.hadClosing(node, lock.id(), latest));
+    }
+
+    /** The honest ones of all lists. */
+    private IntStream otherWitnesses(int except) {
         return watch.lists().stream()
                 .flatMap(list -> list.witnesses().stream())
                 .mapToInt(arena.members::node)
-                .anyMatch(node -> node >= 0 && node != provider && !watch.hadClosing(node, lock.id(), latest));
+                .filter(node -> node >= 0 && node != except);
     }
 
     /** For what an honest node has signed for under its lock. */
@@ -166,6 +200,11 @@ final class V3Conditions {
     }
 
     private boolean isRestoredSince(int node, long clockSeconds) {
-        return watch.restores(node).anyMatch(restore -> restore.clockSeconds() >= clockSeconds);
+        return restoresSince(node, clockSeconds).findAny().isPresent();
+    }
+
+    /** Their times by the clock. */
+    private LongStream restoresSince(int node, long clockSeconds) {
+        return watch.restores(node).mapToLong(V3Watch.Restore::clockSeconds).filter(at -> at >= clockSeconds);
     }
 }

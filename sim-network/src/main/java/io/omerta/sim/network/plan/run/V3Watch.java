@@ -48,6 +48,9 @@ final class V3Watch {
         /** Those at which it was firm before that. */
         final SortedMap<Integer, FirmPayment> forgotten = new TreeMap<>();
 
+        /** Since when it has been lost at nodes at which it was firm. */
+        final SortedMap<Integer, Long> lostClockSeconds = new TreeMap<>();
+
         /** The lists under which it became firm, and all that owners have brought about since. */
         final Set<Offices> lists = new LinkedHashSet<>();
 
@@ -189,11 +192,14 @@ final class V3Watch {
         }
     }
 
-    /** What only the lost disk knew is outside the guarantees. */
+    /** What only the lost disk knew is outside the guarantees, unless it was lost before. */
     void restored(int node, long backupSeconds) {
         restores.add(
                 new Restore(node, arena.clockSeconds(), testifiedSeconds.getOrDefault(node, -1L) >= backupSeconds));
         for (Watched entry : entries.values()) {
+            if (entry.lostClockSeconds.containsKey(node)) {
+                continue;
+            }
             FirmPayment was = entry.firm.remove(node);
             if (was != null) {
                 entry.forgotten.merge(node, was, (one, other) -> one.micros() > other.micros() ? one : other);
@@ -219,6 +225,7 @@ final class V3Watch {
         }
         for (Watched entry : entries.values()) {
             readFirm(node, entry, list);
+            readLoss(node, entry);
             entry.claimedMicros = Math.max(entry.claimedMicros, claimedMicros(history, entry.id));
         }
         if (isSteward) {
@@ -259,6 +266,15 @@ final class V3Watch {
                 entry.lists.add(list);
             }
             entry.lists.add(newestList());
+        }
+    }
+
+    private void readLoss(int node, Watched entry) {
+        FirmPayment was = entry.firm.get(node);
+        if (was != null && was.isLostIn(arena.history(node).ledger())) {
+            entry.lostClockSeconds.putIfAbsent(node, arena.clockSeconds());
+        } else {
+            entry.lostClockSeconds.remove(node);
         }
     }
 
