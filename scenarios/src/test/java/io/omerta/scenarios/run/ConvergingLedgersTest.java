@@ -4,9 +4,11 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.record.Outcome;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -36,12 +38,17 @@ class ConvergingLedgersTest {
     }
 
     private static Map<String, Double> converged(RunOutcome run) {
+        Map<String, Double> metrics = agreed(run);
+        assertEquals(100, metrics.get("books.confirmed"));
+        return metrics;
+    }
+
+    private static Map<String, Double> agreed(RunOutcome run) {
         Map<String, Double> metrics = Runs.metrics(run);
         run.result().verdicts().forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
         for (String property : List.of("books-converge", "plain-sums", "money-conserved", "bounded-losses")) {
             assertEquals(Outcome.HELD, Runs.verdict(run, property).outcome());
         }
-        assertEquals(100, metrics.get("books.confirmed"));
         assertEquals(0, metrics.get("books.differing"));
         return metrics;
     }
@@ -77,15 +84,55 @@ class ConvergingLedgersTest {
     void laptopsAreServedByEveryProviderThatIsOn() {
         RunOutcome run = run("three-founder-laptops");
 
-        converged(run);
+        assertTrue(converged(run).get("sessions.served") >= 25);
         assertEquals(Set.of("", "the provider is offline"), Set.copyOf(SessionReasonsTest.reasons(run)));
+    }
+
+    /** Every pair of laptops with a common hour trades in it, although the three founders are never on together. */
+    @Test
+    void everyRentalBetweenLaptopsThatAreOnIsServed() {
+        List<String> hours = new ArrayList<>();
+        List<String> locks = new ArrayList<>();
+        int[] fromHour = {0, 8, 16, 4, 12, 20};
+        for (int node = 0; node < fromHour.length; node++) {
+            hours.add("{nodes: [node_%d], from: %d h, until: %d h, days: 7}"
+                    .formatted(node, fromHour[node], (fromHour[node] + 12) % 24));
+        }
+        for (int hour = 24; hour < 92; hour += 2) {
+            int now = hour;
+            int[] on = IntStream.range(0, fromHour.length)
+                    .filter(node -> (now - fromHour[node]) % 24 < 12)
+                    .toArray();
+            // The first of them is a founder. The others spend from the third day on, when they have earned.
+            int consumer = hour < 72 ? 0 : on.length - 1;
+            int provider = hour < 72 ? on.length - 1 - hour / 2 % 2 : 0;
+            locks.add("{at: %d.5 h, consumer: node_%d, provider: node_%d, amount: 2 cr}"
+                    .formatted(hour, on[consumer], on[provider]));
+        }
+        RunOutcome run = run(
+                "three-founder-laptops",
+                "duration=5 d",
+                "workload.per_day=0",
+                "workload.metered.office_hours=" + hours,
+                "workload.locks=" + locks);
+        Map<String, Double> metrics = converged(run);
+
+        assertEquals(Set.of(""), Set.copyOf(SessionReasonsTest.reasons(run)));
+        assertEquals(locks.size(), metrics.get("sessions.served"));
+        assertEquals(locks.size() / 3.0, metrics.get("money.hours"), 0.05);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"split-for-good", "split-covered"})
     void ofADoubleSpendAcrossAPartitionOnePayeeHasTheMoney(String name) {
-        Map<String, Double> metrics = converged(run(name));
+        Map<String, Double> metrics = agreed(run(name));
 
+        // The consumer loses its disk, and leaves before it hears of its fork. All but the other payee's earnings
+        // count.
+        assertEquals(
+                100 * (1 - metrics.get("books.unpaid") / metrics.get("money.paid")),
+                metrics.get("books.confirmed"),
+                0.01);
         assertEquals(1, metrics.get("books.contested_slots"));
         assertEquals(80, metrics.get("books.unpaid"), 0.2);
         assertEquals(0, metrics.get("books.not_guaranteed"));

@@ -121,7 +121,8 @@ class EndOfRunVerdictsIT {
         assertEquals(0, metrics.get("books.differing"));
         assertEquals(80, metrics.get("books.unpaid"), 0.2); // the other payee trusted the consumer for 100 cr
         assertEquals(0, metrics.get("books.not_guaranteed"));
-        assertEquals(100, metrics.get("books.firm"));
+        assertEquals(0, metrics.get("books.not_firm"));
+        assertEquals(100 * (1 - 80 / paid), metrics.get("books.firm"), 0.1);
         assertEquals(paid, metrics.get("money.paid"), 0.2);
     }
 

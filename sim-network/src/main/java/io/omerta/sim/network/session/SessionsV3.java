@@ -226,7 +226,7 @@ final class SessionsV3 implements SessionVersion {
                         String.format(
                                 Locale.ROOT,
                                 "not guaranteed: providers lost %.2f cr, to a faulty steward, to over a third of the witnesses being"
-                                        + " faulty or restored, or by closing a lock after its grace period",
+                                        + " faulty or restored, by closing a lock after its grace period, or with the receipts on a lost disk",
                                 audit.notGuaranteedMicros() / 1e6)));
     }
 
@@ -248,7 +248,7 @@ final class SessionsV3 implements SessionVersion {
         public void onCrash(int node, boolean durableStateLost) {
             if (durableStateLost) {
                 nodes.restore(node);
-                audit.restored(node);
+                audit.restored(node, kernel.now());
             }
         }
     }
@@ -378,10 +378,8 @@ final class SessionsV3 implements SessionVersion {
 
         @Override
         public String idle() {
-            if (findings().violations() == 0 && id().equals(HistoryAudit.CONVERGENCE) && !watch.wasStable()) {
-                return "no two honest nodes were connected for long enough; increase \"duration\", or end the faults earlier";
-            }
-            return SessionCheck.super.idle();
+            boolean isConvergence = findings().violations() == 0 && id().equals(HistoryAudit.CONVERGENCE);
+            return isConvergence && !watch.whyUnjudged().isEmpty() ? watch.whyUnjudged() : SessionCheck.super.idle();
         }
     }
 }

@@ -39,21 +39,33 @@ public final class Earnings {
 
     private final Map<Hash, Sale> all = new LinkedHashMap<>();
 
+    private final Map<Hash, Long> highestMicros = new LinkedHashMap<>();
+
     /** Those that were not yet firm in every ledger. The others are not read again until {@link #reopen}. */
     private final Map<Hash, Sale> open = new LinkedHashMap<>();
 
     private Totals folded = Totals.NONE;
 
+    /** A provider that was restored from a backup can end a rental again, with fewer receipts. The higher total stands. */
     void add(Sale sale) {
-        if (all.put(sale.lock, sale) != null) {
-            reopen();
+        Sale before = all.putIfAbsent(sale.lock, sale);
+        if (before == null) {
+            open.put(sale.lock, sale);
         }
-        open.put(sale.lock, sale);
+        signedFor(sale.lock, sale.earnedMicros);
     }
 
-    void forget(int provider) {
-        all.values().removeIf(sale -> sale.provider == provider);
-        reopen();
+    /** The last receipt of a rental can arrive after its end, and shows in the lock's outcome. */
+    void signedFor(Hash lock, long totalMicros) {
+        long highest = highestMicros.merge(lock, totalMicros, Math::max);
+        Sale sale = all.get(lock);
+        if (sale != null && highest > sale.earnedMicros) {
+            Sale raised = new Sale(sale.provider, lock, sale.consumer, highest, sale.servedMicros, sale.endedNanos);
+            all.put(lock, raised);
+            if (open.replace(lock, raised) == null) {
+                reopen();
+            }
+        }
     }
 
     /** The next totals are read from other ledgers than the last. */

@@ -14,14 +14,20 @@ import io.omerta.sim.stats.Tally;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Collection;
+import java.util.Collections;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /** The properties of protocol v3's ledger. It has no clock: a workload tells it what has changed, and when to judge. */
 public final class HistoryAudit {
@@ -75,7 +81,13 @@ public final class HistoryAudit {
     private final FirmPayments[] incomes;
     private final Earnings earnings = new Earnings();
     private final Tally secondsToFirm = new Tally();
-    private final BitSet restored = new BitSet();
+
+    /** By node: when it has lost its disk. */
+    private final Map<Integer, TreeSet<Long>> restoredNanos = new TreeMap<>();
+
+    /** By node: the statements on the disks that it has lost. */
+    private final Map<Integer, Set<Hash>> lostWithDisk = new TreeMap<>();
+
     private long lastTakenNanos;
     private long unpaidMicros;
     private long notGuaranteedMicros;
@@ -101,6 +113,9 @@ public final class HistoryAudit {
                     || (fact instanceof Fact.Payment payment && payment.payee().equals(self))) {
                 incomes[node].add((Fact.Entry) fact, nowNanos);
             }
+        } else if (history(node).fact(statement.id()) instanceof Fact.Outcome outcome
+                && outcome.lock().payee().equals(nodes.peer(node))) {
+            earnings.signedFor(outcome.lock().id(), outcome.totalMicros());
         }
     }
 
@@ -109,11 +124,16 @@ public final class HistoryAudit {
         incomes[node].follow(history(node), nowNanos, secondsToFirm);
     }
 
-    /** A node has lost its disk, and with it its receipts, its limits and what it has testified. */
-    public void restored(int node) {
-        restored.set(node);
-        incomes[node] = new FirmPayments();
-        earnings.forget(node);
+    /**
+     * A node loses its disk, and with it its receipts, its limits and what it has testified. What it has earned is still owed to it.
+     * To be called before it starts again.
+     */
+    public void restored(int node, long nowNanos) {
+        restoredNanos.computeIfAbsent(node, unused -> new TreeSet<>()).add(nowNanos);
+        if (nodes.ledger(node).isPresent()) {
+            Set<Hash> lost = lostWithDisk.computeIfAbsent(node, unused -> new LinkedHashSet<>());
+            takenNanos.keySet().stream().filter(id -> holds(node, id)).forEach(lost::add);
+        }
     }
 
     /** An honest provider has ended a rental. */
@@ -152,6 +172,16 @@ public final class HistoryAudit {
                 .limit(RECOMPUTED_MAX)
                 .forEach(node -> recompute(node, isQuiet ? together : new BitSet(), nowNanos));
         return different.size() == 1 || dueNanos >= 0;
+    }
+
+    /** Whether a listed one of these nodes holds a statement that another lacks, although no node has taken it since a time. */
+    boolean lags(BitSet together, long dueNanos) {
+        return byStatements(together).size() > 1
+                && takenNanos.entrySet().stream()
+                        .filter(taken -> taken.getValue() <= dueNanos)
+                        .map(Map.Entry::getKey)
+                        .anyMatch(id -> together.stream().anyMatch(node -> nodes.isListed(node) && holds(node, id))
+                                && together.stream().anyMatch(node -> !holds(node, id)));
     }
 
     private Map<Hash, List<Integer>> byStatements(BitSet among) {
@@ -227,20 +257,49 @@ public final class HistoryAudit {
                 .collect(Collectors.groupingBy(Earnings.Sale::provider, TreeMap::new, Collectors.toList()));
         for (int node = 0; node < nodes.count(); node++) {
             if (nodes.ledger(node).isPresent()) {
-                judgeFirmPayments(node, nowNanos);
-                judgeLosses(node, sales.getOrDefault(node, List.of()), nowNanos);
+                Set<Hash> lost = lostWithDisk.getOrDefault(node, Collections.emptySortedSet());
+                Set<Hash> unjudged = hasRecovered(node, lost) ? Collections.emptySortedSet() : lost;
+                Map<Hash, Long> excused = judgeFirmPayments(node, unjudged, nowNanos);
+                for (List<Earnings.Sale> ofOneDisk : byDisk(node, sales.getOrDefault(node, List.of()), unjudged)) {
+                    judgeLosses(node, ofOneDisk, lost, excused, nowNanos);
+                }
+                notGuaranteedMicros +=
+                        excused.values().stream().mapToLong(Long::longValue).sum();
             }
         }
     }
 
-    private void judgeFirmPayments(int payee, long nowNanos) {
+    /** Whether a node has regained all of its lost statements that an honest node holds. Until then its ledger proves no loss. */
+    private boolean hasRecovered(int node, Set<Hash> lost) {
+        return lost.stream()
+                .allMatch(id -> holds(node, id)
+                        || IntStream.range(0, nodes.count())
+                                .noneMatch(other -> nodes.ledger(other).isPresent() && holds(other, id)));
+    }
+
+    /** A provider's limits begin anew with each disk. */
+    private Collection<List<Earnings.Sale>> byDisk(int provider, List<Earnings.Sale> sales, Set<Hash> unjudged) {
+        TreeSet<Long> restores = restoredNanos.getOrDefault(provider, new TreeSet<>());
+        return sales.stream()
+                .filter(sale -> !unjudged.contains(sale.lock()))
+                .collect(Collectors.groupingBy(
+                        sale -> restores.headSet(sale.endedNanos()).size(), TreeMap::new, Collectors.toList()))
+                .values();
+    }
+
+    /** Returns what is lost outside the assumptions, by payment. */
+    private Map<Hash, Long> judgeFirmPayments(int payee, Set<Hash> unjudged, long nowNanos) {
+        Map<Hash, Long> excused = new LinkedHashMap<>();
         History history = history(payee);
         List<PeerId> witnesses = history.members().witnesses();
         long liars = witnesses.stream().filter(witness -> !isFaultless(witness)).count();
         boolean isGuaranteed = isHonest(history.members().steward()) && 3 * liars <= witnesses.size();
         incomes[payee].judge(history.ledger(), (entry, lostMicros) -> {
+            if (unjudged.contains(entry.id())) {
+                return;
+            }
             if (lostMicros > 0 && !isGuaranteed) {
-                notGuaranteedMicros += lostMicros;
+                excused.put(entry.id(), lostMicros);
             } else {
                 firmness.expect(
                         lostMicros == 0,
@@ -249,19 +308,19 @@ public final class HistoryAudit {
                                 + credits(lostMicros));
             }
         });
+        return excused;
     }
 
-    private void judgeLosses(int provider, List<Earnings.Sale> sales, long nowNanos) {
-        if (sales.isEmpty()) {
-            return;
-        }
+    private void judgeLosses(
+            int provider, List<Earnings.Sale> sales, Set<Hash> lostLocks, Map<Hash, Long> excused, long nowNanos) {
         ProviderLosses lost = ProviderLosses.of(
                 sales,
                 history(provider),
                 incomes[provider]::wasFirm,
+                lostLocks::contains,
                 consumer -> nodes.limitMicros(provider, consumer));
         unpaidMicros += lost.unpaid();
-        notGuaranteedMicros += lost.released();
+        lost.excused().forEach((lock, micros) -> excused.merge(lock, micros, Math::max));
         long allowance = nodes.allowanceMicros(provider);
         losses.expect(
                 lost.beyondTrust() <= allowance,
@@ -300,16 +359,12 @@ public final class HistoryAudit {
                         losses));
     }
 
-    /**
-     * A consumer that has lost its disk may have spent its money twice, so it is counted with the attackers.
-     *
-     * @param areOthers whether these are not the nodes of the last call
-     */
+    /** @param areOthers whether these are not the nodes of the last call */
     public Earnings.Totals earnings(List<History> histories, boolean areOthers) {
         if (areOthers) {
             earnings.reopen();
         }
-        return earnings.totals(histories, this::isFaultless);
+        return earnings.totals(histories, this::isHonest);
     }
 
     /** From the arrival of a payment or lock at its payee until it was firm there. */
@@ -333,7 +388,7 @@ public final class HistoryAudit {
     }
 
     private boolean isFaultless(PeerId peer) {
-        return isHonest(peer) && !restored.get(nodes.node(peer));
+        return isHonest(peer) && !restoredNanos.containsKey(nodes.node(peer));
     }
 
     private LedgerNode ledger(int node) {

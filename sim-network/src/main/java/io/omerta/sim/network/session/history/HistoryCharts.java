@@ -16,9 +16,14 @@ final class HistoryCharts {
 
     private static final int POINTS_MAX = 480;
 
-    record Point(Earnings.Totals earnings, double differing) {}
+    /** @param counting how many ledgers count each of the two entries of the first double spend; empty before it */
+    record Point(Earnings.Totals earnings, double differing, List<Long> counting) {
+        double counting(int rival) {
+            return counting.isEmpty() ? Double.NaN : counting.get(rival);
+        }
+    }
 
-    private List<Point> points = new ArrayList<>(List.of(new Point(Earnings.Totals.NONE, 0)));
+    private List<Point> points = new ArrayList<>(List.of(new Point(Earnings.Totals.NONE, 0, List.of())));
     private long stepNanos = 10 * VirtualTime.MINUTE;
 
     /** The first time of the grid that is later than now. */
@@ -63,7 +68,7 @@ final class HistoryCharts {
             money.add(curve("unpaid by attackers", hours, point -> point.earnings.unpaidByAttackers() / 1e6));
         }
         String whose = "Read from the honest nodes that are running, up to " + LEDGERS_MAX + " of them.";
-        return List.of(
+        List<Panel> panels = new ArrayList<>(List.of(
                 panel(
                         "earnings",
                         "Earnings of honest members",
@@ -78,7 +83,21 @@ final class HistoryCharts {
                         "Nodes with the same statements have the same balances. " + whose,
                         Chart.Axis.linear("accounts", ""),
                         hours,
-                        List.of(curve("accounts that differ", hours, Point::differing))));
+                        List.of(curve("accounts that differ", hours, Point::differing)))));
+        if (!points.get(hours.length - 1).counting.isEmpty()) {
+            panels.add(panel(
+                    "double-spend",
+                    "Ledgers that count each payment of a double spend",
+                    "One account has signed two entries for the same place in its chain; this is the run's first such pair."
+                            + " Both count in the end only if the account repeats the loser and has the money. "
+                            + whose,
+                    Chart.Axis.linear("ledgers", ""),
+                    hours,
+                    List.of(
+                            curve("first payment", hours, point -> point.counting(0)),
+                            curve("second payment", hours, point -> point.counting(1)))));
+        }
+        return panels;
     }
 
     private CurvePanel.Curve curve(String name, double[] hours, ToDoubleFunction<Point> value) {

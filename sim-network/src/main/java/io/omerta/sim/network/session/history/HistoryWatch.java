@@ -13,6 +13,7 @@ import io.omerta.sim.network.Network;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Panel;
+import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -47,10 +48,13 @@ public final class HistoryWatch {
     private final boolean hasListedAttacker;
     private final HistoryCharts charts = new HistoryCharts();
     private final Set<Hash> statements = new LinkedHashSet<>();
-    private final Map<Slot, Integer> candidates = new LinkedHashMap<>();
+    private final Map<Slot, List<Fact.Candidate>> candidates = new LinkedHashMap<>();
     private final TreeSet<Long> forkMinutes = new TreeSet<>();
     private final int sample;
     private final int judgement;
+
+    /** The two entries of the first double spend. */
+    private List<Fact.Candidate> rivals = List.of();
 
     private BitSet sampled = new BitSet();
     private Earnings.Totals totals = Earnings.Totals.NONE;
@@ -58,6 +62,7 @@ public final class HistoryWatch {
     private boolean isJudgementDue;
     private long judgedNanos;
     private boolean wasStable;
+    private boolean endsWithLag;
 
     public HistoryWatch(
             Network network,
@@ -80,11 +85,13 @@ public final class HistoryWatch {
     /** An honest node has taken a statement. */
     public void received(int node, Statement statement) {
         audit.received(node, statement, kernel.now());
-        if (statements.add(statement.id())
-                && history(node).fact(statement.id()) instanceof Fact.Candidate candidate
-                && candidates.merge(candidate.slot(), 1, Integer::sum) == 2
-                && candidate instanceof Fact.Entry) {
-            forkMinutes.add(kernel.now() / VirtualTime.MINUTE);
+        if (statements.add(statement.id()) && history(node).fact(statement.id()) instanceof Fact.Candidate candidate) {
+            List<Fact.Candidate> inSlot = candidates.computeIfAbsent(candidate.slot(), slot -> new ArrayList<>(1));
+            inSlot.add(candidate);
+            if (inSlot.size() == 2 && candidate instanceof Fact.Entry) {
+                forkMinutes.add(kernel.now() / VirtualTime.MINUTE);
+                rivals = rivals.isEmpty() ? List.copyOf(inSlot) : rivals;
+            }
         }
         changed();
     }
@@ -111,7 +118,12 @@ public final class HistoryWatch {
         int count = Math.min(running.length, HistoryCharts.LEDGERS_MAX);
         BitSet some = new BitSet();
         IntStream.range(0, count).forEach(i -> some.set(running[(int) ((long) i * running.length / count)]));
-        charts.add(new HistoryCharts.Point(read(some), differing(some)), kernel.now());
+        List<Long> counting = rivals.stream()
+                .map(rival -> histories(some).stream()
+                        .filter(history -> history.ledger().counts(rival.id()))
+                        .count())
+                .toList();
+        charts.add(new HistoryCharts.Point(read(some), differing(some), counting), kernel.now());
     }
 
     /** While no node runs, the last totals stand. */
@@ -137,6 +149,15 @@ public final class HistoryWatch {
         judgedNanos = now;
         boolean mayLag = hasListedAttacker || connections.lossNanos() > now - SAFETY_NET_NANOS;
         long dueNanos = now - (mayLag ? SAFETY_NET_NANOS : SPREAD_NANOS);
+        for (BitSet group : groups()) {
+            boolean isJudged = audit.judge(group, connections.changedNanos() <= dueNanos ? dueNanos : -1, now);
+            wasStable |= isJudged && group.cardinality() > 1;
+        }
+    }
+
+    /** The honest nodes that are connected. */
+    private List<BitSet> groups() {
+        long now = kernel.now();
         BitSet running = running();
         // A slow clock takes releases late.
         running.stream()
@@ -144,23 +165,29 @@ public final class HistoryWatch {
                 .boxed()
                 .toList()
                 .forEach(running::clear);
-        for (BitSet group : connections.groups(running, nodes::isListed)) {
-            boolean isJudged = audit.judge(group, connections.changedNanos() <= dueNanos ? dueNanos : -1, now);
-            wasStable |= isJudged && group.cardinality() > 1;
-        }
+        return connections.groups(running, nodes::isListed);
     }
 
     /** The run is over. */
     public void end() {
         judge();
+        long dueNanos = kernel.now() - SPREAD_NANOS;
+        endsWithLag = connections.changedNanos() <= dueNanos
+                && groups().stream().anyMatch(group -> audit.lags(group, dueNanos));
         audit.end(kernel.now());
         sampled = new BitSet();
         read(running());
     }
 
-    /** Whether two honest nodes were ever connected for long enough to judge their convergence. */
-    public boolean wasStable() {
-        return wasStable;
+    /** Why the run has not shown that ledgers converge, although it found no violation; empty if it has. */
+    public String whyUnjudged() {
+        if (endsWithLag) {
+            return "connected honest nodes still lack statements at the end, and after a lost message or with a listed attacker"
+                    + " the repair can take 25 hours; increase \"duration\"";
+        }
+        return wasStable
+                ? ""
+                : "no two honest nodes were connected for long enough; increase \"duration\", or end the faults earlier";
     }
 
     /** How many different statements honest nodes have taken. */
@@ -197,7 +224,9 @@ public final class HistoryWatch {
                 Observation.count(
                         "books.contested_slots",
                         "double spends and rival outcomes of a lock",
-                        candidates.values().stream().filter(count -> count > 1).count()),
+                        candidates.values().stream()
+                                .filter(inSlot -> inSlot.size() > 1)
+                                .count()),
                 Observation.count(
                         "books.in_debt",
                         "accounts whose payments wait for money, in the worst ledger",

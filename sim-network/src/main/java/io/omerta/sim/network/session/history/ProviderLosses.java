@@ -21,18 +21,25 @@ import java.util.function.ToLongFunction;
  * @param atItsRisk under locks that never were firm, and that do not count
  * @param beyondTrust the part of that which its trust in the consumers does not cover, for each 30 days
  * @param unclaimed under locks that count, because it has signed too low a closing
- * @param released under locks that their consumers released for less before its closing arrived
+ * @param excused by lock, under those that their consumers released for less before its closing arrived, or whose receipts went with its disk
  */
-record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclaimed, long released) {
+record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclaimed, Map<Hash, Long> excused) {
     /** A risk that has counted for so long no longer takes up trust, though it may still be lost. */
     private static final long RISK_ENDS_NANOS = 14 * VirtualTime.DAY;
 
-    /** @param trustMicros what the provider trusts a consumer for, apart from what that has paid it */
+    /**
+     * @param wasForgotten whether the provider has lost a disk with a lock
+     * @param trustMicros what the provider trusts a consumer for, apart from its firm payments
+     */
     static ProviderLosses of(
-            List<Sale> sales, History history, Predicate<Hash> wasFirm, ToLongFunction<PeerId> trustMicros) {
+            List<Sale> sales,
+            History history,
+            Predicate<Hash> wasFirm,
+            Predicate<Hash> wasForgotten,
+            ToLongFunction<PeerId> trustMicros) {
         long unpaid = 0;
         long unclaimed = 0;
-        long released = 0;
+        Map<Hash, Long> excused = new LinkedHashMap<>();
         Map<PeerId, Long> paid = new LinkedHashMap<>();
         Map<PeerId, Long> lost = new LinkedHashMap<>();
         long firstNanos = Long.MAX_VALUE;
@@ -40,7 +47,7 @@ record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclai
         for (Sale sale : sales) {
             long micros = history.ledger().paidMicros(sale.lock());
             long missing = Math.max(0, sale.earnedMicros() - micros);
-            paid.merge(sale.consumer(), micros, Long::sum);
+            paid.merge(sale.consumer(), history.firm().paidMicros(sale.lock()), Long::sum);
             unpaid += missing;
             if (!history.ledger().counts(sale.lock()) && !wasFirm.test(sale.lock())) {
                 lost.merge(sale.consumer(), missing, Long::sum);
@@ -53,8 +60,12 @@ record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclai
                         .max()
                         .orElse(0);
                 // Without an outcome the money is still set aside.
-                unclaimed += outcomes.isEmpty() || highest >= sale.earnedMicros() ? 0 : missing;
-                released += highest >= sale.earnedMicros() ? missing : 0;
+                long gone = outcomes.isEmpty() ? 0 : missing;
+                if (highest >= sale.earnedMicros() || wasForgotten.test(sale.lock())) {
+                    excused.put(sale.lock(), gone);
+                } else {
+                    unclaimed += gone;
+                }
             }
         }
         long spanNanos = lost.isEmpty() ? 0 : lastNanos - firstNanos;
@@ -68,6 +79,6 @@ record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclai
                 lost.values().stream().mapToLong(Long::longValue).sum(),
                 beyond / (1 + spanNanos / (Belief.RISK_SECONDS * VirtualTime.SECOND)),
                 unclaimed,
-                released);
+                excused);
     }
 }
