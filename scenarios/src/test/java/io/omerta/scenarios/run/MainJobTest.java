@@ -12,8 +12,10 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
 /** The first command of the README, and its counterpart on protocol v2. */
@@ -25,11 +27,25 @@ class MainJobTest {
 
         run.result().verdicts().forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
         assertReadmeShows(Runs.metrics(run));
+        assertEquals(Set.of(List.of(8.0, 15.0), List.of(7.0, 0.0)), ledgersThatCountEachRival(run));
     }
 
     @Test
     void honestMembersOfVersion2ArePaidAfterTheLedgersHaveDiffered() {
         assertEquals(List.of(), HonestHistoriesIT.failures(withLedgersThatDiffered("omerta.yaml")));
+    }
+
+    /** For each payment of the double spend, the values that its curve takes, in order. */
+    private static Set<List<Double>> ledgersThatCountEachRival(RunOutcome run) {
+        return run.result().charts().stream()
+                .filter(chart -> chart.id().equals("double-spend"))
+                .flatMap(chart -> ((Chart.Lines) chart).series().stream())
+                .map(series -> Arrays.stream(series.y())
+                        .filter(Double::isFinite)
+                        .distinct()
+                        .boxed()
+                        .toList())
+                .collect(Collectors.toSet());
     }
 
     private static RunOutcome withLedgersThatDiffered(String file) {
