@@ -33,6 +33,18 @@ public final class MeteredSchema {
             "Protocol version of the sessions; by default that of \"schema_version\". A"
                     + " variant may set another, to compare.");
 
+    /** Those that "required_properties" takes besides the two that v2 has too. */
+    public static final List<String> PROPERTIES_OF_VERSION_3 =
+            List.of("plain-sums", "money-conserved", "firm-payments-stay");
+
+    private enum Property {
+        BOOKS_CONVERGE,
+        BOUNDED_LOSSES,
+        PLAIN_SUMS,
+        MONEY_CONSERVED,
+        FIRM_PAYMENTS_STAY
+    }
+
     private static final Key<Long> DEALT = Key.withDefault(
             "dealt",
             QuantitySchema.moneyAtLeast(0),
@@ -57,10 +69,7 @@ public final class MeteredSchema {
     private static final Key<List<String>> REQUIRED = Key.withDefault(
             "required_properties",
             new ListSchema<>(
-                    "properties",
-                    ChoiceSchema.of("books-converge", "books-converge", "bounded-losses", "bounded-losses"),
-                    0,
-                    2),
+                    "properties", ChoiceSchema.of(Property.class).map(ChoiceSchema::word), 0, Property.values().length),
             "[]",
             "Properties that take hours to judge. A run that is too short or too unstable for one omits it;"
                     + " if it is listed here, the run is inconclusive instead.");

@@ -41,7 +41,10 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /** Declares the sessions workload. */
-final class SessionsSchema {
+public final class SessionsSchema {
+    public static final int USUAL_ACQUAINTANCES = 16;
+    public static final int USUAL_AGE_DAYS = 120;
+
     private static final long THREE_HOURS_NANOS = 3 * 3_600_000_000_000L;
 
     /** No block is from before 1970, and clocks show November 2023 when a run begins. */
@@ -56,7 +59,7 @@ final class SessionsSchema {
     private static final Key<Long> ACQUAINTANCES = Key.withDefault(
             "acquaintances",
             new IntegerSchema(1, 200),
-            "16",
+            Integer.toString(USUAL_ACQUAINTANCES),
             "Witnesses that each provider has recorded on its chain; its cabals are drawn among them.");
     private static final Key<Long> PROVIDERS_KNOWN = Key.withDefault(
             "providers_known",
@@ -96,7 +99,7 @@ final class SessionsSchema {
     private static final Key<Long> AGE = Key.withDefault(
             "age",
             new QuantitySchema(Dimension.DURATION, THREE_HOURS_NANOS, OLDEST_NANOS, false),
-            "120 d",
+            USUAL_AGE_DAYS + " d",
             "Age of every node at the start. In protocol v1 the trust score grows with it. Protocol v2 ignores"
                     + " age; its newcomers are \"metered.strangers\".");
 

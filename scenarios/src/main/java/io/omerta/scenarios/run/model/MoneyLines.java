@@ -39,7 +39,7 @@ final class MoneyLines {
                 "Witnesses",
                 witnesses == null
                         ? "1, 4 or 7 honest members, the steward included"
-                        : isNobody(witnesses) ? "the steward alone" : "the steward and " + nodes(witnesses));
+                        : isNobody(witnesses) ? "the steward alone" : "the steward and " + names(witnesses));
         lines.put(
                 "Member list",
                 (listed == null ? "all but strangers and faulty nodes" : nodes(listed))
@@ -55,6 +55,10 @@ final class MoneyLines {
 
     private static boolean isNobody(NodeSelector selector) {
         return selector instanceof NodeSelector.Fraction part && part.fraction() == 0;
+    }
+
+    private static String names(NodeSelector selector) {
+        return selector instanceof NodeSelector.Ids named ? String.join(", ", named.ids()) : nodes(selector);
     }
 
     private static String nodes(NodeSelector selector) {

@@ -1,8 +1,13 @@
 package io.omerta.scenarios.run.warning;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.scenarios.load.session.MeteredSchema;
+import io.omerta.scenarios.load.session.SessionsSchema;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.network.workload.BadProviders;
 import io.omerta.sim.network.workload.JobSharing;
@@ -72,6 +77,9 @@ final class UnusedSessionKeys {
         LedgerSpec ledger = spec.ledger();
         if (ledger == null) {
             addLostDisks(scenario.mesh().faults(), idle);
+            spec.metered().requiredProperties().stream()
+                    .filter(MeteredSchema.PROPERTIES_OF_VERSION_3::contains)
+                    .forEach(id -> idle.add(unused("metered.required_properties " + id, "only protocol v3 has it")));
         } else {
             addLedger(scenario, spec, ledger, idle);
         }
@@ -136,6 +144,33 @@ final class UnusedSessionKeys {
         if (!ledger.backups().isEmpty() && scenario.mesh().faults().stream().noneMatch(Fault::loseDurableState)) {
             idle.add(unused("ledger.backups", "no crash has \"lose_durable_state: true\""));
         }
+        Long duration = scenario.durationNanos();
+        for (int i = 0; i < ledger.backups().size(); i++) {
+            if (duration != null && ledger.backups().get(i).atNanos() > duration) {
+                idle.add(unused("ledger.backups[" + i + "]", "the run ends before it"));
+            }
+        }
+        addKeysOfCabals(spec, idle);
+    }
+
+    /** Protocol v1 draws its cabals and trust scores from chains. In v3 no decision reads a chain. */
+    private static void addKeysOfCabals(SessionsSpec spec, List<Warning> idle) {
+        String witnesses = "in protocol v3 the member list names the witnesses; set workload.ledger.witnesses";
+        String trust = "in protocol v3 trust comes from admission and firm income, not from chains";
+        if (!(spec.roles().witnesses() instanceof NodeSelector.All)) {
+            idle.add(unused("roles.witnesses", witnesses));
+        }
+        if (spec.roles().acquaintances() != SessionsSchema.USUAL_ACQUAINTANCES) {
+            idle.add(unused("roles.acquaintances", witnesses));
+        }
+        if (spec.accounts().ageNanos() != SessionsSchema.USUAL_AGE_DAYS * VirtualTime.DAY) {
+            idle.add(unused("age", trust));
+        }
+        for (int i = 0; i < spec.faulty().size(); i++) {
+            if (spec.faulty().get(i).inventedSessions() > 0) {
+                idle.add(unused("faulty[" + i + "].invented_sessions", trust));
+            }
+        }
     }
 
     /** Nobody takes a lock with another number of them, and a run without locks violates nothing. */
@@ -156,6 +191,16 @@ final class UnusedSessionKeys {
                     .filesOfVersion(3)
                     .forEach(file ->
                             idle.add(unused(key + " of " + file, "only protocol v3 (\"version: 3\") runs that file")));
+        }
+        if (spec.version() == 3) {
+            for (ShippedTransactions old : ShippedTransactions.ofVersion(2)) {
+                String file = old.source().name();
+                if (!ShippedTransactions.ofVersion(3).contains(old)
+                        && protocol.changes().filesOfVersion(2).contains(file)) {
+                    String successor = old.id().replace("@2", "@3");
+                    idle.add(unused(key + " of " + file, "protocol v3 runs " + successor + " in its place"));
+                }
+            }
         }
         int other = spec.isMetered() ? 1 : 2;
         if (!spec.runsVersion(other)) {
@@ -185,6 +230,9 @@ final class UnusedSessionKeys {
     private static void addKnowledge(SessionsSpec spec, List<Warning> idle) {
         if (spec.isMetered() && spec.knowledge() == Knowledge.OWN) {
             idle.add(unused("knowledge own", "protocol v" + spec.version() + " nodes always gossip"));
+        }
+        if (spec.version() == 3 && spec.knowledge() == Knowledge.CURRENT) {
+            idle.add(unused("knowledge current", "protocol v3 nodes always gossip"));
         }
         if (spec.isMetered() && spec.runsVersion(1) && spec.metered().gossip() == NodeGossip.LIVE) {
             idle.add(unused("metered.gossip live", "a network that starts with protocol v1 uses legacy gossip"));

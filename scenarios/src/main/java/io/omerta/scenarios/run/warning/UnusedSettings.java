@@ -63,6 +63,9 @@ public final class UnusedSettings {
             if (mesh.workload() instanceof SessionsSpec spec) {
                 UnusedSessionKeys.add(scenario, spec, idle);
             } else if (mesh.workload() instanceof PaymentsSpec payments) {
+                if (scenario.schemaVersion() == 3) {
+                    idle.add(Warning.unused("schema_version 3", "payments runs protocol v2; sessions and club run v3"));
+                }
                 addLateMoves(payments, idle);
                 addLocksWithoutStamp(payments, idle);
             }
