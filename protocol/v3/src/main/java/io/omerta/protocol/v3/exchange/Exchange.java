@@ -312,17 +312,24 @@ public final class Exchange {
         link.outbox.clear();
     }
 
-    /** Announcing to all would cost more messages than the tree saves, so the neighbour that has waited longest has its turn. */
+    /**
+     * Announcing to all would cost more messages than the tree saves, so the neighbour that has waited longest has its turn. If that is
+     * in the tree, one outside it has a turn too. Otherwise one member that passes nothing on could get both push and announcement.
+     */
     private void announceToOne(long nowMillis) {
         long end = recent.endAt(nowMillis - IN_FLIGHT_MILLIS);
         announceMillis = end < recent.end() ? nowMillis + ANNOUNCE_MILLIS : NEVER;
+        boolean hasToldTree = false;
         for (Link link : neighbours()
                 .sorted(Comparator.comparingLong(each -> each.announced))
                 .toList()) {
-            List<Hash> ids = announcement(link, end, nowMillis);
+            List<Hash> ids = hasToldTree && link.isInTree ? List.of() : announcement(link, end, nowMillis);
             if (!ids.isEmpty()) {
                 send(link, new Message.News(List.of(), ids));
-                return;
+                if (!link.isInTree) {
+                    return;
+                }
+                hasToldTree = true;
             }
         }
     }

@@ -163,6 +163,26 @@ class ExchangeTest {
     }
 
     @Test
+    void soIsItWhenItHasTheNextTurnForAnAnnouncement() {
+        Club club = Clubs.of(4, 1);
+        Identity sink = Clubs.funded(club, true);
+        club.members.forEach(club::isolate);
+        // Of neighbours that have waited equally long, the oldest has its turn.
+        club.members.forEach(member ->
+                member.tell(sink.id, new Message(new Place(99, sink.id, 0), false, new Message.Want(List.of()))));
+        club.linkAll(club.members);
+        club.run(Club.HOUR);
+
+        for (int turn = 0; turn < 8; turn++) {
+            Hash payment = club.get(1).pay(club.get(2), 1);
+            club.run(5 * Millis.MINUTE);
+
+            assertAllHold(club.members, payment);
+            club.run(Club.HOUR);
+        }
+    }
+
+    @Test
     void theTreeComesToRestAfterAMemberHasNamedTheLastGenerationAndLeft() {
         Club club = Clubs.of(4, 1);
         Identity member = Clubs.funded(club, true);
