@@ -73,9 +73,9 @@ final class MemberLists {
         node.follow(newest(), this::isListed, clock.millis());
     }
 
-    /** Goes back to the list in force, which names nothing that the node lacks. */
+    /** Goes back to the steward and witnesses in force, by a list that names nothing that the node lacks. */
     void abandonLostHeads() {
-        followed.put(FOLLOWED, new LedgerList(node.history().members(), List.of(), newest().number()));
+        followed.put(FOLLOWED, node.withoutMissingHeads());
         node.follow(newest(), this::isListed, clock.millis());
     }
 

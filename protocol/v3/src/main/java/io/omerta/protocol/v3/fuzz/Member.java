@@ -41,7 +41,7 @@ public final class Member implements Transport {
         }
     }
 
-    public record Backup(HeapStore store, Club.Roll roll) {}
+    public record Backup(HeapStore store, Club.Roll roll, Belief belief) {}
 
     public final Identity identity;
     public final PeerId id;
@@ -247,27 +247,45 @@ public final class Member implements Transport {
     }
 
     public Backup backup() {
-        return new Backup(store.copy(), roll);
+        return new Backup(store.copy(), roll, copy(belief));
+    }
+
+    /** A real host keeps the limits in the node's store. */
+    private Belief copy(Belief original) {
+        long nowSeconds = now() / Club.SECOND;
+        Belief copy = new Belief(original.terms(), ALLOWANCE);
+        RiskAccount account = limits(copy).account();
+        for (PeerId peer : original.known()) {
+            copy.deal(peer, original.dealtMicros(peer, nowSeconds), nowSeconds);
+            account.restoreLoss(peer, original.lostMicros(peer, nowSeconds), nowSeconds);
+        }
+        original.excluded().forEach(account::restoreConviction);
+        original.risked()
+                .forEach(
+                        lock -> account.restoreWhole(lock, original.riskOf(lock).orElseThrow()));
+        return copy;
     }
 
     /** Starts a new process on the same store, without links. */
     public void restart() {
-        start(backup(), List.of());
+        start(backup(), false);
     }
 
-    /** The trust that it has earned is lost with the disk. */
     public void restore(Backup backup) {
-        belief = new Belief(club.reader.network().locks(), ALLOWANCE);
-        start(backup, Club.ids(club.members));
+        club.isolate(this);
+        belief = copy(backup.belief());
+        start(backup, true);
     }
 
-    private void start(Backup backup, List<PeerId> knownPeers) {
+    private void start(Backup backup, boolean isRestored) {
         club.isolate(this);
         outsiders.clear();
         store = backup.store().copy();
         roll = backup.roll();
         node = open();
-        node.restored(knownPeers);
+        if (isRestored) {
+            node.restored(Club.ids(club.members));
+        }
         run(own -> own.follow(roll.list(), roll.listed()::contains, now()));
     }
 

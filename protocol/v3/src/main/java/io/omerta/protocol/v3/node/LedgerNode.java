@@ -209,9 +209,10 @@ public final class LedgerNode {
     /**
      * Says that the store comes from a backup; call it before any other input. A steward then signs no list, testimony or seal until it
      * has reconciled with these peers and follows their member list, since it could otherwise seal a rival of what it has forgotten.
-     * Payments need not wait. Further calls add peers.
+     * Payments need not wait, and a provider charges its limits for the locks that it may have served. Further calls add peers.
      */
     public void restored(Collection<PeerId> knownPeers) {
+        provider.restored();
         knownPeers.stream().filter(peer -> !peer.equals(self)).forEach(restore::waitFor);
     }
 
@@ -355,7 +356,7 @@ public final class LedgerNode {
      *
      * @param witnesses the next steward first
      * @throws IllegalStateException if this node is neither steward, or is {@link #unheardPeers restored}; or if the steward changes and
-     *     the node lacks heads that the newest list names. If those are lost for good, the host can follow the list in force again.
+     *     the node lacks heads that the newest list names. If those are lost for good, the host can follow {@link #withoutMissingHeads}.
      * @throws IllegalArgumentException if the grant would fall, or the witnesses are not 1 to 15 different peers
      */
     public LedgerList nextList(List<PeerId> witnesses, long grantMicros, long nowMillis) {
@@ -366,7 +367,7 @@ public final class LedgerNode {
         require(
                 self.equals(present) || self.equals(witnesses.get(0)),
                 "only the steward signs member lists, and that is " + present);
-        boolean holdsNames = newest.list().names().stream().allMatch(archive::holds);
+        boolean holdsNames = newest.missingHeads(archive).isEmpty();
         require(
                 !waitsForPeers() || holdsNames,
                 "this node was restored, and nobody has sent admissions or seals that the member list names;"
@@ -384,6 +385,11 @@ public final class LedgerNode {
                 newest.list(), witnesses.get(0), witnesses, grantMicros, seal -> publish(seal, nowMillis), nowMillis);
         wake(nowMillis);
         return next;
+    }
+
+    /** What the host must {@link #follow} when its owner gives up the heads of a {@link #listWarning}. Its next list then names none of them. */
+    public LedgerList withoutMissingHeads() {
+        return newest.withoutMissingHeads(history.members(), archive);
     }
 
     // ---- For experiments
@@ -435,6 +441,16 @@ public final class LedgerNode {
     /** The witnesses that have owed a testimony for 14 days. If they are a third or more, nothing becomes firm. */
     public List<PeerId> silentWitnesses(long nowMillis) {
         return witnessChoice.silent(nowMillis);
+    }
+
+    /** For the owner, while the newest member list cannot reach the ledger. Only people can tell a lost head from an absent member. */
+    public Optional<String> listWarning() {
+        return newest.missingHeads(archive).isEmpty() || isReconciling()
+                ? Optional.empty()
+                : Optional.of("member list " + newest.list().number()
+                        + " names admissions or seals that no neighbour has sent, so this ledger follows an older list and can differ"
+                        + " from others; connect to a member that has them. If nobody has, the steward's owner must confirm"
+                        + " any restore, abandon the lost heads and sign a new list");
     }
 
     /** Whether the list in force or the newest one names this node as the steward. */
@@ -525,6 +541,7 @@ public final class LedgerNode {
         @Override
         public void taken(Statement statement, Fact fact, PeerId from, long nowMillis) {
             witnessChoice.taken(fact, isReconciling, nowMillis);
+            provider.taken(statement, fact, nowMillis);
             exchange.spread(statement, from, isReconciling, nowMillis);
             observer.accept(statement);
         }

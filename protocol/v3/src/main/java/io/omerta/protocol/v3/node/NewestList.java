@@ -8,6 +8,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * The newest member list. It says at once who is listed, since a node fetches what the list names from listed neighbours. It reaches
@@ -45,6 +46,21 @@ final class NewestList {
         list = newest;
         listed = isListed;
         isPending = true;
+    }
+
+    List<Hash> missingHeads(Archive archive) {
+        return list.names().stream().filter(head -> !archive.holds(head)).toList();
+    }
+
+    /** The steward and witnesses in force, with this list's number and grant, and as many of its pinned heads as the node holds. */
+    LedgerList withoutMissingHeads(Members inForce, Archive archive) {
+        List<Hash> pinned = Stream.concat(inForce.pinned().stream(), list.members().pinned().stream())
+                .filter(archive::holds)
+                .distinct()
+                .toList();
+        long grantMicros = Math.max(inForce.grantMicros(), list.members().grantMicros());
+        return new LedgerList(
+                new Members(inForce.steward(), inForce.witnesses(), grantMicros, pinned), List.of(), list.number());
     }
 
     /** Makes the history follow this list if it may. Returns whether that has changed anything. */

@@ -7,13 +7,17 @@ import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Account;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
+import io.omerta.protocol.v3.ledger.Fact.Outcome;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.ledger.Slots;
+import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
@@ -31,6 +35,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a provider risks. It serves a firm lock without limit. For any other it charges what it serves to its trust in the consumer,
  * then to the allowance, until the lock counts in the firm ledger or has counted for 14 days. Only firm income adds trust.
+ * After a restore it charges each earlier lock that names it: with its closing's total, or else in full.
  */
 final class Provider {
     /** So that trade goes on when witnesses and steward have left. */
@@ -46,6 +51,10 @@ final class Provider {
      * @param otherMicros what is charged to earned trust and the allowance
      */
     record Sale(PeerId consumer, long askedMillis, long countsSinceMillis, long memberMicros, long otherMicros) {
+        long micros() {
+            return memberMicros + otherMicros;
+        }
+
         Sale charged(long member, long other) {
             return new Sale(consumer, askedMillis, countsSinceMillis, member, other);
         }
@@ -63,6 +72,7 @@ final class Provider {
     /** One whose lock does not count stays while it is charged to a member's trust, since the lock may yet be repeated or funded. */
     private final Map<Hash, Sale> sales;
 
+    private final ForgottenSales forgotten;
     private final Map<PeerId, Long> memberRisks = new LinkedHashMap<>();
     private final Set<Hash> changed = new LinkedHashSet<>();
 
@@ -72,6 +82,7 @@ final class Provider {
     private final TreeSet<End> endsInOrder =
             new TreeSet<>(Comparator.comparingLong(End::millis).thenComparing(End::lock));
     private long lastMillis = Long.MAX_VALUE;
+    private boolean isJustRestored;
 
     Provider(
             PeerId self,
@@ -88,6 +99,7 @@ final class Provider {
         this.limits = limits;
         this.isListed = isListed;
         this.sales = store.summary("provider.sales", Codec.HASH, Codec.of(Sale.class));
+        this.forgotten = new ForgottenSales(store);
         sales.values().forEach(sale -> addRisk(sale.consumer(), sale.memberMicros()));
     }
 
@@ -98,13 +110,15 @@ final class Provider {
             return refusal;
         }
         MoneyLock lock = archive.statement(id).lock();
+        dropEstimate(id, nowMillis);
         Sale sale = sales.computeIfAbsent(id, unused -> new Sale(lock.account(), nowMillis, nowMillis, 0, 0));
         changed.add(id);
         if (history.firm().counts(id)) {
             return new Service.Serve(true);
         }
         long total = Math.min(totalMicros, lock.amountMicros());
-        if (total > sale.memberMicros() + sale.otherMicros()) {
+        if (total > sale.micros()) {
+            moveEstimatesToTrust(lock.account(), nowMillis);
             long nowSeconds = nowMillis / Millis.SECOND;
             long moreMicros = total - memberShare(sale, total) - sale.otherMicros();
             long ofAllowance = limits.belief().needMicros(moreMicros, lock.account(), List.of(), nowSeconds);
@@ -154,6 +168,7 @@ final class Provider {
     void served(Hash id, long totalMicros, long nowMillis) {
         Sale sale = sales.get(id);
         if (sale != null) {
+            forgotten.remove(id);
             changed.add(id);
             charge(id, sale, Math.max(0, Math.min(totalMicros, lockOf(id).amountMicros())), nowMillis);
         }
@@ -173,6 +188,13 @@ final class Provider {
 
     /** Reviews the sales that have changed or ended, and returns when the next one ends. */
     long act(long nowMillis) {
+        if (isJustRestored) {
+            isJustRestored = false;
+            forgotten.restored(nowMillis);
+            List.copyOf(sales.keySet()).stream()
+                    .filter(id -> history.slots().winner(Slot.outcomeOf(lockOf(id))) == null)
+                    .forEach(id -> estimateInFull(id, nowMillis));
+        }
         if (nowMillis < lastMillis) {
             // A start, or the clock was set back.
             changed.addAll(sales.keySet());
@@ -268,8 +290,7 @@ final class Provider {
             earn(id, nowMillis);
             endMillis = nowMillis;
         }
-        if (sale.memberMicros() + sale.otherMicros() > 0
-                && (isFirm || (since != Millis.NEVER && nowMillis >= endMillis))) {
+        if (sale.micros() > 0 && (isFirm || (since != Millis.NEVER && nowMillis >= endMillis))) {
             sale = charge(id, sale, 0, nowMillis);
         }
         if (nowMillis < endMillis) {
@@ -277,6 +298,7 @@ final class Provider {
         }
         if (sale.memberMicros() == 0) {
             sales.remove(id);
+            forgotten.remove(id);
         }
         return Millis.NEVER;
     }
@@ -296,6 +318,61 @@ final class Provider {
                         .filter(witness -> !slots.hasTestified(witness, link))
                         .toList()
                 : List.of();
+    }
+
+    // ---- After a restore
+
+    /** Has an effect only before the first {@link #act}. */
+    void restored() {
+        isJustRestored = lastMillis == Long.MAX_VALUE;
+    }
+
+    /** A release proves nothing here: a consumer may sign one for any total. */
+    void taken(Statement statement, Fact fact, long nowMillis) {
+        if (fact instanceof Lock lock && lock.payee().equals(self) && forgotten.beganBeforeRestore(statement.lock())) {
+            long startMillis = Math.min(nowMillis, ForgottenSales.latestStartMillis(statement.lock()));
+            sales.put(lock.id(), new Sale(lock.account(), startMillis, startMillis, 0, 0));
+            estimateInFull(lock.id(), nowMillis);
+        } else if (statement.kind() == Kind.CLOSING
+                && fact instanceof Outcome closing
+                && forgotten.has(closing.lock().id())) {
+            Hash id = closing.lock().id();
+            estimate(id, forgotten.closed(id, closing.totalMicros()), nowMillis);
+        }
+    }
+
+    private void estimateInFull(Hash id, long nowMillis) {
+        forgotten.add(id, requireNonNull(sales.get(id)).micros());
+        estimate(id, lockOf(id).amountMicros(), nowMillis);
+    }
+
+    /** An old lock takes no allowance, since that charge would have expired. */
+    private void estimate(Hash id, long micros, long nowMillis) {
+        Sale sale = charge(id, requireNonNull(sales.get(id)), 0, nowMillis);
+        boolean isOld = nowMillis >= sale.askedMillis() + Belief.RISK_SECONDS * Millis.SECOND;
+        charge(id, sale, isOld ? memberShare(sale, micros) : micros, nowMillis);
+        changed.add(id);
+    }
+
+    /** Estimates may have overdrawn the allowance. Trust that has become free since must cover that before it covers new service. */
+    private void moveEstimatesToTrust(PeerId consumer, long nowMillis) {
+        for (Hash id : forgotten.locks()) {
+            Sale sale = requireNonNull(sales.get(id));
+            if (sale.consumer().equals(consumer) && sale.otherMicros() > 0) {
+                estimate(id, sale.micros(), nowMillis);
+            }
+        }
+    }
+
+    /** A session knows its total, and must pass the limits with it. */
+    private void dropEstimate(Hash id, long nowMillis) {
+        Long knownMicros = forgotten.remove(id);
+        if (knownMicros != null) {
+            estimate(id, knownMicros, nowMillis);
+            if (knownMicros == 0) {
+                sales.remove(id);
+            }
+        }
     }
 
     private Lock lockOf(Hash id) {

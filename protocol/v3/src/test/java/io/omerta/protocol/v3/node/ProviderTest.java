@@ -147,6 +147,75 @@ class ProviderTest {
         assertEquals(72 + Member.ALLOWANCE / Member.RATE, hours);
     }
 
+    /** The provider serves a lock, and is restored from before it. Then it meets the consumer again. */
+    private void serveAndForget(long lockedMicros, long servedMicros, boolean closes) {
+        witnessesLeave();
+        Member.Backup backup = provider.backup();
+        Statement lock = lock(lockedMicros);
+        assertEquals(new Service.Serve(false), provider.serve(lock, servedMicros));
+        if (closes) {
+            close(lock, consumer.identity, servedMicros);
+        }
+        club.run(Millis.DAY);
+        provider.restore(backup);
+        club.link(provider, consumer);
+        club.run(Millis.MINUTE);
+    }
+
+    @Test
+    void aRestoredProviderChargesWhatItsClosingRecordsAndServesOnlyTheRest() {
+        serveAndForget(2 * HOURS_72, HOURS_72 - 5, true);
+        provider.restart();
+        club.link(provider, consumer);
+        Statement next = lock(HOURS_72);
+
+        assertInstanceOf(Service.LimitReached.class, provider.serve(next, 6 + Member.ALLOWANCE));
+        assertEquals(new Service.Serve(false), provider.serve(next, 5 + Member.ALLOWANCE));
+    }
+
+    @Test
+    void withoutAClosingItChargesTheWholeLockUntilThatIsFirm() {
+        serveAndForget(900, 7, false);
+        assertEquals(900, provider.node().memberRiskMicros(consumer.id));
+
+        club.linkAll(club.members);
+        club.run(Club.HOUR);
+
+        assertEquals(0, provider.node().memberRiskMicros(consumer.id));
+    }
+
+    @Test
+    void aRecoveredChargeEndsFourteenDaysAfterItsLockBegan() {
+        serveAndForget(900, 7, true);
+
+        club.run(13 * Millis.DAY - Club.HOUR);
+        assertEquals(7, provider.node().memberRiskMicros(consumer.id));
+        club.run(2 * Club.HOUR);
+
+        assertEquals(0, provider.node().memberRiskMicros(consumer.id));
+    }
+
+    @Test
+    void aRentalThatWasRunningAtTheBackupIsChargedInFull() {
+        witnessesLeave();
+        Statement lock = lock(900);
+        provider.serve(lock, 7);
+
+        provider.restore(provider.backup());
+
+        assertEquals(900, provider.node().memberRiskMicros(consumer.id));
+    }
+
+    @Test
+    void aLockFromLongAfterTheRestoreCostsNothingUntilItIsServed() {
+        serveAndForget(900, 7, true);
+        club.run(2 * Club.HOUR);
+
+        lock(HOURS_72);
+
+        assertEquals(7, provider.node().memberRiskMicros(consumer.id));
+    }
+
     @Test
     void strangersWaitTwoMinutesAndShareTheAllowance() {
         Identity one = Clubs.funded(club, false);
