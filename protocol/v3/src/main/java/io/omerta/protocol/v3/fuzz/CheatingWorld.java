@@ -76,23 +76,26 @@ final class CheatingWorld extends World {
             log.note("the attacker signs forks, unfunded payments or a former steward's statements");
             attacker.scribble(present);
         } else if (move < 14) {
-            exhaustTrust();
+            cheatProvider();
         }
         relink();
         club.run(Club.HOUR);
         noteTimelyClosings();
         if (!forgetful.isEmpty() && draws.oneIn(20)) {
             Member member = draws.any(List.copyOf(forgetful.keySet()));
-            attacker.learnFrom(member);
-            firmness.restores(member, club.members);
-            restore(member, requireNonNull(forgetful.get(member)));
-            isWitnessRestored |= honestWitnesses.contains(member);
+            restoreForgetful(member);
         }
         if (present.size() > 2 && day > DAYS / 2 && draws.oneIn(10)) {
             Member leaving = present.remove(present.size() - 1);
             log.note(leaving + " leaves for good");
             club.isolate(leaving);
         }
+    }
+
+    private void restoreForgetful(Member member) {
+        attacker.learnFrom(member);
+        restoreAsUnreliable(member, requireNonNull(forgetful.get(member)));
+        isWitnessRestored |= honestWitnesses.contains(member);
     }
 
     /** A restored witness may have forgotten a closing, and a provider that closes twice has agreed to the lower total. */
@@ -112,10 +115,21 @@ final class CheatingWorld extends World {
         }
     }
 
-    /** Rents from a provider that is cut off, under its own name and a new one, and spends the same money elsewhere. */
-    private void exhaustTrust() {
+    /** The attacker tries again if its victim is restored. */
+    private void cheatProvider() {
         Member victim = draws.any(present);
         Identity payer = attacker.richest();
+        exhaustTrust(victim, payer);
+        if (forgetful.containsKey(victim) && draws.oneIn(2)) {
+            trade.closeSome(present);
+            present.forEach(attacker::learnFrom);
+            restoreForgetful(victim);
+            exhaustTrust(victim, payer);
+        }
+    }
+
+    /** Rents from a provider that is cut off, under its own name and a new one, and spends the same money elsewhere. */
+    private void exhaustTrust(Member victim, Identity payer) {
         Identity stranger = attacker.newAccount();
         Hash head = attacker.view.ledger().head(payer.id);
         Statement funding = payer.author.payment(head, stranger.id, 9 * Member.RATE, club.now());
@@ -231,12 +245,10 @@ final class CheatingWorld extends World {
                 ? withoutUnsignedWords()
                 : steward.node().history();
         // This claim needs its locks to stay firm.
-        if (firmness.end(end)) {
-            log.count(Count.TIMELY_CLOSINGS, closedInTime.size());
-            Claim.TIMELY_CLOSINGS_PAY.require(
-                    Firmness.lost(end.ledger(), closedInTime) == 0,
-                    "a firm lock pays less than it was closed for in time");
-        }
+        closedInTime.keySet().removeAll(firmness.end(end));
+        log.count(Count.TIMELY_CLOSINGS, closedInTime.size());
+        Claim.TIMELY_CLOSINGS_PAY.require(
+                Firmness.lost(end.ledger(), closedInTime) == 0, "a firm lock pays less than it was closed for in time");
         takeOver();
     }
 

@@ -18,6 +18,7 @@ public enum Count {
     RENTALS_ON_TRUST,
     LIMITS_REACHED,
     RENTALS_LOST,
+    RISKS_OPEN_AT_A_RESTORE,
     /** A condition of plain sums: payments and closings of which no copy has survived a restore. They are left out of the sums. */
     STATEMENTS_WITHOUT_A_COPY(true),
     /** A condition of equal ledgers: lists that were signed again, because restores had taken every copy of a head. */
@@ -30,8 +31,8 @@ public enum Count {
     OVERTURNED_AFTER_A_SPLIT(true),
     /** The payments that were lost with such slots. */
     FIRM_PAYMENTS_LOST_WITH_THEM(true),
-    /** A condition of bounded losses: a restored provider has forgotten open risks, so its limits begin afresh. */
-    RISKS_FORGOTTEN_IN_A_RESTORE(true);
+    /** A condition of bounded losses: open risks of which a restored provider lacked the record when it took a new one. */
+    RISKS_WITHOUT_A_RECORD(true);
 
     private final boolean isOutsideConditions;
 

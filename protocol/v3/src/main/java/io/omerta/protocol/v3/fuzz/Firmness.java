@@ -33,7 +33,7 @@ final class Firmness {
     private final Club club;
     private final Log log;
     private final Set<PeerId> liars = new LinkedHashSet<>();
-    private final Map<Hash, Long> paid = new LinkedHashMap<>();
+    private final FirmPayments payments = new FirmPayments();
     private final Set<Decision> decisions = new LinkedHashSet<>();
 
     /** For each slot, the witnesses that were restored or replaced while they or the steward held it unsealed. */
@@ -58,15 +58,15 @@ final class Firmness {
                 member.slots().unsealed().forEach(slot -> of(forgetful, slot).add(witness)));
     }
 
-    /** The same for a restore. If it takes the last copy of a seal, the slot is unsealed again for all that have forgotten it. */
-    void restores(Member restored, List<Member> members) {
-        replaces(restored.id, members);
+    /**
+     * Comes after a restore, as {@link #replaces} comes before it. If no node has a slot as decided any more, it has lost the last copy of
+     * its seal. It is then unsealed again, for all witnesses that were restored since the decision.
+     */
+    void restored(Member restored, List<Member> members) {
         for (Decision decision : decisions) {
             Slot slot = decision.slot();
             of(restoredSinceDecided, slot).add(restored.id);
-            if (members.stream()
-                    .allMatch(
-                            member -> member.equals(restored) || member.slots().decided(slot) == null)) {
+            if (members.stream().allMatch(member -> member.slots().decided(slot) == null)) {
                 of(forgetful, slot).addAll(of(restoredSinceDecided, slot));
             }
         }
@@ -99,7 +99,7 @@ final class Firmness {
 
     /** After an input that has changed a member's accounts. */
     void changed(Member member) {
-        firmAt(member).forEach((origin, micros) -> paid.merge(origin, micros, Math::max));
+        payments.note(member.firm());
         List<PeerId> witnesses = member.node().history().members().witnesses();
         for (Item item : firmItems(member)) {
             decisions.add(new Decision(item.entry().slot(), item.entry().id(), witnesses));
@@ -137,11 +137,9 @@ final class Firmness {
         }
     }
 
-    /** Returns whether the conditions have held in every slot. */
-    boolean end(History history) {
-        log.count(
-                Count.FIRM_PAYMENTS,
-                paid.values().stream().filter(micros -> micros > 0).count());
+    /** Returns the payments and locks that depend on a slot in which the conditions have not held. */
+    Set<Hash> end(History history) {
+        log.count(Count.FIRM_PAYMENTS, payments.count());
         Map<Slot, Count> outside = new LinkedHashMap<>();
         for (Decision decision : decisions) {
             Candidate winner = history.slots().winner(decision.slot());
@@ -150,12 +148,13 @@ final class Firmness {
             }
         }
         outside.values().forEach(condition -> log.count(condition, 1));
-        long lost = lost(history.ledger(), paid);
+        Set<Hash> dependent = payments.dependentOn(outside.keySet(), history.ledger());
+        List<Hash> lost = payments.lost(history.ledger());
         Claim.FIRM_PAYMENTS_STAY.require(
-                lost == 0 || !outside.isEmpty(),
-                lost + " firm payments were lost, although no decided slot has changed");
-        log.count(Count.FIRM_PAYMENTS_LOST_WITH_THEM, lost);
-        return outside.isEmpty();
+                dependent.containsAll(lost),
+                "a firm payment was lost, although no slot that it depends on has changed");
+        log.count(Count.FIRM_PAYMENTS_LOST_WITH_THEM, lost.size());
+        return dependent;
     }
 
     static long lost(Ledger ledger, Map<Hash, Long> payments) {

@@ -23,7 +23,7 @@ public final class Fuzzer {
             (seed % 2 == 0 ? new HonestWorld(club, log) : new CheatingWorld(club, log, without)).run();
         } catch (Violation broken) {
             violation = broken;
-        } catch (RuntimeException crash) {
+        } catch (RuntimeException | AssertionError | StackOverflowError crash) {
             violation = new Violation(
                     Claim.NO_CRASH,
                     crash + " at " + Stream.of(crash.getStackTrace()).limit(3).toList());

@@ -45,8 +45,7 @@ final class HonestWorld extends World {
         own.add(member.backup());
         if (draws.oneIn(5)) {
             log.count(Count.RESTORED_STEWARDS, member.equals(steward) ? 1 : 0);
-            firmness.restores(member, present);
-            restore(member, draws.any(own));
+            restoreAsUnreliable(member, draws.any(own));
             Member payee = draws.any(
                     present.stream().filter(other -> !other.equals(member)).toList());
             // Meeting first only makes forks rare; no claim depends on it.

@@ -4,7 +4,7 @@ import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
-import io.omerta.protocol.v3.statement.LedgerList;
+import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -100,6 +100,13 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         member.restore(backup);
     }
 
+    /** If the member is a witness, it counts as lying in unsealed slots. */
+    final void restoreAsUnreliable(Member member, Member.Backup backup) {
+        firmness.replaces(member.id, club.members);
+        restore(member, backup);
+        firmness.restored(member, club.members);
+    }
+
     /** Links most members of one side, and no others. */
     final void relink() {
         for (Member one : present) {
@@ -113,13 +120,22 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         }
     }
 
-    /** A list that names a lost statement never reaches a ledger, so the steward's owner has to sign another. */
-    private void replaceStuckList(Member member) {
-        LedgerList list = member.roll().list();
-        if (list.members().steward().equals(member.id) && !list.names().stream().allMatch(member::holds)) {
-            log.note(member + " signs its member list again, since no copy of a head that it names has survived");
+    /** The steward's owner does what its node asks for, and nothing else. Everybody who will ever come back is connected. */
+    private void actAsOwner(Member member) {
+        Members newest = member.roll().list().members();
+        if (!newest.steward().equals(member.id)) {
+            return;
+        }
+        if (member.node().listWarning().isPresent()) {
+            log.note(member + " is warned that its member list names a lost head, and signs another");
             log.count(Count.LISTS_WITH_A_LOST_HEAD, 1);
-            member.signList(list.members().witnesses(), member.roll().listed());
+            member.run(node -> node.confirmRestore(member.now()));
+            member.run(node ->
+                    node.follow(node.withoutMissingHeads(), member.roll().listed()::contains, member.now()));
+            member.signList(newest.witnesses(), member.roll().listed());
+        } else if (!Club.ids(present).containsAll(member.node().unheardPeers())) {
+            log.note(member + " waits for a member that has left, so its owner confirms the restore");
+            member.run(node -> node.confirmRestore(member.now()));
         }
     }
 
@@ -134,8 +150,7 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         present.forEach(Member::dropOutsiders);
         club.linkAll(present);
         club.run(Club.HOUR);
-        present.forEach(member -> member.run(node -> node.confirmRestore(member.now())));
-        present.forEach(this::replaceStuckList);
+        present.forEach(this::actAsOwner);
         // The longest deadline is that of a provider for a lock that does not count.
         club.run(Belief.RISK_SECONDS * Club.SECOND + Club.GRACE);
         Member first = present.get(0);
@@ -143,6 +158,10 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         claim.require(held.stream().allMatch(first::holds), "a statement has not reached " + first);
         for (Member member : present) {
             String pair = first + " and " + member;
+            claim.require(member.node().listWarning().isEmpty(), member + " does not follow the newest member list");
+            claim.require(
+                    !member.node().isSteward() || member.node().unheardPeers().isEmpty(),
+                    member + " still waits for its peers after a restore");
             long wakeMillis = member.node().wakeMillis();
             claim.require(
                     wakeMillis == Long.MAX_VALUE,
