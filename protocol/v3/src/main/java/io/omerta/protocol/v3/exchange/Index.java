@@ -52,7 +52,7 @@ final class Index {
     Index(Store store, Hasher hasher) {
         this.hasher = hasher;
         this.nodes = store.history("index.nodes", Codec.of(Range.class), Codec.of(Node.class));
-        this.pending = store.summary("index.pending", Codec.of(Key.class), Codec.FLAG);
+        this.pending = store.commonSummary("index.pending", Codec.of(Key.class), Codec.FLAG);
     }
 
     void set(Key key, boolean isIncluded) {

@@ -33,7 +33,7 @@ final class Clearing {
         this.recounted = recounted;
         this.feeMicros = feeMicros;
         this.items = items;
-        this.accounts = store.summary(name + ".accounts", Codec.PEER, Codec.of(Account.class));
+        this.accounts = store.commonSummary(name + ".accounts", Codec.PEER, Codec.of(Account.class));
         this.unsettled = store.summary(name + ".unsettled", Codec.PEER, Codec.FLAG);
     }
 

@@ -1,7 +1,6 @@
 package io.omerta.protocol.v3.ledger;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.List;
 
 /** Rows of a store are immutable, so a list in one grows by a copy. */
@@ -15,6 +14,6 @@ final class Lists {
         List<T> longer = new ArrayList<>(list.size() + 1);
         longer.addAll(list);
         longer.add(last);
-        return Collections.unmodifiableList(longer);
+        return List.copyOf(longer);
     }
 }

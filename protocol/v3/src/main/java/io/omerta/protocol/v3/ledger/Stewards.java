@@ -54,7 +54,7 @@ final class Stewards {
 
     Stewards(Store store, LedgerTerms terms, Members members) {
         this.terms = terms;
-        this.acts = store.summary("steward.acts", Codec.HASH, Codec.of(StewardAct.class));
+        this.acts = store.commonSummary("steward.acts", Codec.HASH, Codec.of(StewardAct.class));
         this.filed = store.history("steward.filed", Codec.HASH, Codec.of(Filed.class));
         this.lastFiled = store.history("steward.last_filed", Codec.PEER, Codec.HASH);
         this.members = members;

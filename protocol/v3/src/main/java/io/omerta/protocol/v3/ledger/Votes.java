@@ -23,8 +23,8 @@ final class Votes {
     private final History.Observer observer;
 
     Votes(Store store, History.Observer observer) {
-        this.byCandidate = store.summary("votes", Codec.HASH, Codec.listOf(Vote.class));
-        this.remaining = store.summary("votes.remaining", Codec.HASH, Codec.of(Integer.class));
+        this.byCandidate = store.commonSummary("votes", Codec.HASH, Codec.listOf(Vote.class));
+        this.remaining = store.commonSummary("votes.remaining", Codec.HASH, Codec.of(Integer.class));
         this.observer = observer;
     }
 
@@ -58,8 +58,15 @@ final class Votes {
     /** @param unsealed those of the testimony's ids that still matter */
     void add(Testimony testimony, List<Hash> unsealed) {
         Vote vote = new Vote(testimony.witness(), testimony.id());
+        // Witnesses name much the same ids, so most of these can share one list.
+        List<Vote> earlier = List.of();
+        List<Vote> withVote = List.of(vote);
         for (Hash id : unsealed) {
-            byCandidate.put(id, Lists.with(of(id), vote));
+            if (!of(id).equals(earlier)) {
+                earlier = of(id);
+                withVote = Lists.with(earlier, vote);
+            }
+            byCandidate.put(id, withVote);
         }
         if (!unsealed.isEmpty()) {
             remaining.put(testimony.id(), unsealed.size());

@@ -9,27 +9,31 @@ import java.util.Map;
  */
 public final class HeapStore implements Store {
     private final Map<String, SharedTable.Rows<?, ?>> shared;
+    private final Map<String, SharedSummary.Rows<?, ?>> sharedSummaries;
     private final Map<String, SharedTable<?, ?>> histories = new LinkedHashMap<>();
     private final Map<String, Map<?, ?>> summaries = new LinkedHashMap<>();
 
     public HeapStore() {
-        this(new LinkedHashMap<>());
+        this(new LinkedHashMap<>(), new LinkedHashMap<>());
     }
 
-    private HeapStore(Map<String, SharedTable.Rows<?, ?>> shared) {
+    private HeapStore(
+            Map<String, SharedTable.Rows<?, ?>> shared, Map<String, SharedSummary.Rows<?, ?>> sharedSummaries) {
         this.shared = shared;
+        this.sharedSummaries = sharedSummaries;
     }
 
     /** An empty store for another node. */
     public HeapStore sibling() {
-        return new HeapStore(shared);
+        return new HeapStore(shared, sharedSummaries);
     }
 
     /** A backup: a sibling with the present content. */
     public HeapStore copy() {
         HeapStore copy = sibling();
         histories.forEach((name, table) -> copy.histories.put(name, table.copy()));
-        summaries.forEach((name, table) -> copy.summaries.put(name, new LinkedHashMap<>(table)));
+        summaries.forEach((name, table) -> copy.summaries.put(
+                name, table instanceof SharedSummary<?, ?> common ? common.copy() : new LinkedHashMap<>(table)));
         return copy;
     }
 
@@ -49,5 +53,12 @@ public final class HeapStore implements Store {
     @SuppressWarnings("unchecked") // a name has one type
     public <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows) {
         return (Map<K, V>) summaries.computeIfAbsent(name, unused -> new LinkedHashMap<>());
+    }
+
+    @Override
+    @SuppressWarnings("unchecked") // a name has one type
+    public <K, V> Map<K, V> commonSummary(String name, Codec<K> keys, Codec<V> rows) {
+        SharedSummary.Rows<?, ?> common = sharedSummaries.computeIfAbsent(name, unused -> new SharedSummary.Rows<>());
+        return (Map<K, V>) summaries.computeIfAbsent(name, unused -> new SharedSummary<>(common));
     }
 }

@@ -18,4 +18,9 @@ public interface Store {
      * also after a restart.
      */
     <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows);
+
+    /** A {@link #summary} whose keys follow from the statements, so that all nodes have nearly the same. A simulation shares them. */
+    default <K, V> Map<K, V> commonSummary(String name, Codec<K> keys, Codec<V> rows) {
+        return summary(name, keys, rows);
+    }
 }

@@ -3,6 +3,7 @@ package io.omerta.protocol.v3.store;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -10,6 +11,41 @@ import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 
 class HeapStoreTest {
+    @Test
+    void commonSummariesBehaveLikeSeparateMapsInTheOrderOfInsertion() {
+        Random random = new Random(1);
+        List<HeapStore> stores = new ArrayList<>(List.of(new HeapStore()));
+        List<Map<Integer, Integer>> models = new ArrayList<>(List.of(new LinkedHashMap<>()));
+        for (int step = 1; step <= 20_000; step++) {
+            int index = random.nextInt(stores.size());
+            Map<Integer, Integer> summary =
+                    stores.get(index).commonSummary("rows", Codec.of(Integer.class), Codec.of(Integer.class));
+            Map<Integer, Integer> model = models.get(index);
+            // The keys drift, so that rows fall out of use and their numbers return.
+            int key = step / 50 + random.nextInt(30);
+            int choice = random.nextInt(100);
+            if (step % 2_500 == 0) {
+                boolean copies = step % 5_000 != 0;
+                stores.add(copies ? stores.get(index).copy() : stores.get(index).sibling());
+                models.add(copies ? new LinkedHashMap<>(model) : new LinkedHashMap<>());
+            } else if (choice == 0) {
+                summary.clear();
+                model.clear();
+            } else if (choice < 4) {
+                assertEquals(
+                        model.keySet().removeIf(each -> each % 3 == key % 3),
+                        summary.keySet().removeIf(each -> each % 3 == key % 3));
+            } else if (choice < 35) {
+                assertEquals(model.remove(key), summary.remove(key));
+            } else {
+                assertEquals(model.put(key, choice % 3), summary.put(key, choice % 3));
+            }
+            assertEquals(model.get(key + 1), summary.get(key + 1));
+            assertEquals(List.copyOf(model.entrySet()), List.copyOf(summary.entrySet()));
+            assertEquals(model.size(), summary.size());
+        }
+    }
+
     @Test
     void siblingsAndCopiesBehaveLikeSeparateMaps() {
         Random random = new Random(1);
