@@ -1,5 +1,7 @@
 package io.omerta.sim.network.host;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.host.Parcel;
 import io.omerta.sim.network.Network;
 import java.util.LinkedHashMap;
@@ -18,18 +20,16 @@ final class Repetition {
     /** What travels, in every copy. */
     static final class Sent {
         private final long number;
-        private final int from;
-        private final int to;
+        private final Path path;
         private final Parcel payload;
         private final long begunNanos;
         private int tries;
         private long timer;
         private boolean hasArrived;
 
-        private Sent(long number, int from, int to, Parcel payload, long begunNanos) {
+        private Sent(long number, Path path, Parcel payload, long begunNanos) {
             this.number = number;
-            this.from = from;
-            this.to = to;
+            this.path = path;
             this.payload = payload;
             this.begunNanos = begunNanos;
         }
@@ -37,17 +37,34 @@ final class Repetition {
         Parcel payload() {
             return payload;
         }
-
-        private long path() {
-            return (long) from << 32 | to;
-        }
     }
 
-    private record RoundTrip(long smoothedNanos, long variationNanos) {
-        private RoundTrip with(long nanos) {
-            return new RoundTrip(
-                    smoothedNanos + (nanos - smoothedNanos) / 8,
-                    variationNanos + (Math.abs(smoothedNanos - nanos) - variationNanos) / 4);
+    /** One direction between two nodes, with its round trips so far. */
+    private static final class Path {
+        private final int from;
+        private final int to;
+        private boolean isMeasured;
+        private long smoothedNanos;
+        private long variationNanos;
+
+        private Path(int from, int to) {
+            this.from = from;
+            this.to = to;
+        }
+
+        private void measured(long nanos) {
+            if (isMeasured) {
+                variationNanos += (Math.abs(smoothedNanos - nanos) - variationNanos) / 4;
+                smoothedNanos += (nanos - smoothedNanos) / 8;
+            } else {
+                isMeasured = true;
+                smoothedNanos = nanos;
+                variationNanos = nanos / 2;
+            }
+        }
+
+        private long patienceNanos() {
+            return isMeasured ? smoothedNanos + 4 * variationNanos : FIRST_NANOS;
         }
     }
 
@@ -59,36 +76,31 @@ final class Repetition {
     private final Network network;
     private final Transmission transmission;
     private final int timerKind;
-    private final Map<Long, Sent> underWay = new LinkedHashMap<>();
-    private final Map<Long, RoundTrip> roundTrips = new LinkedHashMap<>();
+    private final Map<Long, Path> paths = new LinkedHashMap<>();
     private long numbers;
 
     Repetition(Network network, String kind, Transmission transmission) {
         this.network = network;
         this.transmission = transmission;
-        this.timerKind = network.timerKind(kind + ": repetition", (node, number) -> repeat(number));
+        this.timerKind = network.timerKindWithBody(
+                kind + ": repetition", (node, number, body) -> repeat((Sent) requireNonNull(body)));
     }
 
     void send(int from, int to, Parcel payload) {
-        Sent message = new Sent(numbers++, from, to, payload, network.kernel().now());
-        underWay.put(message.number, message);
-        transmit(message);
+        Path path = paths.computeIfAbsent((long) from * network.nodes() + to, unused -> new Path(from, to));
+        transmit(new Sent(numbers++, path, payload, network.kernel().now()));
     }
 
     private void transmit(Sent message) {
-        transmission.transmit(message.from, message.to, message.payload, message);
-        RoundTrip known = roundTrips.get(message.path());
-        long patience = known == null ? FIRST_NANOS : known.smoothedNanos() + 4 * known.variationNanos();
-        long wait = Math.min(LONGEST_NANOS, patience << Math.min(message.tries++, Byte.SIZE));
-        message.timer = network.startTimer(message.from, timerKind, wait, message.number);
+        Path path = message.path;
+        transmission.transmit(path.from, path.to, message.payload, message);
+        long wait = Math.min(LONGEST_NANOS, path.patienceNanos() << Math.min(message.tries++, Byte.SIZE));
+        message.timer = network.startTimer(path.from, timerKind, wait, message.number, message);
     }
 
-    private void repeat(long number) {
-        Sent message = underWay.get(number);
-        if (message != null && network.kernel().now() - message.begunNanos < LIFETIME_NANOS) {
+    private void repeat(Sent message) {
+        if (!message.hasArrived && network.kernel().now() - message.begunNanos < LIFETIME_NANOS) {
             transmit(message);
-        } else {
-            underWay.remove(number);
         }
     }
 
@@ -98,12 +110,10 @@ final class Repetition {
             return false;
         }
         message.hasArrived = true;
-        underWay.remove(message.number);
         network.cancelTimer(message.timer);
         if (message.tries == 1) {
             // The receipt takes as long; of a repeated message nobody knows which copy has arrived.
-            long nanos = 2 * (network.kernel().now() - message.begunNanos);
-            roundTrips.merge(message.path(), new RoundTrip(nanos, nanos / 2), (known, first) -> known.with(nanos));
+            message.path.measured(2 * (network.kernel().now() - message.begunNanos));
         }
         return true;
     }
