@@ -61,6 +61,11 @@ public final class Ledger {
         return Collections.unmodifiableMap(clearing.cleared());
     }
 
+    /** Whether the {@link #accounts} of two ledgers are equal in every respect. */
+    public boolean hasAccountsOf(Ledger other) {
+        return clearing.cleared().equals(other.clearing.cleared());
+    }
+
     public long balanceMicros(PeerId id) {
         return account(id).balanceMicros();
     }

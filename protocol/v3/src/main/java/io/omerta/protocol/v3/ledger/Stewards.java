@@ -43,8 +43,8 @@ final class Stewards {
     /** Where a pinned chain breaks off, because the act has not arrived. */
     private final Set<Hash> awaited = new LinkedHashSet<>();
 
-    /** Of the present steward. */
-    private Heads heads = new Heads();
+    /** Of the present steward; null until somebody asks, which only a steward's node does. */
+    private @Nullable Heads heads;
 
     /** The seniority of each steward all of whose acts count. */
     private final Map<PeerId, Integer> inOffice = new LinkedHashMap<>();
@@ -81,12 +81,16 @@ final class Stewards {
 
     /** The acts of a steward that none of its others follows: one, unless it was restored. */
     List<Hash> heads(PeerId steward) {
-        if (steward.equals(members.steward())) {
-            return List.copyOf(heads.ids);
+        if (!steward.equals(members.steward())) {
+            Heads others = new Heads();
+            forEachOf(steward, others::add);
+            return List.copyOf(others.ids);
         }
-        Heads others = new Heads();
-        forEachOf(steward, others::add);
-        return List.copyOf(others.ids);
+        if (heads == null) {
+            heads = new Heads();
+            acts.values().stream().filter(act -> act.steward().equals(steward)).forEach(heads::add);
+        }
+        return List.copyOf(heads.ids);
     }
 
     /** Returns the acts whose seniority has changed. */
@@ -111,7 +115,7 @@ final class Stewards {
             forEachOf(list.steward(), act -> acts.put(act.id(), act));
         }
         members = list;
-        heads = new Heads();
+        heads = null;
         seniorities = new LinkedHashMap<>();
         highestGrants.clear();
         awaited.clear();
@@ -165,7 +169,7 @@ final class Stewards {
         if (seniority != null) {
             count(act, seniority);
         }
-        if (act.steward().equals(members.steward())) {
+        if (heads != null && act.steward().equals(members.steward())) {
             heads.add(act);
         }
         return seniority != null;

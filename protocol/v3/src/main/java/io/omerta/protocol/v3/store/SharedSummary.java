@@ -12,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.NoSuchElementException;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -165,6 +166,23 @@ final class SharedSummary<K, V> extends AbstractMap<K, V> {
         while (size > 0) {
             remove(rows.get(after[END]).key);
         }
+    }
+
+    /** Equal rows of two nodes are mostly one object, so this reads little but the two columns. */
+    @Override
+    public boolean equals(@Nullable Object other) {
+        if (other instanceof SharedSummary<?, ?> that && rows == that.rows) {
+            int length = Math.min(values.length, that.values.length);
+            return size == that.size
+                    && Arrays.equals(values, 0, length, that.values, 0, length)
+                    && Arrays.stream(values, length, values.length).allMatch(Objects::isNull);
+        }
+        return super.equals(other);
+    }
+
+    @Override
+    public int hashCode() {
+        return super.hashCode();
     }
 
     @Override

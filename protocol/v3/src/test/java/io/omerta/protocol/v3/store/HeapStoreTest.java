@@ -43,6 +43,14 @@ class HeapStoreTest {
             assertEquals(model.get(key + 1), summary.get(key + 1));
             assertEquals(List.copyOf(model.entrySet()), List.copyOf(summary.entrySet()));
             assertEquals(model.size(), summary.size());
+            Map<Integer, Integer> changed =
+                    stores.get(index).copy().commonSummary("rows", Codec.of(Integer.class), Codec.of(Integer.class));
+            assertEquals(summary, changed);
+            changed.remove(key);
+            changed.put(key + choice % 2, 1);
+            assertEquals(new TreeMap<>(changed).equals(model), changed.equals(summary));
+            assertEquals(changed.equals(summary), summary.equals(changed));
+            changed.clear();
         }
     }
 

@@ -213,8 +213,8 @@ public final class HistoryAudit {
     public static List<PeerId> differing(List<Ledger> ledgers) {
         Map<PeerId, Boolean> differing = new TreeMap<>();
         for (Ledger ledger : ledgers.subList(Math.min(1, ledgers.size()), ledgers.size())) {
-            addDifferences(ledger, ledgers.get(0), differing);
-            if (ledger.accounts().size() != ledgers.get(0).accounts().size() || !differing.isEmpty()) {
+            if (!ledger.hasAccountsOf(ledgers.get(0))) {
+                addDifferences(ledger, ledgers.get(0), differing);
                 addDifferences(ledgers.get(0), ledger, differing);
             }
         }
