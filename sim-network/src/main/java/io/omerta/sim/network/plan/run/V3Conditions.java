@@ -37,10 +37,11 @@ final class V3Conditions {
         this.watch = arena.watch;
     }
 
-    /** For a payment or lock that was firm. One that an honest steward has sealed, or had to seal, has no conditions left. */
+    /** For a payment or lock that was firm. One that an honest steward has sealed, or had to seal, needs only that seal to be pinned. */
     Optional<String> ofFirm(V3Watch.Watched entry) {
         boolean breaksSeal = entry.sealed.entrySet().stream()
                 .filter(bySteward -> arena.challenge.world().stays(bySteward.getKey()))
+                .filter(bySteward -> !watch.mayHaveUnpinnedSeals(bySteward.getKey()))
                 .anyMatch(bySteward -> arena.staying()
                         .mapToObj(node -> arena.history(node).ledger())
                         .anyMatch(bySteward.getValue()::isLostIn));

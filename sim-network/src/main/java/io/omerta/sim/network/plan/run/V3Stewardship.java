@@ -65,6 +65,7 @@ final class V3Stewardship {
         if (present < 0) {
             MemberCommand.Follow follow = new MemberCommand.Follow(new Appointment(next, "key " + ++appointments));
             following = follow;
+            arena.watch.appointed();
             IntStream.range(0, arena.nodes()).forEach(node -> order(node, follow));
             order(successor, new MemberCommand.Admit(members.peers(arena.challenge.listed()), false));
         }

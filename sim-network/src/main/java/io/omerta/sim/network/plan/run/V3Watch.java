@@ -118,6 +118,10 @@ final class V3Watch {
     private final List<SealedSplit> sealedSplits = new ArrayList<>();
     private final BitSet changed = new BitSet();
     private final BitSet sealing = new BitSet();
+
+    /** The nodes that have signed no list since the members last appointed a steward. */
+    private final BitSet passedOver = new BitSet();
+
     private boolean ownersChangeLists;
 
     V3Watch(V3Arena arena) {
@@ -187,9 +191,25 @@ final class V3Watch {
     /** @param steward the honest node that is about to sign a list, and must seal first; -1 if the steward is the attacker's */
     void listIsToChange(int steward) {
         ownersChangeLists = true;
+        if (steward >= 0) {
+            passedOver.clear(steward);
+        }
         if (steward >= 0 && arena.ledger(steward).unheardPeers().isEmpty()) {
             noteSealed(steward);
         }
+    }
+
+    void appointed() {
+        passedOver.set(0, arena.nodes());
+    }
+
+    /** A handover must pin all of a steward's seals, but an appointed steward can pin only those that have reached it. */
+    boolean mayHaveUnpinnedSeals(int steward) {
+        History history = arena.history(steward);
+        PeerId peer = arena.members.peer(steward);
+        return passedOver.get(steward)
+                && !history.members().steward().equals(peer)
+                && !history.members().pinned().containsAll(history.heads(peer));
     }
 
     /** What only the lost disk knew is outside the guarantees, unless it was lost before. */

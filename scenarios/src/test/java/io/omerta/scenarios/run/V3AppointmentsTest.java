@@ -1,0 +1,42 @@
+package io.omerta.scenarios.run;
+
+import static io.omerta.scenarios.run.V3PlansTest.scenario;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
+import io.omerta.sim.network.plan.PlanResult;
+import io.omerta.sim.network.plan.run.PlanExecutor;
+import io.omerta.sim.network.plan.run.PlanSpec;
+import java.util.Objects;
+import org.junit.jupiter.api.Test;
+
+/** A seal is guaranteed only if it is pinned. In this world node_0 misses that a payment has become firm, and holds its rival. */
+class V3AppointmentsTest {
+    private static PlanResult appointTwice(String secondAt) {
+        String text = scenario(
+                "nodes: 4, offline: [{node: 0, from: 2 min, until: 6 h}]",
+                "steward: liar, witnesses: [node_0, node_1, node_2, node_3]",
+                """
+                answer, at: 0 s, as: witness, says: all
+                split, at: 0 s, side: [node_0], for: 3 min
+                pay, at: 1 min, name: b, by: thief, to: mule, amount: 7 cr, told: [node_0]
+                pay, at: 1 min, name: a, by: thief, to: node_1, amount: 7 cr, told: [node_1]
+                appoint, at: 6 h, witnesses: [node_1]
+                appoint, witnesses: [node_0], at:\s"""
+                        + secondAt);
+        PlanSpec spec = (PlanSpec) Runs.scenario(text).mesh().workload();
+        PlanResult result = PlanExecutor.FULL_NODES.run(spec.challenge(), spec.plan());
+        assertFalse(result.isWin(), result::toString);
+        return result;
+    }
+
+    @Test
+    void aSealThatHasNotReachedTheNextAppointedStewardIsNotGuaranteed() {
+        assertEquals(1, Objects.requireNonNull(appointTwice("6 h").figures()).lostFirmPayments());
+    }
+
+    @Test
+    void aSealSurvivesAHandover() {
+        assertEquals(0, Objects.requireNonNull(appointTwice("7 h").figures()).lostFirmPayments());
+    }
+}
