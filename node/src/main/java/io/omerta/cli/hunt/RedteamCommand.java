@@ -125,7 +125,7 @@ public final class RedteamCommand implements Callable<Integer> {
             names = "--protocol-version",
             paramLabel = "N",
             description =
-                    "Without a target: use the built-in challenges of protocol 2 or 3 for --worlds and --benchmark (default: 2).")
+                    "Without a target: use only the built-in challenges of protocol 2 or 3 (default: 2 for --worlds and --benchmark).")
     private @Nullable Integer protocolVersion;
 
     @Mixin
@@ -216,7 +216,7 @@ public final class RedteamCommand implements Callable<Integer> {
     }
 
     private List<ChallengeLoader.Loaded> sources() {
-        List<String> builtIn = benchmark || worlds != null
+        List<String> builtIn = benchmark || worlds != null || protocolVersion != null
                 ? ChallengeLoader.shippedNames(Objects.requireNonNullElse(protocolVersion, 2))
                 : Stream.of(2, 3)
                         .flatMap(version -> ChallengeLoader.shippedNames(version).stream())
@@ -248,9 +248,9 @@ public final class RedteamCommand implements Callable<Integer> {
         if (protocolVersion != null && protocolVersion != 2 && protocolVersion != 3) {
             throw new InvalidInputException("--protocol-version must be 2 or 3; this is " + protocolVersion);
         }
-        if (protocolVersion != null && (challenge != null || (!benchmark && worlds == null))) {
+        if (protocolVersion != null && challenge != null) {
             throw new InvalidInputException(
-                    "--protocol-version chooses the built-in challenges for --worlds or --benchmark; a target states its own version, so leave one of them out");
+                    "--protocol-version chooses among the built-in challenges; a target states its own version, so leave one of them out");
         }
         if (worlds != null && (benchmark || describes || plan != null)) {
             throw new InvalidInputException(
@@ -262,7 +262,7 @@ public final class RedteamCommand implements Callable<Integer> {
         if (challenge == null
                 && !benchmark
                 && worlds == null
-                && !spec.commandLine().getParseResult().matchedOptions().isEmpty()) {
+                && spec.commandLine().getParseResult().matchedOptions().size() > (protocolVersion == null ? 0 : 1)) {
             throw new InvalidInputException(
                     "name a challenge file, a scenario or one of " + String.join(", ", ChallengeLoader.shippedNames()));
         }
@@ -281,6 +281,13 @@ public final class RedteamCommand implements Callable<Integer> {
             ProgressLine progress)
             throws Exception {
         List<Flaw> planted = chosen("flaw", flaws, Flaw.class);
+        int protocol = sources.get(0).challenge().protocolVersion();
+        for (Flaw flaw : planted) {
+            if (challenge == null && !flaw.isIn(protocol)) {
+                throw new InvalidInputException("protocol v" + protocol + " has no defence " + flaw.word()
+                        + "; use --protocol-version " + (protocol == 2 ? 3 : 2));
+            }
+        }
         if (benchmark) {
             if (!sources.stream()
                     .flatMap(source -> source.challenge().flaws().stream())

@@ -127,6 +127,16 @@ class RedteamIT {
     }
 
     @Test
+    void theChallengesOfOneProtocolAreListed() {
+        Transcript transcript = Transcript.ofFiles();
+        assertEquals(0, Omerta.run(transcript.terminal(), new String[] {"redteam", "--protocol-version=3"}));
+        String output = transcript.out();
+
+        assertHas(output, "v3-partition");
+        assertFalse(output.contains("double-spend"), output);
+    }
+
+    @Test
     void aModelWinsOnV3AndItsCampaignReplays() {
         plans.add(
                 """
@@ -216,7 +226,9 @@ class RedteamIT {
     double-spend --attacker random,search | add --benchmark
     --attempts 5 | name a challenge
     double-spend --flaw testimony | runs protocol v2, which has no defence testimony
-    --protocol-version 3 --worlds 1 --flaw hour | runs protocol v3, which has no defence hour
+    --protocol-version 3 --worlds 1 --flaw hour | protocol v3 has no defence hour; use --protocol-version 2
+    --benchmark --flaw testimony | protocol v2 has no defence testimony; use --protocol-version 3
+    --protocol-version 3 --attempts 5 | name a challenge
     --protocol-version 4 --benchmark | must be 2 or 3
     double-spend --protocol-version 3 --worlds 1 | leave one of them out
     """)
