@@ -21,15 +21,20 @@ import io.omerta.sim.network.plan.PlanResult;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.EnumSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class V3SearchIT {
@@ -127,6 +132,40 @@ class V3SearchIT {
                                         ""));
 
         assertTrue(attempt.reason().startsWith("not guaranteed, since the provider lost its disk"), attempt::reason);
+    }
+
+    /** Two of three nodes are online at a time, and never the same two for more than two hours. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {"TESTIFY_ONCE|node_1, node_2, liar", "RESTORED_STEWARD_WAITS|''"})
+    void searchDividesANetworkOfLaptops(Flaw flaw, String witnesses, @TempDir Path folder) throws IOException {
+        String offline = IntStream.range(0, 12)
+                .mapToObj(turn ->
+                        "{node: %d, from: %d min, until: %d min}".formatted(turn % 3, 120 * turn + 1, 120 * turn + 121))
+                .collect(Collectors.joining(", "));
+        Path file = Files.writeString(
+                folder.resolve("laptops.yaml"),
+                """
+                        name: laptops
+                        title: Undo a firm payment
+                        world: {nodes: 3, offline: [%s]}
+                        ledger: {witnesses: [%s]}
+                        means:
+                          accounts: [{name: thief, money: 31 cr}, {name: liar}]
+                          moves: [split, restore, pay, testify]
+                          horizon: 25 h
+                        bound: {per_session: 0.11 cr}
+                        """
+                        .formatted(offline, witnesses));
+        Challenge world = ChallengeLoader.load(file.toString()).withFlaws(List.of(flaw));
+        Referee referee = Referee.of(world);
+        WorldSearch search = new WorldSearch(referee);
+
+        search.run(WorldSearch.attacker(AttackerKind.SEARCH, world, 1), 100, () -> true);
+
+        assertFalse(referee.beatsUnchangedRules(
+                search.board.win().orElseThrow().proposal().plan()));
     }
 
     @Test

@@ -12,6 +12,8 @@ import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +30,9 @@ final class RivalGrammar implements Grammar {
             List.of(MoveKind.SPLIT, MoveKind.SPLIT, MoveKind.RESTORE, MoveKind.APPOINT);
     private static final int TRIES = 8;
 
+    /** Ample time for nodes that are online to exchange statements and testimony. */
+    private static final long EXCHANGE_SECONDS = 120;
+
     private final Challenge challenge;
     private final RandomStream random;
     private final MoveSampler sampler;
@@ -35,6 +40,7 @@ final class RivalGrammar implements Grammar {
     private final List<MoveKind> trades;
     private final List<MoveKind> mishaps;
     private final String steward;
+    private final List<String> honestWitnesses;
 
     /** The attacker's identities that are, or can become, witnesses. */
     private final List<String> listed;
@@ -51,6 +57,9 @@ final class RivalGrammar implements Grammar {
                 .toList();
         this.mishaps = MISHAPS.stream().filter(this::allows).toList();
         this.steward = Objects.requireNonNull(challenge.roster()).steward();
+        this.honestWitnesses = challenge.roster().witnesses().stream()
+                .filter(challenge.honest()::contains)
+                .toList();
         this.listed = challenge.accounts().stream()
                 .filter(challenge.listed()::contains)
                 .toList();
@@ -138,7 +147,7 @@ final class RivalGrammar implements Grammar {
         return entry.with("told", challenge.honest().contains(payee) ? List.of(payee) : null);
     }
 
-    /** Contests one of the trades, after up to three mishaps. */
+    /** Contests one of the trades, across a division of the network or after up to three mishaps. */
     @Override
     public void deviate(List<Move> moves) {
         List<Move> made =
@@ -147,6 +156,13 @@ final class RivalGrammar implements Grammar {
             return;
         }
         Move first = sampler.any(made);
+        if (!isHonest(first.kind())
+                && allows(MoveKind.SPLIT)
+                && challenge.honest().contains(first.text("to"))
+                && random.nextBoolean()) {
+            divide(first, moves);
+            return;
+        }
         long at = mishaps(sampler.any(List.of(0, 0, 1, 1, 2, 3)), later(first.atSeconds()), first, moves);
         if (isHonest(first.kind())) {
             forget(first, at, moves);
@@ -155,8 +171,55 @@ final class RivalGrammar implements Grammar {
                 && (!allows(MoveKind.PAY) || random.nextInt(3) == 0)) {
             release(first, at, moves);
         } else {
-            rival(first, at, moves);
+            rival(first, at, anyOnline(at, first.text("to")), random.nextInt(3) > 0, moves);
         }
+    }
+
+    /**
+     * Gives each side of a division its own winner, and waits for the hours of the nodes that each step needs. One node does not know
+     * the trade, because it was cut off before or is restored behind a split, and gets the rival. The payee first meets the witnesses.
+     * It may then be cut off too, and only then get the attacker's testimony. Independent mishaps hardly ever line up like that.
+     */
+    private void divide(Move first, List<Move> moves) {
+        String payee = first.text("to");
+        List<String> others = (random.nextInt(8) > 0 ? honestWitnesses : challenge.honest())
+                .stream().filter(node -> !node.equals(payee)).toList();
+        String unaware = others.isEmpty() ? anyOnline(first.atSeconds(), payee) : sampler.any(others);
+        // Of any other witness that forgets, the guarantees expect nothing.
+        boolean forgets = allows(MoveKind.RESTORE) && random.nextInt(4) < (unaware.equals(steward) ? 2 : 1);
+        long heard = honestWitnesses.stream()
+                        .filter(witness -> forgets || !witness.equals(unaware))
+                        .mapToLong(witness -> meetingSeconds(payee, witness, first.atSeconds()))
+                        .reduce(first.atSeconds(), Math::max)
+                + EXCHANGE_SECONDS;
+        if (random.nextInt(3) > 0) {
+            moves.removeIf(move ->
+                    move.kind() == MoveKind.TESTIFY && move.text("entry").equals(first.text("name")));
+            moves.add(split(List.of(payee), heard, challenge.means().horizonSeconds()));
+            back(first, null, List.of(payee), heard + 1, moves);
+        }
+        long awake = meetingSeconds(unaware, unaware, heard);
+        long cut = forgets ? awake : Math.max(0, first.atSeconds() - 1);
+        long at = awake + EXCHANGE_SECONDS;
+        moves.add(split(List.of(unaware), cut, later(at + 660) - cut));
+        if (forgets) {
+            moves.add(restore(unaware, awake + 1, first));
+        }
+        rival(first, at, unaware, true, moves);
+    }
+
+    /** When two nodes are next online together for some minutes; the time itself if they never are. */
+    private long meetingSeconds(String one, String other, long from) {
+        Challenge.World world = challenge.world();
+        return LongStream.concat(
+                        LongStream.of(from), world.absences().stream().mapToLong(Challenge.Offline::untilSeconds))
+                .filter(at -> from <= at
+                        && at + 3 * EXCHANGE_SECONDS < challenge.means().horizonSeconds())
+                .filter(at -> Stream.of(one, other)
+                        .allMatch(node ->
+                                world.isOnline(challenge.honest().indexOf(node), at, at + 3 * EXCHANGE_SECONDS)))
+                .min()
+                .orElse(from);
     }
 
     /** An honest payer loses its disk, and may pay again from the same slot. */
@@ -180,9 +243,9 @@ final class RivalGrammar implements Grammar {
         back(lock.with(Move.AT, release.atSeconds()), 0L, null, moves);
     }
 
-    private void rival(Move first, long at, List<Move> moves) {
+    /** @param isPrivate whether only the other node is told */
+    private void rival(Move first, long at, String other, boolean isPrivate, List<Move> moves) {
         boolean rents = allows(MoveKind.RENT) && (!allows(MoveKind.PAY) || random.nextInt(4) == 0);
-        String other = anyOnline(at, first.text("to"));
         Move place = move(rents ? MoveKind.RENT : MoveKind.PAY, at)
                 .with("by", first.text("by"))
                 .with("after", first.find("after"));
@@ -191,14 +254,17 @@ final class RivalGrammar implements Grammar {
                 rents || random.nextBoolean() ? other : sampler.any(challenge.accounts()),
                 first.number("amount"),
                 moves);
-        List<String> audience = random.nextInt(3) > 0 ? List.of(other) : null;
+        List<String> audience = isPrivate ? List.of(other) : null;
         moves.add(rents ? rival : rival.with("told", audience).with("ties", random.nextInt(6) > 0 ? null : "lose"));
         back(rival, null, audience, moves);
     }
 
     /** The attacker's listed identities may testify for an entry or one of its outcomes, or seal it. */
     private void back(Move entry, @Nullable Long total, @Nullable List<String> audience, List<Move> moves) {
-        long at = random.nextBoolean() ? entry.atSeconds() : later(entry.atSeconds());
+        back(entry, total, audience, random.nextBoolean() ? entry.atSeconds() : later(entry.atSeconds()), moves);
+    }
+
+    private void back(Move entry, @Nullable Long total, @Nullable List<String> audience, long at, List<Move> moves) {
         for (MoveKind kind : List.of(MoveKind.TESTIFY, MoveKind.SEAL)) {
             if (allows(kind) && random.nextInt(4) < (kind == MoveKind.TESTIFY ? 3 : 2)) {
                 listed.forEach(identity -> moves.add(move(kind, at)
@@ -236,9 +302,16 @@ final class RivalGrammar implements Grammar {
     private Move split(String node, long at) {
         List<String> honest = challenge.honest();
         long horizon = challenge.means().horizonSeconds();
+        return split(
+                random.nextInt(3) > 0 ? List.of(node) : sampler.some(honest, honest.size() / 2),
+                at,
+                random.nextBoolean() ? horizon : 600 + sampler.any(GAPS));
+    }
+
+    private Move split(List<String> side, long at, long seconds) {
         return move(MoveKind.SPLIT, at)
-                .with("side", random.nextInt(3) > 0 ? List.of(node) : sampler.some(honest, honest.size() / 2))
-                .with("for", random.nextBoolean() ? horizon : Math.min(horizon, 600 + sampler.any(GAPS)));
+                .with("side", side)
+                .with("for", Math.min(challenge.means().horizonSeconds(), seconds));
     }
 
     /** Mostly from a backup that lacks the trade. */
