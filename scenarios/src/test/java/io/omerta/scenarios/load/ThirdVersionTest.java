@@ -88,6 +88,8 @@ final class ThirdVersionTest {
                     metered.without=[allowance, hour]  | metered.without hour has no meaning                  | workload.ledger.without
                     ledger.witnesses=all               | at most 15 witnesses                                 | {count: 6}
                     ledger.witnesses=[node_0..node_15] | at most 15 witnesses                                 | {count: 6}
+                    faulty=[{nodes: all}]              | none is the steward                                  | workload.ledger.steward
+                    faulty=[{nodes: {count: 20}}]      | none is the steward                                  | workload.ledger.steward
                     ledger.steward=node_20             | node_20                                              | node_2
                     """)
     void aKeyThatCannotApplyIsNamedWithTheNextStep(String change, String problem, String hint) {

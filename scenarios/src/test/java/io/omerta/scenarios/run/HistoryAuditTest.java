@@ -192,6 +192,13 @@ class HistoryAuditTest {
         assertTrue(UnusedSettings.warnings(payments).toString().contains("payments runs protocol v2"));
     }
 
+    @Test
+    void forgedStatementsThatMultiplyAreWarnedOf() {
+        Scenario forged = Runs.scenario(RESTORE, "workload.signer=unverified", "workload.wire={ways: [alter]}");
+
+        assertTrue(UnusedSettings.warnings(forged).toString().contains("may never end"));
+    }
+
     @ParameterizedTest
     @CsvSource(
             delimiter = '|',

@@ -341,6 +341,7 @@ public final class SessionsSchema {
                                     LedgerSchema.LEDGER),
                             SessionsSchema::bind)
                     .checking(LedgerSchema::check)
+                    .checking(SessionsSchema::checkSteward)
                     .checking(SessionsSchema::checkReachOfWholePeers));
 
     private SessionsSchema() {}
@@ -349,6 +350,26 @@ public final class SessionsSchema {
         String consumer = fields.find(CONSUMER);
         if (consumer != null && consumer.equals(fields.find(PROVIDER))) {
             fields.problem(PROVIDER, "a consumer cannot be its own provider", "");
+        }
+    }
+
+    private static void checkSteward(Fields fields) {
+        List<FaultyNodes> faulty = Objects.requireNonNullElse(fields.find(FAULTY), List.of());
+        LedgerSpec ledger = Objects.requireNonNullElse(fields.find(LedgerSchema.LEDGER), LedgerSpec.USUAL);
+        int nodes = fields.reading().names().nodes();
+        boolean areAllFaulty = faulty.stream()
+                .map(FaultyNodes::nodes)
+                .anyMatch(some -> some instanceof NodeSelector.All
+                        || (some instanceof NodeSelector.Fraction part && part.of(nodes) == nodes)
+                        || (some instanceof NodeSelector.Count first && first.count() == nodes)
+                        || (some instanceof NodeSelector.Ids named
+                                && named.ids().stream().distinct().count() == nodes));
+        if (Objects.equals(fields.find(MeteredSchema.VERSION), 3L)
+                && nodes > 0
+                && areAllFaulty
+                && ledger.steward() == null) {
+            fields.problem(
+                    FAULTY, "all nodes are faulty, so none is the steward", "name one in workload.ledger.steward");
         }
     }
 

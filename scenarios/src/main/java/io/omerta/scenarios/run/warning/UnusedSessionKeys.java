@@ -150,6 +150,12 @@ final class UnusedSessionKeys {
                 idle.add(unused("ledger.backups[" + i + "]", "the run ends before it"));
             }
         }
+        if (spec.signing() == SessionsSpec.Signing.UNVERIFIED && !spec.wire().isNone()) {
+            idle.add(new Warning(
+                    WarningId.CONFLICTING_SETTINGS,
+                    "with workload.signer unverified, each statement that workload.wire alters is a new one, which protocol v3"
+                            + " keeps and spreads, so the run may never end; lower workload.wire.share"));
+        }
         addKeysOfCabals(spec, idle);
     }
 
