@@ -1,6 +1,8 @@
 package io.omerta.protocol.peer;
 
+import io.omerta.protocol.envelope.Envelope;
 import io.omerta.protocol.envelope.Mail;
+import io.omerta.protocol.envelope.SealedMessage;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Parcel;
 import io.omerta.protocol.money.PeerLedger;
@@ -12,13 +14,19 @@ import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.v3.exchange.MessageCodec;
 import io.omerta.protocol.v3.exchange.Place;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.CanonicalDecoder;
+import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the ledger of protocol v3 needs of a peer beyond {@link LedgerHost}: the owner's commands, and the rule that payer and payee
@@ -31,7 +39,7 @@ public final class ProtocolV3 implements ProtocolVersion {
     /** Of the owner's commands. Further ones do not wait. */
     private static final int COMMANDS_MAX = 256;
 
-    /** The same for the requests of each other peer, so that a flood takes nobody else's place. */
+    /** The same for the requests and offers of each other peer, so that a flood takes nobody else's place. */
     private static final int REQUESTS_MAX = 16;
 
     private static final long TIMER = -7;
@@ -83,7 +91,7 @@ public final class ProtocolV3 implements ProtocolVersion {
             return takesCommand(command, turn);
         }
         if (input instanceof Input.MessageReceived message) {
-            return ledger.node().isReconciling() && takesRequest(message, turn);
+            return takesMessage(message, turn);
         }
         if (input instanceof Input.TimerFired fired && fired.timer() == TIMER) {
             // By the timer, not by the clock, which may have been set back.
@@ -105,6 +113,9 @@ public final class ProtocolV3 implements ProtocolVersion {
                 && trigger.arguments().size() > 1
                 && trigger.arguments().get(1) instanceof PeerId provider) {
             ledger.reconcile(provider);
+            if (isFundedRental(trigger)) {
+                return false;
+            }
             await(provider, true, later -> later.command(trigger), turn);
         } else {
             return false;
@@ -112,22 +123,54 @@ public final class ProtocolV3 implements ProtocolVersion {
         return true;
     }
 
-    /** A consumer knows only that it has all of the provider's statements. The provider may still be fetching the consumer's. */
-    private boolean takesRequest(Input.MessageReceived message, PeerTurn turn) {
+    /** Its request can travel with the exchange, which saves a round trip: the lock is signed only for the offer, and that waits. */
+    private boolean isFundedRental(SessionCommand.Trigger trigger) {
+        return trigger.trigger().equals("lock")
+                && trigger.arguments().size() > 2
+                && trigger.arguments().get(2) instanceof Value.Int amount
+                && amount.value() <= ledger.node().spendableMicros();
+    }
+
+    /** A request or an offer waits while this node is fetching its sender's statements. */
+    private boolean takesMessage(Input.MessageReceived message, PeerTurn turn) {
         Frame frame = Frame.of(parts.sessionSetup.programs().received(message.parcel()));
         Mail mail = frame == null || frame.kind() != Frame.Kind.SESSION ? null : Mail.in(frame.content());
-        PeerId from = parts.setup.addresses().peer(message.from()).orElse(null);
-        if (frame == null
-                || mail == null
-                || from == null
-                || !mail.transaction().equals(LOCK)
-                || !mail.message().equals("LOCK_REQUEST")
-                || !ledger.node().isReconcilingWith(from)) {
+        if (frame == null || mail == null || !mail.transaction().equals(LOCK)) {
             return false;
         }
-        Input request = new Input.MessageReceived(message.from(), frame.content());
-        await(from, false, later -> parts.sessions.on(later.nowNanos, request, later.ofSessions()), turn);
+        boolean isRequest = mail.message().equals("LOCK_REQUEST");
+        PeerId from = parts.setup.addresses().peer(message.from()).orElse(null);
+        if (from == null || !(isRequest || mail.message().equals("OFFER"))) {
+            return false;
+        }
+        if (isRequest && mail.sender().equals(from) && asksForUnseenMoney(mail, from)) {
+            // The request may have overtaken the exchange.
+            ledger.reconcile(from);
+        }
+        if (!ledger.node().isReconcilingWith(from)) {
+            return false;
+        }
+        Input input = new Input.MessageReceived(message.from(), frame.content());
+        await(from, false, later -> parts.sessions.on(later.nowNanos, input, later.ofSessions()), turn);
         return true;
+    }
+
+    private boolean asksForUnseenMoney(Mail request, PeerId consumer) {
+        History history = ledger.node().history();
+        return body(request) instanceof Struct fields
+                && fields.get("amount") instanceof Value.Int amount
+                && amount.value()
+                        > history.ledger().balanceMicros(consumer)
+                                - history.terms().feeMicros();
+    }
+
+    private static @Nullable Value body(Mail mail) {
+        if (mail instanceof Envelope envelope) {
+            return new CanonicalDecoder().decode(envelope.body()) instanceof Decoded.Accepted read
+                    ? read.value()
+                    : null;
+        }
+        return ((SealedMessage) mail).body();
     }
 
     private void await(PeerId peer, boolean isCommand, Consumer<PeerTurn> action, PeerTurn turn) {

@@ -55,6 +55,7 @@ final class MoneyExplorations {
                 .answer("is_revised", "true")
                 .answer("lock_grace", "1209600000")
                 .answer("lacks_witnesses", "false")
+                .answer("locks_at_once", "false")
                 .answer("hourly_rate", "1")
                 .answer("would_begin", "AT_ONCE")
                 .answer("ahead_asked", "0")

@@ -12,8 +12,8 @@ import java.util.function.Function;
 
 /**
  * Binds the native functions of {@code shared/money.omt} that all ledgers share. A ledger adds the others if its transactions call
- * them: {@code witness_lock} and {@code lacks_witnesses} in 00, and {@code own_words}, {@code own_balances} and {@code hear_word} in
- * v2's 03.
+ * them: {@code witness_lock}, {@code lacks_witnesses} and {@code locks_at_once} in 00, and {@code own_words}, {@code own_balances}
+ * and {@code hear_word} in v2's 03.
  */
 public final class LedgerNatives {
     /** The library that {@code money.omt} names. */

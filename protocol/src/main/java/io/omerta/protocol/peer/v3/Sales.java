@@ -25,6 +25,10 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
 
     @Override
     public Beginning wouldBegin(MoneyLock draft) {
+        if (draft.serveUntilSeconds() <= clock.seconds()) {
+            // The consumer's clock is far behind. It would pay the fee for a lock that is declined.
+            return Beginning.NEVER;
+        }
         return beginning(node.wouldServe(draft, unpaidMicros(draft), clock.millis()), draft);
     }
 

@@ -74,7 +74,8 @@ final class V3Natives implements SessionCalls {
         return LedgerNatives.added(
                         new QueryNatives(setup.reader(), node, clock).added(library), this, provider, claims::lock)
                 .with(LedgerNatives.MONEY, "witness_lock", (at, in) -> Value.Absent.INSTANCE)
-                .with(LedgerNatives.MONEY, "lacks_witnesses", (at, in) -> Value.Bool.FALSE);
+                .with(LedgerNatives.MONEY, "lacks_witnesses", (at, in) -> Value.Bool.FALSE)
+                .with(LedgerNatives.MONEY, "locks_at_once", (at, in) -> Value.Bool.TRUE);
     }
 
     // ---- Locks

@@ -21,11 +21,14 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Whole peers rent from each other on protocol v3. */
 class RentalsOnV3Test {
@@ -61,6 +64,89 @@ class RentalsOnV3Test {
                     Wallet.Step.COUNTS,
                     provider.ledger().wallet().deals().get(0).step());
         }
+    }
+
+    @Test
+    void aRentalBeginsAfterThreeMessages() {
+        Town town = Town.founded(4, 4);
+        Rental rental = town.get(1).rent(town.get(3), CREDIT);
+        List<Boolean> isRunning = new ArrayList<>();
+
+        town.after(3 * 40 + 1, () -> isRunning.add(rental.isRunning()));
+        town.run(1);
+
+        assertEquals(List.of(true), isRunning);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void aRequestThatArrivesWithoutTheExchangeMakesTheProviderFetchTheConsumersIncome(boolean encodes) {
+        Town town = Town.founded(4, 4);
+        town.encodes = encodes;
+        Resident consumer = town.get(1);
+        Resident provider = town.get(3);
+        town.isCut = (from, to) -> to == provider;
+        town.get(2).pay(consumer, 50 * CREDIT);
+        town.run(1);
+        town.isCut = (from, to) -> false;
+
+        town.isLost = (from, frame) -> Town.isOfLedger(frame);
+        Rental rental = consumer.rent(provider, BALANCE + CREDIT);
+        town.isLost = (from, frame) -> false;
+        town.run(4);
+
+        assertTrue(rental.isRunning());
+    }
+
+    @Test
+    void aRestoredConsumerSignsItsLockOnlyWhenItHasTheProvidersStatements() {
+        Town town = Town.founded(4, 4);
+        Resident consumer = town.get(1);
+        Resident provider = town.get(3);
+        Resident.Backup backup = consumer.backup();
+        consumer.pay(provider, CREDIT);
+        town.run(MINUTE);
+        town.isCut = (from, to) -> (from == consumer || to == consumer) && from != provider && to != provider;
+        consumer.restore(backup);
+
+        Rental rental = consumer.rent(provider, CREDIT);
+        town.run(2);
+
+        assertTrue(rental.isRunning());
+        assertEquals(
+                consumer.payments.get(0),
+                provider.node().archive().statement(rental.lock()).lock().before());
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {90, -90, 2 * HOUR, -2 * HOUR, 22 * HOUR, -22 * HOUR})
+    void aRentalIsServedAndPaidAlthoughTheClocksDiffer(int consumerAheadSeconds) {
+        Town town = Town.founded(4, 4);
+        town.get(1).clockAheadMillis = 1_000L * consumerAheadSeconds;
+        town.get(1).restart();
+
+        Rental rental = town.get(1).rent(town.get(3), 5 * CREDIT);
+        town.run(10 * MINUTE);
+        rental.stop();
+        town.run(11 * MINUTE);
+
+        assertPaidFor(10 * MINUTE, rental.signedMicros());
+        assertEquals(BALANCE + rental.signedMicros(), town.get(0).balanceOf(town.get(3)));
+        town.assertAgreement();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {DAY, -DAY, 30 * DAY, -30 * DAY})
+    void aRentalThatHasEndedByTheOthersClockCostsNothing(int consumerAheadSeconds) {
+        Town town = Town.founded(4, 4);
+        Resident consumer = town.get(1);
+        (consumerAheadSeconds > 0 ? consumer : town.get(3)).clockAheadMillis = 1_000L * Math.abs(consumerAheadSeconds);
+
+        Rental rental = consumer.rent(town.get(3), 5 * CREDIT);
+        town.run(MINUTE);
+
+        assertEquals("", rental.vmState());
+        assertEquals(BALANCE, consumer.balanceOf(consumer));
     }
 
     @Test

@@ -74,6 +74,7 @@ public final class MoneyNatives implements KeeperAndAuditCalls {
                         (at, in) -> optional(
                                 signatures.witness().sign(ledger.reader().lock((Struct) in.get(0)))))
                 .with(MONEY, "lacks_witnesses", (at, in) -> truth(lacksWitnesses()))
+                .with(MONEY, "locks_at_once", (at, in) -> truth(false))
                 .with(MONEY, "own_words", (at, in) -> ownWords((ValueList) in.get(0)))
                 .with(MONEY, "own_balances", (at, in) -> ownBalances((ValueList) in.get(0)))
                 .with(
