@@ -41,8 +41,8 @@ class V3ClubsIT {
         Map<String, Double> means = metricsOfGood(run);
 
         assertEquals(20, run.traces().size());
-        assertTrue(means.get("rentals.served") > 0.97 * means.get("rentals.funded"), means::toString);
-        assertTrue(means.get("rentals.first_at_once") > means.get("rentals.first") / 2, means::toString);
+        assertTrue(means.get("rentals.served") > 0.98 * means.get("rentals.funded"), means::toString);
+        assertTrue(means.get("rentals.first_at_once") > 0.7 * means.get("rentals.first"), means::toString);
         for (String metric : List.of("club.restores", "club.departures", "club.stewards_lost", "club.appointments")) {
             assertTrue(means.get(metric) > 0, metric);
         }
@@ -108,6 +108,40 @@ class V3ClubsIT {
                 "faults=[{type: partition, at: 4 d, duration: 11 d, groups: [[node_0], others]}]");
 
         assertEquals(expected, Runs.verdict(run, "earnings-confirmed").outcome());
+    }
+
+    /** The consumer loses its receipts during a rental, and the provider is cut off until the lock has been released for nothing. */
+    @ParameterizedTest
+    @CsvSource({"[], HELD", "[top-up], VIOLATED"})
+    void aLockThatWasReleasedForTooLittleMustBeToppedUp(String without, Outcome expected) {
+        RunOutcome run = club(
+                "clubs-v3",
+                2774455905050983749L,
+                "workload.hardships.separation=0",
+                "workload.grace=7 d",
+                "workload.ledger.without=" + without,
+                "faults=[{type: partition, at: 67980 s, duration: 12 d, groups: [[node_4], others]}]");
+
+        assertEquals(expected, Runs.verdict(run, "plain-sums").outcome());
+    }
+
+    @Test
+    void aSlotThatSplitsTheRemainingWitnessesIsCounted() {
+        Map<String, Double> metrics =
+                Runs.metrics(club("clubs-v3", -4302051194891255522L, "workload.hardships.separation=0"));
+
+        assertEquals(1, metrics.get("club.good"));
+        assertTrue(metrics.get("not_guaranteed.split_witnesses") > 0, metrics::toString);
+    }
+
+    /** Its first attempt comes after a restore, and fails. */
+    @Test
+    void aNewcomerWhoseFirstAttemptFailsWasNotServedAtOnce() {
+        Map<String, Double> metrics =
+                Runs.metrics(club("clubs-v3", -2290486679580843077L, "workload.hardships.separation=0"));
+
+        assertEquals(1, metrics.get("rentals.first"));
+        assertEquals(0, metrics.get("rentals.first_at_once"));
     }
 
     /** Version 2 takes 186,000 events for this club. */

@@ -97,6 +97,12 @@ final class ClubModel implements ReplicationModel {
     @Override
     public void start() {
         plan.members().forEach(computers::switchOff);
+        if (club.spec.isVersion3()) {
+            // A small club leaves nodes unused, which the charts would count as running.
+            for (int node = plan.size(); node < network.population().nodes(); node++) {
+                network.control().crash(node, false);
+            }
+        }
         agenda.wakeAt(0);
     }
 

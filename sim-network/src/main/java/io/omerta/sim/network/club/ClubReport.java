@@ -1,11 +1,11 @@
 package io.omerta.sim.network.club;
 
-import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.CountPanel;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
@@ -81,17 +81,15 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
     List<Observation> ofVersion3() {
         List<Deal> served =
                 trade.rentals().stream().filter(deal -> deal.isServed).toList();
-        double[] firstSeconds = IntStream.range(club.plan.founders(), club.count())
-                .mapToObj(newcomer -> served.stream()
-                        .filter(deal -> deal.consumer == newcomer)
-                        .findFirst())
-                .flatMap(Optional::stream)
-                .mapToDouble(deal -> secondsUntil(deal.begunNanos, deal))
+        List<Deal> firsts = firstRentals();
+        double[] firstSeconds = firsts.stream()
+                .filter(deal -> deal.isServed)
+                .mapToDouble(Deal::delaySeconds)
                 .sorted()
                 .toArray();
         double[] firmSeconds = served.stream()
                 .filter(deal -> deal.firmNanos >= 0)
-                .mapToDouble(deal -> secondsUntil(deal.firmNanos, deal))
+                .mapToDouble(deal -> deal.secondsUntil(deal.firmNanos))
                 .sorted()
                 .toArray();
         return List.of(
@@ -101,9 +99,9 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                         (double) trade.rentals().stream()
                                 .filter(deal -> !deal.isServed && hasWrongClock(deal))
                                 .count()),
-                Observation.count("rentals.first", "newcomers that were served", firstSeconds.length),
+                Observation.count("rentals.first", "newcomers that tried to rent", firsts.size()),
                 Observation.count(
-                        "rentals.first_at_once", "newcomers whose first VM was started within a second", (double)
+                        "rentals.first_at_once", "newcomers whose first attempt started a VM within a second", (double)
                                 Arrays.stream(firstSeconds)
                                         .filter(seconds -> seconds <= 1)
                                         .count()),
@@ -112,6 +110,11 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                         "median time until the provider starts a newcomer's first VM",
                         "s",
                         median(firstSeconds)),
+                new Observation(
+                        "rentals.first_delay_max",
+                        "longest time until the provider starts a newcomer's first VM",
+                        "s",
+                        Arrays.stream(firstSeconds).max().orElse(Double.NaN)),
                 new Observation(
                         "firm.delay",
                         "median time until a lock is firm for its provider, of those that became firm",
@@ -123,6 +126,22 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                         "club.witnesses_replaced",
                         "witnesses that a steward replaced",
                         count(ClubPlan.Kind.IS_REPLACED_AS_WITNESS)));
+    }
+
+    /** Each newcomer's first attempt, whether it was served or not. */
+    private List<Deal> firstRentals() {
+        List<Deal> rentals = trade.rentals();
+        return IntStream.range(club.plan.founders(), club.count())
+                .mapToObj(newcomer -> rentals.stream()
+                        .filter(deal -> deal.consumer == newcomer)
+                        .findFirst())
+                .flatMap(Optional::stream)
+                .toList();
+    }
+
+    /** Where a clock was wrong, a v3 club says so: the obstacle alone would blame the provider. */
+    private String failure(Deal deal) {
+        return deal.failure() + (!deal.isServed && hasWrongClock(deal) ? " (a clock is wrong)" : "");
     }
 
     private boolean hasWrongClock(Deal deal) {
@@ -137,10 +156,6 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
         return sorted.length == 0 ? Double.NaN : (sorted[(sorted.length - 1) / 2] + sorted[sorted.length / 2]) / 2;
     }
 
-    private static double secondsUntil(long nanos, Deal deal) {
-        return (nanos - deal.minute * VirtualTime.MINUTE) / 1e9;
-    }
-
     private double count(ClubPlan.Kind kind) {
         return (double) history().stream().filter(event -> event.kind() == kind).count();
     }
@@ -149,7 +164,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
         Map<String, Double> reasons = new TreeMap<>();
         trade.rentals().stream()
                 .filter(deal -> !deal.isServed)
-                .forEach(deal -> reasons.merge(deal.failure(), 1.0, Double::sum));
+                .forEach(deal -> reasons.merge(failure(deal), 1.0, Double::sum));
         return List.of(new CountPanel(
                 "rental-failures",
                 "Why funded rentals were not served",
@@ -164,7 +179,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
     List<Records> records() {
         List<Deal> rentals = trade.rentals();
         List<ClubPlan.Event> events = history();
-        return List.of(
+        List<Records> tables = new ArrayList<>(List.of(
                 new Records(
                                 "sessions",
                                 List.of("consumer", "provider", "asked_s", "paid_s", "amount_ucr", "earned_ucr"),
@@ -180,7 +195,7 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                                             (double) deal.earnedMicros
                                         })
                                         .toArray(double[][]::new))
-                        .withText("reason", rentals.stream().map(Deal::failure).toList()),
+                        .withText("reason", rentals.stream().map(this::failure).toList()),
                 new Records(
                                 "history",
                                 List.of("member", "from_s", "until_s"),
@@ -191,7 +206,22 @@ record ClubReport(Club club, ClubTrade trade, ClubSteward steward) {
                                             event.kind() == ClubPlan.Kind.LEAVES ? Double.NaN : 60.0 * event.until()
                                         })
                                         .toArray(double[][]::new))
-                        .withText("event", events.stream().map(this::text).toList()));
+                        .withText("event", events.stream().map(this::text).toList())));
+        if (club.spec.isVersion3()) {
+            tables.add(new Records(
+                    "newcomers",
+                    List.of("consumer", "provider", "asked_s", "listed", "delay_s"),
+                    firstRentals().stream()
+                            .map(deal -> new double[] {
+                                deal.consumer,
+                                deal.provider,
+                                60.0 * deal.minute,
+                                deal.isListed ? 1 : 0,
+                                deal.delaySeconds()
+                            })
+                            .toArray(double[][]::new)));
+        }
+        return tables;
     }
 
     private String text(ClubPlan.Event event) {

@@ -134,6 +134,8 @@ final class ClubTrade {
                 provider,
                 micros,
                 length);
+        Peer seller = club.member(provider).peer;
+        deal.isListed = seller != null && seller.members().isListed(club.peer(consumer));
         deals.put(deal.session, deal);
         club.member(provider).sales.add(deal);
         for (int party : List.of(consumer, provider)) {
@@ -188,7 +190,10 @@ final class ClubTrade {
                                 ByteString.of(new byte[Hash.BYTES]),
                                 new Text("198.51.100.1:51820")));
             }
-            case "01@2 Provider ENDED" -> deal.isVmRunning = false;
+            case "01@2 Provider ENDED" -> {
+                deal.isVmRunning = false;
+                deal.endedMinute = club.minute();
+            }
             case "01@2 Consumer METERED" -> {
                 if (!deal.isServed) {
                     deal.isServed = true;

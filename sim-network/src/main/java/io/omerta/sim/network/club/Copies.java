@@ -24,6 +24,7 @@ final class Copies implements Computers.Partings {
     private final Club club;
     private final Map<Hash, Fact> signed = new LinkedHashMap<>();
     private final Map<Hash, Long> releasesDueSeconds = new LinkedHashMap<>();
+    private final Set<Hash> releasedLocks = new LinkedHashSet<>();
     private final Set<Hash> withheld = new LinkedHashSet<>();
 
     Copies(Club club) {
@@ -43,7 +44,9 @@ final class Copies implements Computers.Partings {
             member.takenNanos.put(fact.id(), club.nowNanos());
         }
         if (statement.kind() == Kind.RELEASE) {
-            releasesDueSeconds.put(fact.id(), ((Fact.Outcome) fact).lock().dueSeconds());
+            Fact.Lock lock = ((Fact.Outcome) fact).lock();
+            releasesDueSeconds.put(fact.id(), lock.dueSeconds());
+            releasedLocks.add(lock.id());
         }
     }
 
@@ -68,6 +71,10 @@ final class Copies implements Computers.Partings {
     @Nullable
     Fact fact(Hash id) {
         return signed.get(id);
+    }
+
+    boolean isReleased(Hash lock) {
+        return releasedLocks.contains(lock);
     }
 
     /** Whether a node had the chance to pass a statement on, and did not. */

@@ -3,6 +3,7 @@ package io.omerta.sim.network.club;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.kernel.VirtualTime;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -19,6 +20,9 @@ final class Deal {
 
     @Nullable
     MoneyLock lock;
+
+    /** Whether the provider's member list had the consumer when it asked. A stranger may have to wait. */
+    boolean isListed;
 
     boolean isServed;
 
@@ -39,6 +43,9 @@ final class Deal {
     /** The highest receipt that the provider has taken. */
     long earnedMicros;
 
+    /** When the provider last ended the service; a restored one may do so again. */
+    int endedMinute = Integer.MAX_VALUE;
+
     /** When the provider signed the closing. */
     int closedMinute = Integer.MAX_VALUE;
 
@@ -52,6 +59,15 @@ final class Deal {
         this.provider = provider;
         this.amountMicros = amountMicros;
         this.length = length;
+    }
+
+    /** From the owner's command until the provider started the VM; NaN if the rental was not served. */
+    double delaySeconds() {
+        return isServed ? secondsUntil(begunNanos) : Double.NaN;
+    }
+
+    double secondsUntil(long nanos) {
+        return (nanos - minute * VirtualTime.MINUTE) / 1e9;
     }
 
     boolean involves(int member) {

@@ -26,8 +26,8 @@ import java.util.stream.Stream;
 
 /** What the ledgers of a v3 club's remaining members show at one moment. Each is read as its node last had it. */
 final class LedgerVerdict {
-    /** A provider that runs for so long after the end of a lock has closed it. */
-    private static final int CLOSING_MINUTES = 30;
+    /** A provider that runs for so long after the end of a service has closed its lock. */
+    private static final int CLOSING_MINUTES = 5;
 
     final Findings agreement = new Findings();
     final Findings sums = new Findings();
@@ -114,7 +114,7 @@ final class LedgerVerdict {
         for (Deal deal : rentals) {
             MoneyLock lock = deal.lock;
             long unclaimed = lock == null ? 0 : deal.earnedMicros - ever.paysMicros(lock.id());
-            if (lock != null && unclaimed > 0 && couldNotClose(deal, lock)) {
+            if (lock != null && unclaimed > 0 && couldNotClose(deal, lock) && !isReleasedInFull(deal, lock)) {
                 excuse(Excuse.LOST_RECEIPT, unclaimed);
             } else if (deal.earnedMicros > 0) {
                 expect(
@@ -126,9 +126,16 @@ final class LedgerVerdict {
         }
     }
 
-    /** Whether the provider was expelled, or left or lost its disk before it had run for a while after the end of the lock. */
+    /** Whether the consumer has released the lock with all its receipts at hand, so that the provider's did not matter. */
+    private boolean isReleasedInFull(Deal deal, MoneyLock lock) {
+        return deal.closedMinute == Integer.MAX_VALUE
+                && copies.isReleased(lock.id())
+                && club.member(deal.consumer).lossMinutes.stream().allMatch(loss -> loss < deal.minute);
+    }
+
+    /** Whether the provider was expelled, or left or lost its disk before it had run for a while after the end of the service. */
     private boolean couldNotClose(Deal deal, MoneyLock lock) {
-        int end = deal.minute + (int) ((lock.endSeconds() - lock.startSeconds()) / 60);
+        int end = Math.min(deal.endedMinute, deal.minute + (int) ((lock.endSeconds() - lock.startSeconds()) / 60));
         Member provider = club.member(deal.provider);
         return (!staying.get(deal.provider) && club.plan.staying().get(deal.provider))
                 || Stream.concat(
@@ -269,8 +276,7 @@ final class LedgerVerdict {
         long pending = Math.max(0, paidMicros - firmMicros);
         if (3 * present <= 2L * witnesses.size()) {
             excuse(Excuse.NO_QUORUM, pending);
-        } else if (present < witnesses.size()
-                && history.slots().unsealed().stream().anyMatch(this::isSplit)) {
+        } else if (present < witnesses.size() && areOnlySplitSlotsUndecided()) {
             excuse(Excuse.SPLIT_WITNESSES, pending);
         } else {
             long apart = difference(history.ledger(), history.firm());
@@ -284,10 +290,11 @@ final class LedgerVerdict {
                 .filter(witness -> hasLostDisk(club.node(witness))
                         || !history.members().witnesses().contains(witness))
                 .count();
-        // The provider held all that funded the lock.
+        // The provider held all that funded the lock. Without that the lock waits, but keeps its slot.
         boolean mayHaveLostFunding = excusedMicros.containsKey(Excuse.LOST_STATEMENT)
+                && history.ledger().isOnChain(lock.id())
                 && (hasLostDisk(deal.provider) || !staying.get(deal.provider));
-        if (!counts && 3 * asLiars > deal.witnesses.size()) {
+        if (!counts && signed.contestedSlots() > 0 && 3 * asLiars > deal.witnesses.size()) {
             excuse(Excuse.RESTORED_WITNESSES, lock.amountMicros());
         } else if (!counts && mayHaveLostFunding) {
             excuse(Excuse.LOST_STATEMENT, lock.amountMicros());
@@ -296,9 +303,16 @@ final class LedgerVerdict {
         }
     }
 
+    /** A split slot holds up what follows it and what it funds, but the witnesses must still decide every other slot. */
+    private boolean areOnlySplitSlotsUndecided() {
+        List<Slot> undecided = history.slots().unsealed().stream()
+                .filter(slot -> history.slots().decided(slot) == null)
+                .toList();
+        return !undecided.isEmpty() && undecided.stream().allMatch(this::isSplit);
+    }
+
     private boolean isSplit(Slot slot) {
-        return history.slots().decided(slot) == null
-                && history.slots().candidates(slot).size() > 1
+        return history.slots().candidates(slot).size() > 1
                 && history.members().witnesses().stream().filter(this::stays).allMatch(witness -> history.slots()
                         .hasTestified(witness, slot));
     }
