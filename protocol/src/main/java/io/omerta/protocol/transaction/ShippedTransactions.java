@@ -11,9 +11,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.Arrays;
-import java.util.Collections;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import org.apiguardian.api.API;
 
@@ -90,15 +88,6 @@ public enum ShippedTransactions {
         return Arrays.stream(values())
                 .filter(shipped -> TransactionId.version(shipped.id) == version)
                 .toList();
-    }
-
-    /**
-     * The values, as text, that a version gives to parameters in place of those in the files. A consumer reads an offer's expiry by its
-     * own clock, and nothing else in version 3 needs clocks that agree to the minute. So its offers allow for five minutes more.
-     */
-    @API(status = API.Status.INTERNAL)
-    public static Map<String, String> parametersOfVersion(int version) {
-        return version == 3 ? Collections.singletonMap("OFFER_LIFE", "360000") : Collections.emptyMap();
     }
 
     /** Whether an id is that of {@link #CLOSING} or {@link #CLOSING_V3}, whose consumers and providers have the same triggers. */

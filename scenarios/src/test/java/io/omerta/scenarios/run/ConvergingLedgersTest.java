@@ -146,10 +146,10 @@ class ConvergingLedgersTest {
 
     @Test
     void aClockThatIsTooFarAheadIsNamed() {
-        RunOutcome run = run("founder-clock", "duration=4 h", "faults[0].offset=10 min");
+        RunOutcome run = run("founder-clock", "duration=4 h", "faults[0].offset=2 d");
 
-        assertEquals(Set.of("the clock of node_0 is 600 s fast"), Set.copyOf(SessionReasonsTest.reasons(run)));
-        assertTrue(run.result().warnings().toString().contains("within 5 minutes"));
+        assertEquals(Set.of("the clock of node_0 is 172800 s fast"), Set.copyOf(SessionReasonsTest.reasons(run)));
+        assertTrue(run.result().warnings().toString().contains("within a rental's length"));
     }
 
     @Test

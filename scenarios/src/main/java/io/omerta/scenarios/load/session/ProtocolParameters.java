@@ -137,8 +137,7 @@ public final class ProtocolParameters {
         Predicate<ProtocolModel> isOwn = model -> version(model) == version || (version == 3 && version(model) == 2);
         List<TransactionSpec> transactions = models.stream()
                 .filter(model -> version(model) <= version)
-                .map(model ->
-                        CompiledModels.of(model, isOwn.test(model) ? own(model, version, given) : new TreeMap<>()))
+                .map(model -> CompiledModels.of(model, isOwn.test(model) ? own(model, given) : new TreeMap<>()))
                 .toList();
         Set<String> unused = new LinkedHashSet<>(given.keySet());
         models.stream().filter(isOwn).forEach(model -> model.parameters()
@@ -150,16 +149,13 @@ public final class ProtocolParameters {
         return TransactionId.version(model.id());
     }
 
-    /** Those of the values that a transaction has a parameter for, with the defaults of the protocol's version. */
-    private static Map<String, String> own(ProtocolModel model, int version, Map<String, Given> given) {
+    /** Those of the values that a transaction has a parameter for. */
+    private static Map<String, String> own(ProtocolModel model, Map<String, Given> given) {
         Map<String, String> own = new LinkedHashMap<>();
         for (ParameterModel parameter : model.parameters()) {
             Given value = given.get(parameter.name());
-            String text = value != null
-                    ? value.text()
-                    : ShippedTransactions.parametersOfVersion(version).get(parameter.name());
-            if (text != null) {
-                own.put(parameter.name(), text);
+            if (value != null) {
+                own.put(parameter.name(), value.text());
             }
         }
         return own;

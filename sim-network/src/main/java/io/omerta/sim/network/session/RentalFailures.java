@@ -30,8 +30,8 @@ final class RentalFailures {
     private final SessionPopulation population;
     private final Absences absences;
 
-    /** If clocks differ by more, offers have expired and locks have not started. */
-    private final int skewMinutes;
+    /** If clocks differ by a minute, v2's offers have expired. In v3 they can end a short rental before it begins. */
+    private final boolean isVersion3;
 
     /** By provider, those of the last minute. */
     private final Map<Integer, List<Declined>> declined = new LinkedHashMap<>();
@@ -40,7 +40,7 @@ final class RentalFailures {
     private String wrongClock = "";
 
     RentalFailures(Network network, SessionPopulation population, Absences absences, int version) {
-        this.skewMinutes = version < 3 ? 1 : 5;
+        this.isVersion3 = version >= 3;
         this.network = network;
         this.population = population;
         this.absences = absences;
@@ -88,15 +88,17 @@ final class RentalFailures {
     /** Why a provider has just refused a consumer, if that is known. */
     Optional<String> ofProvider(int provider, PeerId consumer) {
         int other = population.addressOr(consumer, provider);
-        if (Math.abs(errorNanos(provider) - errorNanos(other)) >= skewMinutes * VirtualTime.MINUTE) {
+        Optional<String> reason = declined.getOrDefault(provider, List.of()).stream()
+                .filter(one -> one.consumer.equals(consumer) && isRecent(one))
+                .map(one -> one.reason.text())
+                .findFirst();
+        if (Math.abs(errorNanos(provider) - errorNanos(other)) >= VirtualTime.MINUTE
+                && !(isVersion3 && reason.isPresent())) {
             int node = Math.abs(errorNanos(provider)) > Math.abs(errorNanos(other)) ? provider : other;
             wrongClock = LedgerAudit.clockError(network, node);
             return Optional.of(wrongClock);
         }
-        return declined.getOrDefault(provider, List.of()).stream()
-                .filter(one -> one.consumer.equals(consumer) && isRecent(one))
-                .map(one -> one.reason.text())
-                .findFirst();
+        return reason;
     }
 
     private long errorNanos(int node) {
@@ -110,6 +112,6 @@ final class RentalFailures {
                         WarningId.CLOCK_SKEW,
                         "clocks",
                         "rentals failed because " + wrongClock + "; clocks must agree within "
-                                + (skewMinutes == 1 ? "a minute" : skewMinutes + " minutes")));
+                                + (isVersion3 ? "a rental's length, and within a day" : "a minute")));
     }
 }
