@@ -104,6 +104,22 @@ class HistoryAuditTest {
     }
 
     @Test
+    void theAllowanceIsFreeAgainWhenARiskHasCountedFor14Days() {
+        Map<String, Double> metrics = held(run(
+                SPLIT,
+                "duration=15.5 d",
+                "faults[0].duration=15 d",
+                "workload.session_duration=7 h",
+                "workload.metered={dealt: 0 cr, lock_duration: 8 h}",
+                "workload.locks[0].amount=8 cr",
+                "workload.locks+={at: 14.5 d, consumer: node_0, provider: node_4, amount: 25 cr}"));
+
+        assertTrue(
+                metrics.get("books.unpaid") > 23,
+                "more than one allowance, which is 22.3 cr: " + metrics.get("books.unpaid"));
+    }
+
+    @Test
     void aRestoredPayeeThatHasMetNobodyHasLostNothing() {
         Map<String, Double> metrics = held(run(
                 SPLIT,

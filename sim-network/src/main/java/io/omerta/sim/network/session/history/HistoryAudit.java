@@ -60,7 +60,7 @@ public final class HistoryAudit {
         /** What a provider trusts a consumer for, apart from what that has paid it. */
         long limitMicros(int provider, PeerId consumer);
 
-        /** What a provider may lose besides in 30 days, to all consumers together. */
+        /** What a provider may lose besides in 14 days, to all consumers together. */
         default long allowanceMicros(int provider) {
             return 0;
         }

@@ -1,6 +1,5 @@
 package io.omerta.sim.network.session.history;
 
-import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Slot;
@@ -19,12 +18,12 @@ import java.util.function.ToLongFunction;
  *
  * @param unpaid all of it
  * @param atItsRisk under locks that never were firm, and that do not count
- * @param beyondTrust the part of that which its trust in the consumers does not cover, for each 30 days
+ * @param beyondTrust the part of that which its trust in the consumers does not cover, for each 14 days
  * @param unclaimed under locks that count, because it has signed too low a closing
  * @param excused by lock, under those that their consumers released for less before its closing arrived, or whose receipts went with its disk
  */
 record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclaimed, Map<Hash, Long> excused) {
-    /** A risk that has counted for so long no longer takes up trust, though it may still be lost. */
+    /** A risk that has counted for so long no longer takes up trust or allowance, though it may still be lost. */
     private static final long RISK_ENDS_NANOS = 14 * VirtualTime.DAY;
 
     /**
@@ -77,7 +76,7 @@ record ProviderLosses(long unpaid, long atItsRisk, long beyondTrust, long unclai
         return new ProviderLosses(
                 unpaid,
                 lost.values().stream().mapToLong(Long::longValue).sum(),
-                beyond / (1 + spanNanos / (Belief.RISK_SECONDS * VirtualTime.SECOND)),
+                beyond / (1 + spanNanos / RISK_ENDS_NANOS),
                 unclaimed,
                 excused);
     }
