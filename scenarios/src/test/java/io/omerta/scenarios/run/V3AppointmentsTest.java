@@ -3,6 +3,7 @@ package io.omerta.scenarios.run;
 import static io.omerta.scenarios.run.V3PlansTest.scenario;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.plan.run.PlanExecutor;
@@ -10,8 +11,16 @@ import io.omerta.sim.network.plan.run.PlanSpec;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** A seal is guaranteed only if it is pinned. In this world node_0 misses that a payment has become firm, and holds its rival. */
+/** The members replace a steward that does not hand over. */
 class V3AppointmentsTest {
+    private static PlanResult run(String text) {
+        PlanSpec spec = (PlanSpec) Runs.scenario(text).mesh().workload();
+        PlanResult result = PlanExecutor.FULL_NODES.run(spec.challenge(), spec.plan());
+        assertFalse(result.isWin(), result::toString);
+        return result;
+    }
+
+    /** node_0 misses that a payment has become firm, and holds its rival. */
     private static PlanResult appointTwice(String secondAt) {
         String text = scenario(
                 "nodes: 4, offline: [{node: 0, from: 2 min, until: 6 h}]",
@@ -24,10 +33,7 @@ class V3AppointmentsTest {
                 appoint, at: 6 h, witnesses: [node_1]
                 appoint, witnesses: [node_0], at:\s"""
                         + secondAt);
-        PlanSpec spec = (PlanSpec) Runs.scenario(text).mesh().workload();
-        PlanResult result = PlanExecutor.FULL_NODES.run(spec.challenge(), spec.plan());
-        assertFalse(result.isWin(), result::toString);
-        return result;
+        return run(text);
     }
 
     @Test
@@ -38,5 +44,19 @@ class V3AppointmentsTest {
     @Test
     void aSealSurvivesAHandover() {
         assertEquals(0, Objects.requireNonNull(appointTwice("7 h").figures()).lostFirmPayments());
+    }
+
+    @Test
+    void theMembersFollowNoNodeThatCannotSignAList() {
+        PlanResult result = run(
+                scenario(
+                        "nodes: 3",
+                        "steward: liar, witnesses: [node_0, node_1, node_2]",
+                        """
+                restore, at: 1 h, node: node_1
+                appoint, at: 2 h, witnesses: [node_1]
+                spend, at: 3 h, by: node_0, to: node_2, amount: 1 cr"""));
+
+        assertTrue(result.moves().get(1).reason().contains("confirm the restore"), result::toString);
     }
 }

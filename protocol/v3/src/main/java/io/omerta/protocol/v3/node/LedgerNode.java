@@ -363,28 +363,35 @@ public final class LedgerNode {
         if (witnesses.isEmpty()) {
             throw new IllegalArgumentException("a member list needs at least one witness: its steward");
         }
-        PeerId present = newest.steward();
-        require(
-                self.equals(present) || self.equals(witnesses.get(0)),
-                "only the steward signs member lists, and that is " + present);
-        boolean holdsNames = newest.missingHeads(archive).isEmpty();
-        require(
-                !waitsForPeers() || holdsNames,
-                "this node was restored, and nobody has sent admissions or seals that the member list names;"
-                        + " connect to a member that has them, or confirm the restore");
-        require(
-                !waitsForPeers(),
-                "this node was restored, and " + restore.unheard().size()
-                        + " peers have not answered yet; wait for them, or confirm the restore");
-        require(
-                present.equals(witnesses.get(0)) || holdsNames,
-                "this node lacks admissions or seals that the member list names, and a new steward would cancel them;"
-                        + " connect to a member that has them");
+        listRefusal(witnesses.get(0)).ifPresent(why -> {
+            throw new IllegalStateException(why);
+        });
         wake(nowMillis);
         LedgerList next = steward.nextList(
                 newest.list(), witnesses.get(0), witnesses, grantMicros, seal -> publish(seal, nowMillis), nowMillis);
         wake(nowMillis);
         return next;
+    }
+
+    /** Why this node would not sign a list with that steward. Ask before an appointment, since nobody is listed until its first list. */
+    public Optional<String> listRefusal(PeerId nextSteward) {
+        PeerId present = newest.steward();
+        boolean holdsNames = newest.missingHeads(archive).isEmpty();
+        if (!self.equals(present) && !self.equals(nextSteward)) {
+            return Optional.of("only the steward signs member lists, and that is " + present);
+        } else if (waitsForPeers() && !holdsNames) {
+            return Optional.of(
+                    "this node was restored, and nobody has sent admissions or seals that the member list names;"
+                            + " connect to a member that has them, or confirm the restore");
+        } else if (waitsForPeers()) {
+            return Optional.of("this node was restored, and "
+                    + restore.unheard().size() + " peers have not answered yet; wait for them, or confirm the restore");
+        } else if (!present.equals(nextSteward) && !holdsNames) {
+            return Optional.of(
+                    "this node lacks admissions or seals that the member list names, and a new steward would cancel them;"
+                            + " connect to a member that has them");
+        }
+        return Optional.empty();
     }
 
     /** What the host must {@link #follow} when its owner gives up the heads of a {@link #listWarning}. Its next list then names none of them. */

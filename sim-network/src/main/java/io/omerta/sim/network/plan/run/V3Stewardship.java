@@ -61,6 +61,10 @@ final class V3Stewardship {
         if (!arena.isOnline(signer)) {
             return Optional.of(Challenge.nodeName(signer) + " is offline");
         }
+        Optional<String> refusal = present < 0 ? arena.ledger(successor).listRefusal(next) : Optional.empty();
+        if (refusal.isPresent()) {
+            return Optional.of(Challenge.nodeName(successor) + " cannot sign a list: " + refusal.get());
+        }
         arena.watch.listIsToChange(present);
         if (present < 0) {
             MemberCommand.Follow follow = new MemberCommand.Follow(new Appointment(next, "key " + ++appointments));
