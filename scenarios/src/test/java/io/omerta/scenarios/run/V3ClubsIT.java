@@ -134,6 +134,20 @@ class V3ClubsIT {
         assertTrue(metrics.get("not_guaranteed.split_witnesses") > 0, metrics::toString);
     }
 
+    /** After an expulsion the steward and two others leave, one member is restored to before it, and the last was on holiday. */
+    @Test
+    void membersStayConnectedWhenEveryCopyOfTheNewKeyIsLost() {
+        RunOutcome run = club(
+                "clubs-v3",
+                -743497120318006764L,
+                "workload.hardships.rollback=1",
+                "workload.hardships.separation=0.15",
+                "workload.lost_disk=0.5",
+                "workload.departure=0.4");
+
+        assertEquals(1, metricsOfGood(run).get("club.keys_lost"));
+    }
+
     /** Its first attempt comes after a restore, and fails. */
     @Test
     void aNewcomerWhoseFirstAttemptFailsWasNotServedAtOnce() {
@@ -181,6 +195,7 @@ class V3ClubsIT {
             value = {
                 "clubs-v3 | workload.member_list=false | has no meaning in protocol v3",
                 "clubs-v3 | workload.chain_gossip=15 s | has no meaning in protocol v3",
+                "clubs | workload.ledger.without=[repeat] | this club runs v2",
                 "clubs-v3 | workload.grace=1 d | at least 7 days",
                 "clubs-v3 | workload.version=2 | only a club of protocol v3 has hardships"
             })

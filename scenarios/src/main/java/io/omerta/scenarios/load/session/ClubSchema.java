@@ -166,7 +166,14 @@ final class ClubSchema {
         } else if (!Objects.requireNonNullElse(fields.find(HARDSHIPS), ClubSpec.Hardships.NONE)
                 .equals(ClubSpec.Hardships.NONE)) {
             fields.problem(
-                    HARDSHIPS, "only a club of protocol v3 has hardships", "remove them, or use schema_version: 3");
+                    HARDSHIPS, "only a club of protocol v3 has hardships", "remove them, or set workload.version to 3");
+        } else if (!Objects.requireNonNullElse(fields.find(LEDGER), USUAL_LEDGER)
+                .without()
+                .isEmpty()) {
+            fields.problem(
+                    LEDGER,
+                    "ledger.without turns off rules of protocol v3, and this club runs v2",
+                    "use workload.without, or set workload.version to 3");
         }
         for (Key<Double> key : List.of(EXPULSION, HANDOVER)) {
             Double chance = fields.find(key);

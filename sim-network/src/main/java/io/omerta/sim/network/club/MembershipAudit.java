@@ -27,6 +27,8 @@ final class MembershipAudit {
     /** Whether two listed members have been neighbours since either last lost its disk. */
     private final boolean[][] haveMet;
 
+    private boolean isKeyLost;
+
     MembershipAudit(Club club, ClubKeys keys, ClubSteward steward) {
         this.club = club;
         this.keys = keys;
@@ -85,6 +87,11 @@ final class MembershipAudit {
         }
     }
 
+    /** Whether all holders of the newest key had left or lost their disks at the audit. The others must then share a former key. */
+    boolean isKeyLost() {
+        return isKeyLost;
+    }
+
     /** Judges the lists and keys after the ordinary days, and returns the members that are expelled. */
     BitSet conclude() {
         int[] staying = club.plan.staying().stream()
@@ -95,6 +102,13 @@ final class MembershipAudit {
                 .max(Comparator.comparingLong(Membership::number))
                 .orElseThrow();
         String keyId = newest.keyIds().stream().reduce(keys.appointment().keyId(), (earlier, later) -> later);
+        // The steward that made the key can always derive it again.
+        isKeyLost = club.spec.isVersion3()
+                && newest.stewards().stream()
+                        .anyMatch(peer -> !club.plan.staying().get(club.node(peer)))
+                && Arrays.stream(staying)
+                        .noneMatch(node -> keys.of(node).key().id().equals(keyId));
+        String commonId = isKeyLost ? keys.of(staying[0]).key().id() : keyId;
         for (int node : staying) {
             connections.expect(
                     list(node).number() == newest.number() && !list(node).hasConflict(),
@@ -102,7 +116,7 @@ final class MembershipAudit {
                     () -> club.name(node)
                             + (list(node).hasConflict() ? " knows conflicting lists" : " lacks the newest list"));
             connections.expect(
-                    keys.of(node).key().id().equals(keyId),
+                    keys.of(node).key().id().equals(commonId),
                     club.nowNanos(),
                     () -> club.name(node) + " lacks the newest key");
         }

@@ -203,6 +203,10 @@ final class V3Audit {
                         "club.contested",
                         "slots with rival statements",
                         judged == null ? Double.NaN : (double) judged.contestedSlots()),
+                Observation.count(
+                        "club.keys_lost",
+                        "network keys of which no copy survives",
+                        judged == null ? Double.NaN : parts.membership().isKeyLost() ? 1 : 0),
                 Observation.share(
                         "firm.share",
                         "share of earnings that are firm",
