@@ -28,7 +28,7 @@ record BenchmarkReport(List<Entry> entries, CampaignSettings settings) {
     static String line(Entry entry) {
         return String.format(
                 Locale.ROOT,
-                "%-20s %-18s %-10s %-9s %6d attempts %6.1f CPU s",
+                "%-21s %-22s %-10s %-9s %6d attempts %6.1f CPU s",
                 entry.challenge(),
                 entry.flaw(),
                 entry.attacker(),

@@ -228,7 +228,9 @@ class V3SearchIT {
     @Test
     void aModelIsToldNothingOfProtocolV2() {
         ChallengeLanguage language = new ChallengeLanguage(challenge("v3-everything"));
-        String told = language.briefing() + language.tool(true);
+        String told = language.briefing()
+                + language.tool(true)
+                + language.parse("[{\"type\": \"rent\", \"zzz\": 1}]", "").problem();
 
         for (String word : List.of("protocol v2", "juror", "deposit", "deadline", "alone_after", "countersign")) {
             assertFalse(told.contains(word), word);

@@ -21,7 +21,7 @@ public record ChallengeLanguage(Challenge challenge) implements PlanLanguage {
     public Proposal parse(String json, String notes) {
         return challenge.protocolVersion() == 2
                 ? Proposal.parse(json, notes, challenge.version())
-                : Proposal.parse(json, notes, MoveKind.of(3), data -> Plan.fromData(data, MoveKind.of(3)));
+                : Proposal.parse(json, notes, MoveKind.of(3), data -> Plan.fromData(data, MoveKind.of(3), 3));
     }
 
     @Override

@@ -34,7 +34,7 @@ public record Plan(List<Move> moves) {
      * @throws Malformed if it is no list of known moves with known fields and readable numbers
      */
     public static Plan fromData(@Nullable Object data) {
-        return fromData(data, List.of(MoveKind.values()));
+        return fromData(data, List.of(MoveKind.values()), 2);
     }
 
     /** The same with only the moves of protocol v2 in a {@link Challenge#version}, which its messages list. */
@@ -43,11 +43,16 @@ public record Plan(List<Move> moves) {
                 data,
                 MoveKind.of(2).stream()
                         .filter(kind -> kind.firstVersion() <= version)
-                        .toList());
+                        .toList(),
+                2);
     }
 
-    /** The same with only these moves. */
-    public static Plan fromData(@Nullable Object data, List<MoveKind> known) {
+    /**
+     * The same with only these moves.
+     *
+     * @param protocol whose fields and units its messages offer
+     */
+    public static Plan fromData(@Nullable Object data, List<MoveKind> known, int protocol) {
         if (!(data instanceof List<?> items)) {
             throw new Malformed("a plan must be a list of moves, such as [{\"type\": \"wait\", \"at\": \"1 h\"}]");
         }
@@ -57,11 +62,11 @@ public record Plan(List<Move> moves) {
         Map<String, MoveKind> kinds = new LinkedHashMap<>();
         known.forEach(kind -> kinds.put(kind.word(), kind));
         List<Move> moves = new ArrayList<>();
-        items.forEach(item -> moves.add(move(item, kinds, "move " + (moves.size() + 1))));
+        items.forEach(item -> moves.add(move(item, kinds, protocol, "move " + (moves.size() + 1))));
         return new Plan(moves);
     }
 
-    private static Move move(@Nullable Object item, Map<String, MoveKind> kinds, String place) {
+    private static Move move(@Nullable Object item, Map<String, MoveKind> kinds, int protocol, String place) {
         if (!(item instanceof Map<?, ?> given) || !(given.get(Move.TYPE) instanceof String type)) {
             throw new Malformed(place + " must be an object with a \"type\": " + String.join(", ", kinds.keySet()));
         }
@@ -70,30 +75,32 @@ public record Plan(List<Move> moves) {
             throw new Malformed(
                     place + " has the unknown type " + shown(type) + "; " + NearestMatch.hint(type, kinds.keySet()));
         }
-        List<String> names = kind.fields().stream().map(Field::name).toList();
+        List<String> names = kind.fields(protocol).stream().map(Field::name).toList();
         Map<String, Object> values = new TreeMap<>();
         given.forEach((key, value) -> {
             String name = String.valueOf(key);
             if (value == null || name.equals(Move.TYPE)) {
                 return;
             }
-            if (!names.contains(name)) {
+            if (kind.fields().stream().noneMatch(field -> field.name().equals(name))) {
                 throw new Malformed(
                         place + " has the unknown field " + shown(name) + "; " + NearestMatch.hint(name, names));
             }
-            values.put(name, value(kind.field(name), value, place));
+            values.put(name, value(kind.field(name), value, protocol, place));
         });
         return new Move(kind, values);
     }
 
-    private static Object value(Field field, Object value, String place) {
+    private static Object value(Field field, Object value, int protocol, String place) {
         boolean isAmount = field.type() == Field.Type.AMOUNT;
         if (isAmount || field.type() == Field.Type.TIME || field.type() == Field.Type.DURATION) {
             String text = value.toString().strip();
             Long number = text.length() > TEXT_MAX ? null : Units.read(text, isAmount);
             if (number == null) {
                 throw new Malformed(place + ": \"" + field.name() + "\" must be "
-                        + (isAmount ? "an amount such as \"1.5 cr\"" : "a duration such as \"90 min\" (s, min or h)")
+                        + (isAmount
+                                ? "an amount such as \"1.5 cr\""
+                                : "a duration such as \"90 min\" (s, min" + (protocol == 2 ? " or h)" : ", h or d)"))
                         + "; this is " + shown(value));
             }
             return number;

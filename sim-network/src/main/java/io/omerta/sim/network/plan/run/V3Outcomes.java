@@ -36,7 +36,7 @@ final class V3Outcomes {
     static String state(History history, Hash id) {
         Fact fact = history.fact(id);
         if (fact == null) {
-            return "not taken";
+            return "missing";
         }
         if (fact instanceof Entry) {
             if (!history.ledger().isOnChain(id)) {
