@@ -184,6 +184,9 @@ class ShippedScenariosTest {
                     ? List.of("network.nodes=" + NODES, "replications=2", "workload.days=10")
                     : List.of(payments.attack().moves().size() < MANY_MOVES ? "replications=20" : "replications=2");
         }
+        if (type.equals("plan") && scenario.schemaVersion() == 3) {
+            return List.of("replications=3"); // idle nodes do nothing, so a short plan is some forty events
+        }
         boolean isLong = type.equals("mempool") || (type.equals("club") && scenario.swarm() != null);
         String time = isLong ? "duration=3 d" : "replications=1";
         return scenario.mesh().network().nodes().count() > NODES
