@@ -6,8 +6,6 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.devnet.Devnet;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.machine.Guests;
-import io.omerta.node.machine.Image;
-import io.omerta.node.machine.ImageStore;
 import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
@@ -31,14 +29,9 @@ public final class RentingDevnet {
     /** @param proxy through which the nodes reach each other, or null */
     static Devnet start(Path folder, @Nullable FaultProxy proxy) throws IOException, InterruptedException {
         Guests.qemu();
-        ImageStore made = Guests.store();
         Devnet devnet = Devnet.foundWithMachines(folder, Devnet.NODES_MIN, "127.0.0.1:9");
-        ImageStore images = new ImageStore(devnet.folders().get(1).images());
-        Image image = Guests.image(made);
-        for (Image.Part part : image.parts()) {
-            images.add(part.role(), made.file(part));
-        }
-        images.name("small", image);
+        Guests.copyImage(devnet.folders().get(0).images()); // with it, the provider notices a KVM that boots nothing
+        Guests.copyImage(devnet.folders().get(1).images());
         devnet.start(
                 new PrintStream(OutputStream.nullOutputStream(), false, StandardCharsets.UTF_8),
                 proxy,

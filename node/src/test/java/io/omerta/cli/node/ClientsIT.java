@@ -29,6 +29,7 @@ class ClientsIT {
         network = new LocalNetwork(folder);
         network.create("ann", "init");
         network.configure("ann", "{kind: qemu, count: 2, price: 0}");
+        Guests.copyImage(network.folder("ann").images()); // with it, the provider notices a KVM that boots nothing
         network.start("ann");
         network.join("bob", "ann");
         TestImage withoutShell = new TestImage(
