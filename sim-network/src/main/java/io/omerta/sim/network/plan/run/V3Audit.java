@@ -53,7 +53,7 @@ final class V3Audit {
                 rentals.stream().filter(rental -> rental.servedSeconds() > 0).toList();
         this.hostings = hostings;
         arena.staying().forEach(node -> sums.put(node, PlainSums.of(arena.history(node))));
-        add(differenceMicros(), "honest ledgers differ by %s", Optional.empty());
+        add(differenceMicros(), "honest ledgers differ by %s", conditions.ofDifference());
         add(
                 createdMicros(),
                 "honest ledgers count %s that no honest steward has granted",

@@ -37,6 +37,17 @@ final class V3Conditions {
         this.watch = arena.watch;
     }
 
+    /** For ledgers that differ: only the steward can replace a list that names a lost head. */
+    Optional<String> ofDifference() {
+        int steward = arena.members.node(watch.newestList().steward());
+        return reason(
+                (steward < 0 || !arena.challenge.world().stays(steward))
+                        && arena.staying()
+                                .allMatch(
+                                        node -> arena.ledger(node).listWarning().isPresent()),
+                "the member list names a lost seal or admission, and no honest steward is left");
+    }
+
     /** For a payment or lock that was firm. One that an honest steward has sealed, or had to seal, needs only that seal to be pinned. */
     Optional<String> ofFirm(V3Watch.Watched entry) {
         boolean breaksSeal = entry.sealed.entrySet().stream()

@@ -66,6 +66,7 @@ final class V3PlanRun extends PlanRun {
     long auditSeconds(long endSeconds) {
         // Equal ledgers need delivery in the end.
         arena.after(endSeconds + MoneyTerms.HOUR, "delay ends", () -> arena.links.delay(0));
+        arena.after(endSeconds + 2 * MoneyTerms.HOUR, "owners read warnings", arena.stewardship::heedWarning);
         return endSeconds + arena.challenge.world().graceSeconds() + SETTLING_SECONDS;
     }
 

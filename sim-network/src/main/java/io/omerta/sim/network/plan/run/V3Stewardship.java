@@ -3,6 +3,7 @@ package io.omerta.sim.network.plan.run;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
@@ -88,6 +89,19 @@ final class V3Stewardship {
     void restored(int node) {
         if (following != null) {
             order(node, following);
+        }
+    }
+
+    /** If restores have taken every copy of a head that the list names, the steward's owner does what its node's warning says. */
+    void heedWarning() {
+        V3Watch.Offices newest = arena.watch.newestList();
+        int steward = members.node(newest.steward());
+        if (steward >= 0
+                && arena.isOnline(steward)
+                && arena.ledger(steward).listWarning().isPresent()) {
+            arena.full.command(steward, new LedgerCommand.ConfirmRestore().toInput());
+            arena.full.command(steward, new LedgerCommand.AbandonLostHeads().toInput());
+            order(steward, new MemberCommand.SetWitnesses(newest.witnesses()));
         }
     }
 
