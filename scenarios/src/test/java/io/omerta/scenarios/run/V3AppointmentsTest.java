@@ -8,10 +8,13 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.plan.run.PlanExecutor;
 import io.omerta.sim.network.plan.run.PlanSpec;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
-/** The members replace a steward that does not hand over. */
+/** Changes of steward that drawn worlds have found hard. */
 class V3AppointmentsTest {
     private static PlanResult run(String text) {
         PlanSpec spec = (PlanSpec) Runs.scenario(text).mesh().workload();
@@ -58,5 +61,12 @@ class V3AppointmentsTest {
                 spend, at: 3 h, by: node_0, to: node_2, amount: 1 cr"""));
 
         assertTrue(result.moves().get(1).reason().contains("confirm the restore"), result::toString);
+    }
+
+    @Test
+    void ledgersAgreeAgainOnceTheStewardHasAbandonedALostHead() throws IOException {
+        PlanResult result = run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/lost-head.yaml")));
+
+        assertEquals(0, Objects.requireNonNull(result.figures()).differenceMicros());
     }
 }
