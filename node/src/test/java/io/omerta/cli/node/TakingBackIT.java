@@ -17,7 +17,7 @@ import java.time.LocalTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.FutureTask;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -129,15 +129,27 @@ class TakingBackIT {
         LocalNetwork.Result first = machine("ann", "request --allow none --memory 192MiB");
         String paused = first.succeeded().strip();
         assertTrue(first.err().contains(" bob at 0 credits"), first.err());
-        FutureTask<LocalNetwork.Result> command =
-                new FutureTask<>(() -> machine("ann", "exec " + paused + " -- sleep 900"));
-        new Thread(command).start();
+        // In this JVM, its ssh would inherit and disturb the input of the test runner.
+        Process command = new ProcessBuilder(LocalNetwork.java(
+                        "-cp",
+                        System.getProperty("java.class.path"),
+                        Omerta.class.getName(),
+                        "machine",
+                        "exec",
+                        "--data=" + folder.resolve("ann"),
+                        paused,
+                        "--",
+                        "sh",
+                        "-c",
+                        "echo begun; sleep 900"))
+                .redirectErrorStream(true)
+                .start();
+        assertEquals("begun", command.inputReader().readLine());
         String said = network.run("bob", "pause", "--now", "--consumer", "ann").succeeded();
         assertTrue(
                 said.matches("(?s).* ann has notice, and ends within 25 s.* is gone after .* still in use .*"), said);
-        assertTrue(
-                command.get().err().contains("because the provider's owner takes the computer back"),
-                command.get().err());
+        String heard = command.inputReader().lines().collect(Collectors.joining("\n"));
+        assertTrue(heard.contains("because the provider's owner takes the computer back"), heard);
         assertFalse(network.run("bob", "machines").succeeded().contains(paused));
         network.run("bob", "resume").succeeded();
 
