@@ -23,6 +23,8 @@ public enum Count {
     STATEMENTS_WITHOUT_A_COPY(true),
     /** A condition of equal ledgers: lists that were signed again, because restores had taken every copy of a head. */
     LISTS_WITH_A_LOST_HEAD(true),
+    /** A condition of equal ledgers: appointments of a steward, because a backup had brought back a list whose number was used again. */
+    CONFLICTING_LISTS(true),
     /** A condition of plain sums: histories in which an honest member has overspent. */
     NEGATIVE_PLAIN_SUMS(true),
     /** A condition of firmness: decided slots that were overturned while over a third of the witnesses lied, or were restored or replaced. */

@@ -1,5 +1,7 @@
 package io.omerta.protocol.v3.fuzz;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.v3.ledger.Fact.TopUp;
@@ -11,6 +13,7 @@ import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -34,7 +37,9 @@ final class Firmness {
     private final Log log;
     private final Set<PeerId> liars = new LinkedHashSet<>();
     private final FirmPayments payments = new FirmPayments();
-    private final Set<Decision> decisions = new LinkedHashSet<>();
+
+    /** With the witnesses that a restore had made forget the slot, if it was unsealed at the node that first had the decision. */
+    private final Map<Decision, Set<PeerId>> decisions = new LinkedHashMap<>();
 
     /** For each slot, the witnesses that were restored or replaced while they or the steward held it unsealed. */
     private final Map<Slot, Set<PeerId>> forgetful = new LinkedHashMap<>();
@@ -63,7 +68,7 @@ final class Firmness {
      * its seal. It is then unsealed again, for all witnesses that were restored since the decision.
      */
     void restored(Member restored, List<Member> members) {
-        for (Decision decision : decisions) {
+        for (Decision decision : decisions.keySet()) {
             Slot slot = decision.slot();
             of(restoredSinceDecided, slot).add(restored.id);
             if (members.stream().allMatch(member -> member.slots().decided(slot) == null)) {
@@ -102,13 +107,24 @@ final class Firmness {
         payments.note(member.firm());
         List<PeerId> witnesses = member.node().history().members().witnesses();
         for (Item item : firmItems(member)) {
-            decisions.add(new Decision(item.entry().slot(), item.entry().id(), witnesses));
+            note(new Decision(item.entry().slot(), item.entry().id(), witnesses), member);
             if (item.entry().origin() instanceof Lock lock && item.paysMicros() == item.costMicros()) {
                 Candidate outcome = member.slots().decided(Slot.outcomeOf(lock));
                 if (outcome != null) {
-                    decisions.add(new Decision(outcome.slot(), outcome.id(), witnesses));
+                    note(new Decision(outcome.slot(), outcome.id(), witnesses), member);
                 }
             }
+        }
+    }
+
+    private void note(Decision decision, Member at) {
+        if (!decisions.containsKey(decision)) {
+            boolean isUnsealed = at.slots().unsealed().contains(decision.slot());
+            decisions.put(
+                    decision,
+                    isUnsealed
+                            ? new LinkedHashSet<>(of(restoredSinceDecided, decision.slot()))
+                            : Collections.emptySet());
         }
     }
 
@@ -141,7 +157,7 @@ final class Firmness {
     Set<Hash> end(History history) {
         log.count(Count.FIRM_PAYMENTS, payments.count());
         Map<Slot, Count> outside = new LinkedHashMap<>();
-        for (Decision decision : decisions) {
+        for (Decision decision : decisions.keySet()) {
             Candidate winner = history.slots().winner(decision.slot());
             if (winner == null || !winner.id().equals(decision.winner())) {
                 outside.put(decision.slot(), brokenCondition(decision));
@@ -164,7 +180,8 @@ final class Firmness {
     }
 
     private Count brokenCondition(Decision overturned) {
-        Set<PeerId> forgot = of(forgetful, overturned.slot());
+        Set<PeerId> forgot = new LinkedHashSet<>(of(forgetful, overturned.slot()));
+        forgot.addAll(requireNonNull(decisions.get(overturned)));
         int all = overturned.witnesses().size();
         long lying = overturned.witnesses().stream()
                 .filter(witness -> liars.contains(witness) || forgot.contains(witness))

@@ -76,6 +76,6 @@ final class HonestWorld extends World {
     void judge() {
         heal();
         sums.end(present);
-        firmness.end(steward.node().history());
+        firmness.end(present.get(0).node().history());
     }
 }

@@ -230,10 +230,14 @@ public final class Member implements Transport {
 
     public void hear(Club.Roll newer) {
         if (newer.number() > roll.number()) {
-            roll = newer;
-            run(own -> own.follow(newer.list(), newer.listed()::contains, now()));
-            links.keySet().forEach(this::gossip);
+            follow(newer);
         }
+    }
+
+    void follow(Club.Roll chosen) {
+        roll = chosen;
+        run(own -> own.follow(chosen.list(), chosen.listed()::contains, now()));
+        links.keySet().forEach(this::gossip);
     }
 
     /** Makes the host pass on another list than its node follows, as if the newer one were delayed. */

@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Outcome;
+import io.omerta.protocol.v3.ledger.Fact.TopUp;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.wire.Hash;
@@ -15,8 +16,10 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.Stream;
 
 /** Checks {@link Claim#PLAIN_SUMS} by double entry over what the members were told to sign. It knows neither slots nor clearing. */
 public final class PlainSums {
@@ -121,9 +124,26 @@ public final class PlainSums {
                 }
             }
         }
+        survived.addAll(topUps(end));
         Map<Hash, Transfer> highest = new LinkedHashMap<>();
         survived.forEach(transfer -> highest.merge(
                 transfer.reference(), transfer, (one, other) -> one.micros() >= other.micros() ? one : other));
         return highest.values();
+    }
+
+    /** A top-up is a copy of its total too: restores can take every copy of the outcome for which it was signed. */
+    private List<Transfer> topUps(Member end) {
+        List<Transfer> totals = new ArrayList<>();
+        for (Fact fact : facts(end.node().history())) {
+            if (fact instanceof TopUp topUp && end.ledger().counts(topUp.id())) {
+                Optional<Transfer> signed = Stream.concat(transfers.values().stream(), receipts.values().stream())
+                        .filter(total ->
+                                total.reference().equals(topUp.lock()) && total.micros() == topUp.totalMicros())
+                        .findFirst();
+                Claim.PLAIN_SUMS.require(signed.isPresent(), "a lock was topped up to a total that nobody had signed");
+                totals.add(signed.orElseThrow());
+            }
+        }
+        return totals;
     }
 }

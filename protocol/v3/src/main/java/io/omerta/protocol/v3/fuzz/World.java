@@ -6,6 +6,7 @@ import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -139,6 +140,30 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         }
     }
 
+    /**
+     * Hosts report two lists with one number, and keep their own. The members then appoint the steward of one, and all
+     * follow that. Witnesses that it leaves out are replaced ones.
+     */
+    private void appointAfterAConflict() {
+        Club.Roll kept = present.get(0).roll();
+        if (present.stream().allMatch(member -> member.roll().equals(kept))) {
+            return;
+        }
+        List<PeerId> witnesses = kept.list().members().witnesses();
+        Claim.EQUAL_LEDGERS.require(
+                present.stream().allMatch(member -> member.roll().number() == kept.number()),
+                "the newest member list has not spread");
+        log.note("two member lists have the number " + kept.number() + ", so the members appoint "
+                + club.name(witnesses.get(0)));
+        log.count(Count.CONFLICTING_LISTS, 1);
+        present.stream()
+                .flatMap(member -> member.roll().list().members().witnesses().stream())
+                .filter(witness -> !witnesses.contains(witness))
+                .forEach(witness -> firmness.replaces(witness, present));
+        present.forEach(member -> member.follow(kept));
+        club.run(Club.HOUR);
+    }
+
     /** Links everybody for longer than any deadline, and checks that they agree. Nothing is handed over but by their own exchange. */
     final void heal() {
         log.note("all members are connected");
@@ -150,6 +175,7 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         present.forEach(Member::dropOutsiders);
         club.linkAll(present);
         club.run(Club.HOUR);
+        appointAfterAConflict();
         present.forEach(this::actAsOwner);
         // The longest deadline is that of a provider for a lock that does not count.
         club.run(Belief.RISK_SECONDS * Club.SECOND + Club.GRACE);

@@ -209,7 +209,8 @@ public final class LedgerNode {
     /**
      * Says that the store comes from a backup; call it before any other input. A steward then signs no list, testimony or seal until it
      * has reconciled with these peers and follows their member list, since it could otherwise seal a rival of what it has forgotten.
-     * Payments need not wait, and a provider charges its limits for the locks that it may have served. Further calls add peers.
+     * Another witness waits for any one peer. Payments need not wait, and a provider charges its limits for the locks that it may have
+     * served. Further calls add peers.
      */
     public void restored(Collection<PeerId> knownPeers) {
         provider.restored();
@@ -488,7 +489,7 @@ public final class LedgerNode {
     }
 
     private boolean maySign() {
-        return !(waitsForPeers() && isSteward());
+        return !(waitsForPeers() && (isSteward() || restore.isAlone()));
     }
 
     private Hash publishNow(Statement statement, long nowMillis) {

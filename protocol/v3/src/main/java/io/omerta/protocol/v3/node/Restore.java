@@ -16,6 +16,11 @@ final class Restore {
     /** The number of the list that each has answered with. */
     private final Map<PeerId, Long> unheard;
 
+    /** The lowest such number of any peer since the start. */
+    private long lowestAnswer = NOT_ANSWERED;
+
+    private boolean hasHeardSomebody;
+
     Restore(Store store) {
         this.unheard = store.summary("restore.unheard", Codec.PEER, Codec.LONG);
     }
@@ -28,17 +33,25 @@ final class Restore {
         return unheard.isEmpty();
     }
 
+    /** Whether the node has only its backup to go by. Its testimony could then contradict what it has forgotten, and would reach nobody. */
+    boolean isAlone() {
+        return !isOver() && !hasHeardSomebody;
+    }
+
     void waitFor(PeerId peer) {
         unheard.put(peer, NOT_ANSWERED);
     }
 
     void answered(PeerId peer, long listNumber) {
         unheard.replace(peer, listNumber);
+        lowestAnswer = Math.min(lowestAnswer, listNumber);
     }
 
     /** Returns whether that makes another peer heard. */
     boolean follows(long listNumber) {
-        return !isOver() && unheard.values().removeIf(needed -> needed <= listNumber);
+        boolean wasAlone = isAlone();
+        hasHeardSomebody |= lowestAnswer <= listNumber;
+        return !isOver() && (unheard.values().removeIf(needed -> needed <= listNumber) || wasAlone != isAlone());
     }
 
     void confirm() {

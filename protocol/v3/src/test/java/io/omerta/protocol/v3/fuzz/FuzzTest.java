@@ -56,6 +56,27 @@ class FuzzTest {
         assertEquals(1, result.counts().get(Count.LISTS_WITH_A_LOST_HEAD));
     }
 
+    @Test
+    void anAppointmentBringsLedgersTogetherAfterABackupHasBroughtBackALostList() {
+        Fuzzer.Result result = Fuzzer.run(20_270_108_852L, List.of());
+
+        assertNull(result.violation());
+        assertEquals(1, result.counts().get(Count.CONFLICTING_LISTS));
+    }
+
+    @Test
+    void aTopUpPaysAlthoughRestoresHaveTakenEveryCopyOfItsRelease() {
+        assertNull(Fuzzer.run(20_270_105_514L, List.of()).violation());
+    }
+
+    @Test
+    void aStewardThatIsRestoredToItsTimeAsWitnessMakesNoRivalFirm() {
+        Fuzzer.Result result = Fuzzer.run(20_270_104_930L, List.of());
+
+        assertNull(result.violation());
+        assertEquals(0, result.counts().getOrDefault(Count.OVERTURNED_BY_OVER_A_THIRD, 0L));
+    }
+
     /** Each search begins at a seed that has failed before, which only saves time. */
     @ParameterizedTest
     @CsvSource({

@@ -170,6 +170,28 @@ class DutiesTest {
     }
 
     @Test
+    void aRestoredWitnessTestifiesOnlyOnceAPeerHasShownItWhatItHadForgotten() {
+        Member witness = club.get(1);
+        Member.Backup backup = witness.backup();
+        witness.pay(payee, 7);
+        club.run(Club.HOUR);
+        witness.restore(backup);
+        long before = Clubs.count(witness, Kind.TESTIMONY);
+
+        Hash second = witness.pay(payee, 8);
+        club.run(Club.HOUR);
+        assertEquals(before, Clubs.count(witness, Kind.TESTIMONY));
+
+        // The repeat needs its testimony, although most peers have still not answered.
+        club.isolate(club.get(2));
+        club.link(witness, steward);
+        club.run(Club.HOUR);
+        assertEquals(8, steward.firm().paidMicros(second));
+        assertEquals(Map.of(), steward.slots().doubleTestimonies());
+        assertFalse(witness.node().unheardPeers().isEmpty());
+    }
+
+    @Test
     void aRestoredStewardWaitsForItsPeersMemberListAndSoSealsNoRivalOfAFirmPayment() {
         Identity cheat = Clubs.funded(club, true);
         steward.signList(List.of(steward.id), steward.roll().listed());
