@@ -7,6 +7,7 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
 import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Decoded;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -19,13 +20,23 @@ import org.jspecify.annotations.Nullable;
 
 /** What the owner of a peer orders of its ledger of protocol v3. Commands about the list are {@link MemberCommand}s. */
 public sealed interface LedgerCommand {
-    /** Pays without a session. The peer first reconciles with the payee, if that answers soon. */
-    record Pay(PeerId payee, long micros) implements LedgerCommand {
+    /**
+     * Pays without a session. The peer first reconciles with the payee, if that answers soon.
+     *
+     * @param request if given, all commands with this one pay once
+     */
+    record Pay(PeerId payee, long micros, @Nullable Hash request) implements LedgerCommand {
         private static final String NAME = "ledger-pay";
+
+        public Pay(PeerId payee, long micros) {
+            this(payee, micros, null);
+        }
 
         @Override
         public Input.Command toInput() {
-            return input(NAME, payee, new Value.Int(micros));
+            return request == null
+                    ? input(NAME, payee, new Value.Int(micros))
+                    : input(NAME, payee, new Value.Int(micros), request);
         }
     }
 
@@ -130,7 +141,10 @@ public sealed interface LedgerCommand {
         Value second = fields.size() > 1 ? fields.get(1) : null;
         return switch (input.name()) {
             case Pay.NAME -> first instanceof PeerId payee && second instanceof Value.Int micros
-                    ? new Pay(payee, micros.value())
+                    ? new Pay(
+                            payee,
+                            micros.value(),
+                            fields.size() > 2 && fields.get(2) instanceof Hash request ? request : null)
                     : null;
             case Grant.NAME -> first instanceof PeerId member && second instanceof Value.Int micros
                     ? new Grant(member, micros.value())

@@ -35,6 +35,7 @@ final class StoredTrust implements RiskAccount.Changes {
 
     private final Map<PeerId, Boolean> convicted;
     private final Map<PeerId, Boolean> anchors;
+    private final Map<PeerId, Boolean> setByOwner;
 
     /** The last second of each time online, by its first. */
     private final Map<Long, Long> online;
@@ -55,6 +56,7 @@ final class StoredTrust implements RiskAccount.Changes {
         this.lost = store.summary("trust.lost", Codec.PEER, Codec.of(Amount.class));
         this.convicted = store.summary("trust.convicted", Codec.PEER, Codec.FLAG);
         this.anchors = store.summary("trust.anchors", Codec.PEER, Codec.FLAG);
+        this.setByOwner = store.summary("trust.set_by_owner", Codec.PEER, Codec.FLAG);
         this.online = store.summary("trust.online", Codec.LONG, Codec.LONG);
         this.spent = store.summary("trust.spent", Codec.LONG, Codec.LONG);
         dealt.forEach((peer, amount) -> belief.deal(peer, amount.micros(), amount.atSeconds()));
@@ -103,7 +105,16 @@ final class StoredTrust implements RiskAccount.Changes {
                 nowSeconds);
     }
 
-    /** The owner replaces a trust limit. */
+    /** The owner's limit replaces the trust that was earned, and that which admission grants. */
+    void setByOwner(PeerId peer, long micros, long nowSeconds) {
+        setByOwner.put(peer, true);
+        set(peer, micros, nowSeconds);
+    }
+
+    boolean isSetByOwner(PeerId peer) {
+        return setByOwner.containsKey(peer);
+    }
+
     void set(PeerId peer, long micros, long nowSeconds) {
         belief.believe(peer, micros, nowSeconds);
         anchors.compute(peer, (unused, old) -> micros > 0 ? true : null);

@@ -55,6 +55,7 @@ public final class V3Ledger implements PeerLedger {
     private final Restoring restoring;
     private final Sales sales;
     private final V3Natives natives;
+    private final Readings readings;
 
     private @Nullable MoneyEffects effects;
     private boolean isActing;
@@ -65,7 +66,8 @@ public final class V3Ledger implements PeerLedger {
         this.setup = setup;
         this.self = identity.peerId();
         this.trust = new StoredTrust(setup);
-        TrustLimits limits = new TrustLimits(trust.belief(), trust.account(), member -> setup.memberMicros());
+        TrustLimits limits = new TrustLimits(
+                trust.belief(), trust.account(), member -> trust.isSetByOwner(member) ? 0 : setup.memberMicros());
         this.node = new LedgerNode(new LedgerNode.Setup(
                 setup.reader(), identity.signer(), setup.store(), setup.founder(), limits, this::send));
         this.deals = new Deals(setup.store());
@@ -73,6 +75,7 @@ public final class V3Ledger implements PeerLedger {
         this.restoring = new Restoring(self, node, setup.store(), clock);
         this.sales = new Sales(setup, node, deals, trust, observer, clock);
         this.natives = new V3Natives(identity, sales);
+        this.readings = new Readings(self, node, deals, trust, setup.store());
         node.observe(statement -> {
             noteSpending(statement);
             observer.heard(statement.struct());
@@ -83,6 +86,10 @@ public final class V3Ledger implements PeerLedger {
     /** For reading only: statements must come through the peer's inputs. */
     public LedgerNode node() {
         return node;
+    }
+
+    public Readings readings() {
+        return readings;
     }
 
     /** Messages of the exchange since the start. */
@@ -116,7 +123,7 @@ public final class V3Ledger implements PeerLedger {
 
     private void carryOut(LedgerCommand command, long nowMillis) {
         if (command instanceof LedgerCommand.Pay pay) {
-            setup.observer().paid(pay.payee(), pay.micros(), node.pay(pay.payee(), pay.micros(), nowMillis));
+            setup.observer().paid(pay.payee(), pay.micros(), readings.requests().pay(pay, nowMillis));
         } else if (command instanceof LedgerCommand.Grant grant) {
             node.admit(grant.member(), grant.micros(), nowMillis);
         } else if (command instanceof LedgerCommand.ConfirmRestore) {
@@ -192,6 +199,7 @@ public final class V3Ledger implements PeerLedger {
             begin();
         }
         trust.advance(clock.seconds());
+        readings.advance();
     }
 
     private void begin() {
@@ -296,7 +304,7 @@ public final class V3Ledger implements PeerLedger {
 
     @Override
     public void trust(PeerId peer, long micros) {
-        trust.set(peer, micros, clock.seconds());
+        trust.setByOwner(peer, micros, clock.seconds());
     }
 
     // ---- Sessions
@@ -356,12 +364,12 @@ public final class V3Ledger implements PeerLedger {
 
     @Override
     public Wallet wallet() {
-        return new Wallets(self, node, deals, trust).wallet(clock.seconds());
+        return readings.wallets().wallet(clock.seconds());
     }
 
     @Override
     public Wallet.Charges charges(List<Struct> locks) {
-        return new Wallets(self, node, deals, trust).charges();
+        return readings.wallets().charges();
     }
 
     @Override

@@ -1,44 +1,98 @@
 package io.omerta.protocol.peer.v3;
 
+import io.omerta.protocol.money.Amounts;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.Wallet;
+import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
-import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
-import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.ToLongFunction;
+import java.util.function.UnaryOperator;
+import java.util.stream.Stream;
 
-/** Reads the owner's {@link Wallet} from a node. Payments without a session are in the balance, but are no deals. */
-record Wallets(PeerId self, LedgerNode node, Deals deals, StoredTrust trust) {
-    Wallet wallet(long nowSeconds) {
-        Ledger ledger = node.history().ledger();
-        List<Wallet.Deal> shown = new ArrayList<>();
-        long locked = 0;
-        long incoming = 0;
-        for (Deals.Deal deal : deals.all()) {
-            Wallet.Deal read = read(deal);
-            shown.add(read);
-            if (read.isIncome()) {
-                incoming += Math.max(
-                        0, read.claimedMicros() - ledger.paidMicros(deal.lock().id()));
-            } else if (read.step() == Wallet.Step.OPEN
-                    && ledger.counts(deal.lock().id())) {
-                locked += deal.lock().amountMicros() - read.claimedMicros();
-            }
+/** Reads the owner's money from a node. */
+record Wallets(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, OwnAccount own) {
+    /** See {@link Readings#account}. */
+    AccountSummary summary(int transfersMax, Map<Hash, Long> signedMicros) {
+        UnaryOperator<Transfer> withReceipts = lock -> lock.signedAtLeast(signedMicros.getOrDefault(lock.id(), 0L));
+        Account account = node.history().ledger().account(self);
+        List<Transfer> unsettled = own.unsettled().stream().map(withReceipts).toList();
+        List<Transfer> received = of(unsettled, Transfer::payee);
+        List<Transfer> open = of(unsettled, Transfer::payer).stream()
+                .filter(transfer -> transfer.state() == Transfer.State.OPEN)
+                .toList();
+        OwnAccount.Sums sums = own.sums();
+        Turnover spending = sums.spending();
+        for (Transfer lock : open) {
+            spending = spending.changed(lock, 0, lock.signedMicros());
         }
-        shown.sort(Comparator.comparingLong(deal -> -deal.lock().startSeconds()));
+        long unfirmMicros = sum(received, transfer -> transfer.paidMicros() - transfer.firmMicros());
+        return new AccountSummary(
+                account.balanceMicros(),
+                node.spendableMicros(),
+                Math.max(0, account.balanceMicros() - unfirmMicros),
+                sum(open, lock -> lock.amountMicros() - lock.signedMicros()),
+                sum(received, Transfer::signedMicros),
+                sum(received, Transfer::waitingMicros),
+                debtMicros(),
+                account.grantMicros(),
+                sums.income(),
+                spending,
+                charges().feesMicros(),
+                Stream.concat(
+                                own.recent(transfersMax).stream().map(withReceipts),
+                                unsettled.stream()
+                                        .filter(transfer -> transfer.state() != Transfer.State.COUNTS)
+                                        .limit(transfersMax))
+                        .distinct()
+                        .sorted(Comparator.comparingLong(Transfer::timeMillis).reversed())
+                        .toList());
+    }
+
+    /** What the account lacks for its waiting entries and their fees. */
+    long debtMicros() {
+        History history = node.history();
+        Account account = history.ledger().account(self);
+        long neededMicros = history.ledger().chain(self, account.length() - account.counted()).stream()
+                .mapToLong(
+                        item -> Amounts.plus(item.costMicros(), history.terms().feeMicros()))
+                .reduce(0, Amounts::plus);
+        return Math.max(0, neededMicros - account.balanceMicros());
+    }
+
+    private List<Transfer> of(List<Transfer> transfers, Function<Transfer, PeerId> side) {
+        return transfers.stream()
+                .filter(transfer -> side.apply(transfer).equals(self))
+                .toList();
+    }
+
+    private static long sum(List<Transfer> transfers, ToLongFunction<Transfer> micros) {
+        return transfers.stream().mapToLong(micros).reduce(0, Amounts::plus);
+    }
+
+    /** In the form that both ledgers share. Payments without a session are in the sums, but are no deals. */
+    Wallet wallet(long nowSeconds) {
+        AccountSummary summary = summary(0, Collections.emptyMap());
         return new Wallet(
-                ledger.balanceMicros(self),
+                summary.freeMicros(),
                 node.keptMicros(),
-                locked,
-                incoming,
+                summary.lockedMicros(),
+                summary.incomingMicros(),
                 true,
                 trust.belief().leftMicros(nowSeconds),
-                shown,
+                deals.all().stream()
+                        .map(this::read)
+                        .sorted(Comparator.comparingLong(deal -> -deal.lock().startSeconds()))
+                        .toList(),
                 Wallet.Trusted.all(trust.belief(), trust.anchors(nowSeconds), nowSeconds));
     }
 

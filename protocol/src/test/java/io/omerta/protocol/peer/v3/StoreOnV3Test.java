@@ -120,6 +120,12 @@ class StoreOnV3Test {
         rental.stop();
         pause.run();
 
+        // Enough requests for the index of the own account to book them.
+        for (int i = 0; i < 70; i++) {
+            town.get(1).order(new LedgerCommand.Pay(town.get(0).id, 1, Hash.ofWords(i, 0, 0, 0)));
+        }
+        pause.run();
+
         // Rivals split the witnesses two against two, and one witness signs for both.
         Resident.Backup early = payer.backup();
         town.split(payer, town.get(2), town.get(3));

@@ -56,6 +56,15 @@ public final class Archive {
         held.forEach(row -> action.accept(row.statement()));
     }
 
+    /** Gives the ids of all statements but testimony, in the order of their {@link Key}s. */
+    public void forEachInOrder(Consumer<Hash> action) {
+        index.forEach(key -> {
+            if (key.rank() > 0) {
+                action.accept(key.id());
+            }
+        });
+    }
+
     /** Equal at two nodes if and only if they have nothing to reconcile. */
     public Hash digest() {
         return index.digest(Range.ALL);

@@ -14,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -76,6 +77,21 @@ final class Index {
             nodes.put(range, new Node(node.size(), node.keys(), digest));
         }
         return digest;
+    }
+
+    /** Gives all keys in ascending order. */
+    void forEach(Consumer<Key> action) {
+        flush();
+        forEachIn(Range.ALL, action);
+    }
+
+    private void forEachIn(Range range, Consumer<Key> action) {
+        Node node = nodes.get(range);
+        if (node != null && node.keys() != null) {
+            node.keys().forEach(action);
+        } else if (node != null) {
+            IntStream.range(0, Range.PARTS).forEach(digit -> forEachIn(range.part(digit), action));
+        }
     }
 
     /** Skips branches with a single part, each of which would cost a round trip. */

@@ -20,7 +20,6 @@ import java.util.ArrayDeque;
 import java.util.Collections;
 import java.util.Deque;
 import java.util.EnumMap;
-import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -59,9 +58,6 @@ final class Intake {
     private final WaitingRoom room = new WaitingRoom();
     private final Map<Refusal, Long> refusals = new EnumMap<>(Refusal.class);
 
-    private final Map<PeerId, Integer> signers = new LinkedHashMap<>();
-    private long signersDay;
-
     /** By the number of the day; only the present one is kept. */
     private final Map<Long, Integer> takenFromUnlisted;
 
@@ -84,10 +80,6 @@ final class Intake {
 
     Map<Refusal, Long> refusals() {
         return Collections.unmodifiableMap(refusals);
-    }
-
-    Map<PeerId, Integer> signers() {
-        return Collections.unmodifiableMap(signers);
     }
 
     int waiting() {
@@ -194,11 +186,6 @@ final class Intake {
             takenFromUnlisted.keySet().removeIf(day -> day != today);
             takenFromUnlisted.merge(today, 1, Integer::sum);
         }
-        if (today != signersDay) {
-            signersDay = today;
-            signers.clear();
-        }
-        signers.merge(statement.signer(fact), 1, Integer::sum);
         archive.add(statement);
         history.add(fact);
         listener.taken(statement, fact, guest.from(), nowMillis);

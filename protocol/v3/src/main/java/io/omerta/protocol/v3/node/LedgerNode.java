@@ -26,6 +26,7 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -64,6 +65,8 @@ public final class LedgerNode {
     private final Provider provider;
     private final WitnessChoice witnessChoice;
     private final Restore restore;
+    private final Signers signers = new Signers();
+    private final List<Watcher> watchers = new ArrayList<>(0);
 
     private @Nullable MessageCodec codec;
 
@@ -421,6 +424,10 @@ public final class LedgerNode {
         observer = taken;
     }
 
+    public void watch(Watcher watcher) {
+        watchers.add(watcher);
+    }
+
     /** For reading only: statements must come through this node's inputs. */
     public History history() {
         return history;
@@ -436,9 +443,9 @@ public final class LedgerNode {
         return intake.refusals();
     }
 
-    /** How many statements of each signer the node has taken on the last day with any. A member that exhausts the node stands out. */
+    /** How many new statements of each signer the node has taken on the last day with any. A member that exhausts the node stands out. */
     public Map<PeerId, Integer> signers() {
-        return intake.signers();
+        return signers.counts();
     }
 
     /** The statements in the waiting room. */
@@ -449,6 +456,11 @@ public final class LedgerNode {
     /** The witnesses that have owed a testimony for 14 days. If they are a third or more, nothing becomes firm. */
     public List<PeerId> silentWitnesses(long nowMillis) {
         return witnessChoice.silent(nowMillis);
+    }
+
+    /** When the first statement arrived that a witness has not answered with any testimony; null if none has. */
+    public @Nullable Long owingSinceMillis(PeerId witness) {
+        return witnessChoice.owingSinceMillis(witness);
     }
 
     /** For the owner, while the newest member list cannot reach the ledger. Only people can tell a lost head from an absent member. */
@@ -534,6 +546,9 @@ public final class LedgerNode {
         @Override
         public void recounted(Entry entry) {
             provider.changed(entry.origin().id());
+            for (Watcher watcher : watchers) {
+                watcher.recounted(entry);
+            }
         }
 
         @Override
@@ -551,6 +566,13 @@ public final class LedgerNode {
             witnessChoice.taken(fact, isReconciling, nowMillis);
             provider.taken(statement, fact, nowMillis);
             exchange.spread(statement, from, isReconciling, nowMillis);
+            boolean isOld = isReconciling && archive.rank(statement.id()) * Millis.MINUTE < nowMillis - Millis.DAY;
+            if (!isOld) {
+                signers.count(statement.signer(fact), nowMillis);
+            }
+            for (Watcher watcher : watchers) {
+                watcher.taken(fact, from.equals(self), nowMillis);
+            }
             observer.accept(statement);
         }
 

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** What a node proposes to the steward's owner, who alone changes the witnesses. */
 public final class WitnessChoice {
@@ -59,6 +60,11 @@ public final class WitnessChoice {
         return history.members().witnesses().stream()
                 .filter(witness -> nowMillis - owingSinceMillis.getOrDefault(witness, nowMillis) >= SILENT_MILLIS)
                 .toList();
+    }
+
+    @Nullable
+    Long owingSinceMillis(PeerId witness) {
+        return owingSinceMillis.get(witness);
     }
 
     /** @param isOld whether it came by reconciliation */

@@ -1,0 +1,102 @@
+package io.omerta.protocol.peer.v3;
+
+import static java.util.Objects.requireNonNull;
+
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.store.Store;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.SortedMap;
+import java.util.TreeMap;
+
+/** What an owner can ask a ledger of protocol v3 between two inputs. The answers are data, without words or names. */
+public final class Readings {
+    /** A signer floods with more statements than this in a day. A busy network has 5,000 sessions a day in all. */
+    public static final int FLOOD_STATEMENTS = 10_000;
+
+    private final LedgerNode node;
+    private final Deals deals;
+    private final OwnAccount own;
+    private final Repeats repeats;
+    private final Wallets wallets;
+    private final PayRequests requests;
+
+    Readings(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Store store) {
+        this.node = node;
+        this.deals = deals;
+        this.own = new OwnAccount(self, node, deals, store);
+        this.repeats = new Repeats(store);
+        this.wallets = new Wallets(self, node, deals, trust, own);
+        this.requests = new PayRequests(node, store);
+        node.watch(own);
+        node.watch(repeats);
+    }
+
+    void advance() {
+        own.bookIfDue();
+    }
+
+    Wallets wallets() {
+        return wallets;
+    }
+
+    PayRequests requests() {
+        return requests;
+    }
+
+    /**
+     * @param transfersMax how many recent transfers to give, and as many older ones that tie up money
+     * @param signedMicros by lock, the totals of the running sessions
+     */
+    public AccountSummary account(int transfersMax, Map<Hash, Long> signedMicros) {
+        return wallets.summary(transfersMax, signedMicros);
+    }
+
+    /** What the owner's account lacks for all of its entries to count. */
+    public long debtMicros() {
+        return wallets.debtMicros();
+    }
+
+    /** @param origin a payment or lock that the node holds */
+    public Transfer transfer(Fact.Entry origin) {
+        return Transfer.of(origin, node.history(), node.archive(), deals);
+    }
+
+    /** The payment that was signed for a {@link LedgerCommand.Pay#request}. */
+    public Optional<Transfer> payment(Hash request) {
+        return Optional.ofNullable(requests.payment(request)).map(this::transfer);
+    }
+
+    /** The payments and locks that this node has repeated in the last 14 days. */
+    public List<Transfer> repeated(long nowMillis) {
+        return repeats.recent(nowMillis).stream().map(this::transfer).toList();
+    }
+
+    public Finality finality(long nowMillis) {
+        return Finality.of(node, nowMillis);
+    }
+
+    /** The signers of over {@link #FLOOD_STATEMENTS} new statements on the last day with any. */
+    public SortedMap<PeerId, Integer> floods() {
+        SortedMap<PeerId, Integer> floods = new TreeMap<>();
+        for (Map.Entry<PeerId, Integer> signer : node.signers().entrySet()) {
+            if (signer.getValue() > FLOOD_STATEMENTS) {
+                floods.put(signer.getKey(), signer.getValue());
+            }
+        }
+        return floods;
+    }
+
+    /** Whether the owner has set this peer's trust limit, which replaces the trust that admission grants. */
+    public boolean hasOwnLimit(PeerId peer) {
+        return wallets.trust().isSetByOwner(peer);
+    }
+
+    private Transfer transfer(Hash origin) {
+        return transfer((Fact.Entry) requireNonNull(node.history().fact(origin)));
+    }
+}
