@@ -1,6 +1,7 @@
 package io.omerta.sim.network;
 
 import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.network.fault.ChosenFault.Step;
 import io.omerta.sim.network.fault.Conditions;
 import io.omerta.sim.network.fault.NodeControl.PathTest;
 import java.util.ArrayList;
@@ -53,6 +54,7 @@ final class Endpoints {
     void sent(MessageKind kind, int from, int to, int sizeBytes, long payload, @Nullable Object body) {
         long now = kernel.now();
         kind.traffic.countSent(sizeBytes);
+        conditions.triggers().onStep(from, Step.SEND, kind.traffic.kind());
         if (states.observer != null) {
             states.observer.onSend(new NodeObserver.Message(kind.traffic.kind(), from, to, now, payload, body));
         }
@@ -103,6 +105,7 @@ final class Endpoints {
         if (states.observer != null) {
             states.observer.onReceive(new NodeObserver.Message(kind.traffic.kind(), from, to, sentAt, payload, body));
         }
+        conditions.triggers().onStep(to, Step.RECEIVE, kind.traffic.kind());
         kind.handler.onMessage(to, from, payload, sizeBytes, body);
     }
 

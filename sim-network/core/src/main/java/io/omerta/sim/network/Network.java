@@ -2,6 +2,7 @@ package io.omerta.sim.network;
 
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.delay.PropagationDelays;
+import io.omerta.sim.network.fault.ChosenFault.Step;
 import io.omerta.sim.network.fault.Conditions;
 import io.omerta.sim.network.fault.NodeControl;
 import io.omerta.sim.network.region.NodePopulation;
@@ -35,6 +36,7 @@ public final class Network {
     private final PathDraws draws;
     private final Endpoints endpoints;
     private final Carrier carrier;
+    private final LateMessages late;
 
     /** Null while messages travel as datagrams. */
     private @Nullable PacketWire packets;
@@ -56,6 +58,8 @@ public final class Network {
         this.links = new Links(population);
         this.draws = new PathDraws(kernel, population, delays, conditions, options, streams);
         this.endpoints = new Endpoints(kernel, conditions, states, options.heldLimit());
+        this.late = new LateMessages(kernel, conditions.triggers(), endpoints);
+        states.addLifecycle(late);
         this.carrier = options.contention() == Contention.NONE
                 ? new UnsharedCarrier(kernel, conditions, states, links, draws, endpoints)
                 : new QueuedCarrier(kernel, conditions, states, links, options.queueLimitNanos(), draws, endpoints);
@@ -87,10 +91,14 @@ public final class Network {
      */
     public int messageKind(String name, MessageHandler handler) {
         MessageKind kind = endpoints.declare(name, handler);
-        kind.delivery = kernel.eventType(
-                name,
-                carrier.atReceiver((to, source, payload, envelope, sentAt, body) ->
-                        endpoints.arrive(kind, to, payload, envelope, sentAt, body)));
+        kind.delivery = kernel.eventType(name, carrier.atReceiver((to, source, payload, envelope, sentAt, body) -> {
+            // What comes as a control event has arrived before, and was held back.
+            if (conditions.triggers().isIdle()
+                    || source == EventKernel.CONTROL
+                    || !late.intercepts(kind, to, payload, envelope, sentAt, body, packets != null)) {
+                endpoints.arrive(kind, to, payload, envelope, sentAt, body);
+            }
+        }));
         kind.downlink = kernel.eventType(name + " at downlink", carrier.atDownlink(kind));
         states.declareMessage(
                 kind.delivery,
@@ -168,6 +176,7 @@ public final class Network {
      * @param detail the variables worth showing, such as "term 3"; evaluated at once, and only if the run is observed
      */
     public void reportState(int node, String state, Supplier<String> detail) {
+        conditions.triggers().onStep(node, Step.STATE, state);
         if (states.observer != null) {
             states.observer.onState(Objects.checkIndex(node, nodes()), state, detail.get());
         }

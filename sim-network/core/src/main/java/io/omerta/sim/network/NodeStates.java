@@ -1,6 +1,7 @@
 package io.omerta.sim.network;
 
 import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.network.fault.ChosenFault.Step;
 import io.omerta.sim.network.fault.Conditions;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -130,6 +131,7 @@ final class NodeStates {
         if (observer != null) {
             observer.onTimer(node, name);
         }
+        conditions.triggers().onStep(node, Step.TIMER, name);
         isInTimer = true;
         handler.onTimer(node, payload, body);
         isInTimer = false;

@@ -23,6 +23,7 @@ public final class Conditions {
     private final ByNode<ActivePartition> partitions;
     private final ByNode<Spell> spells;
     private final List<IntConsumer> watchers = new ArrayList<>(0);
+    private final Triggers triggers = new Triggers();
     private long spellsBegun;
     private boolean expectsFaults;
     private boolean expectsThrottles;
@@ -117,6 +118,12 @@ public final class Conditions {
     /** Whether nothing at all is wrong with either node. */
     public boolean clear(int from, int to) {
         return troublesOfAll == 0 || (troubles[from] | troubles[to]) == 0;
+    }
+
+    /** What counts messages and steps for the faults that strike chosen ones. */
+    @API(status = API.Status.INTERNAL)
+    public Triggers triggers() {
+        return triggers;
     }
 
     void expect(Fault fault) {

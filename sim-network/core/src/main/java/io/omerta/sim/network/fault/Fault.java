@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Records reject what no fault can be, such as a probability above 1, with {@link IllegalArgumentException}.
  */
 @API(status = API.Status.STABLE)
-public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
+public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault, ChosenFault {
     long FOREVER = Long.MAX_VALUE;
 
     /** When it begins. */
@@ -25,6 +25,16 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault {
 
     /** The nodes it touches; for a partition every node, which its groups then divide. */
     NodeSelector nodes();
+
+    /** When it is over, with the restarts and late messages that it has caused at chosen steps; {@link #FOREVER} if never. */
+    default long healedAt() {
+        return duration() > FOREVER - at() ? FOREVER : at() + duration();
+    }
+
+    /** Whether nodes may crash through it. */
+    default boolean mayCrash() {
+        return this instanceof Crash || this instanceof ProcessFault;
+    }
 
     /** Whether its nodes lose their disks. */
     default boolean loseDurableState() {

@@ -30,6 +30,9 @@ public final class FaultInjector {
     /** How often faults have begun, by kind. */
     private final Map<String, Long> begun = new TreeMap<>();
 
+    /** How many chosen faults there are, by kind. */
+    private final Map<String, Integer> armed = new TreeMap<>();
+
     /** Closings and openings that are scheduled for partitions which flap for ever. */
     private int endlessFlaps;
 
@@ -98,10 +101,48 @@ public final class FaultInjector {
                 begun.merge(kind, nodes.isEmpty() ? 0L : 1L, Long::sum);
                 process.run(nodes, new RunningProcess(kernel, streams, number, kind, endOf(fault)), control);
             });
+        } else if (fault instanceof ChosenFault chosen) {
+            arm(chosen, number, stream);
         } else {
             Fault.Partition partition = (Fault.Partition) fault;
             close(partition, groups(partition, stream), partition.at());
         }
+    }
+
+    private void arm(ChosenFault fault, int number, RandomStream stream) {
+        BitSet nodes = selection.select(fault.nodes(), stream, new BitSet());
+        BitSet from = fault instanceof ChosenFault.OfMessages messages
+                ? selection.peers(messages.from(), stream, nodes)
+                : nodes;
+        scheduled.add(new Scheduled(fault.at(), fault.healedAt(), nodes));
+        String kind = fault.getClass().getSimpleName();
+        // By its place among those of its kind, so that its draws outlast the removal of other faults.
+        RandomStream draws = streams.stream("fault." + kind, armed.merge(kind, 1, Integer::sum));
+        conditions.triggers().arm(new Triggers.Armed(number, fault, from, nodes, kernel, draws, node -> {
+            begun.merge(kind, 1L, Long::sum);
+            if (fault instanceof ChosenFault.CrashAfter crash) {
+                crash(crash, node);
+            }
+        }));
+    }
+
+    private void crash(ChosenFault.CrashAfter fault, int node) {
+        BitSet where = new BitSet();
+        where.set(node);
+        Fault.Crash crash = new Fault.Crash(
+                kernel.now() + Math.min(fault.lagNanos(), EventKernel.MAX_TIME_NANOS - kernel.now()),
+                fault.downtimeNanos(),
+                fault.nodes(),
+                fault.loseDurableState(),
+                fault.inFlight());
+        kernel.scheduleControl(crash.at(), "Crash begins", () -> crash.begin(where, conditions, control));
+        scheduleUnlessNever(endOf(crash), "Crash ends", () -> crash.end(where, conditions, control));
+    }
+
+    /** A sentence for each fault that waits for chosen messages or steps, and has struck none. */
+    @API(status = API.Status.INTERNAL)
+    public List<String> unused() {
+        return conditions.triggers().unused();
     }
 
     private ActivePartition groups(Fault.Partition partition, RandomStream stream) {

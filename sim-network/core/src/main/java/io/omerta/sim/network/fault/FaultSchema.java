@@ -41,7 +41,7 @@ public final class FaultSchema implements FaultKinds {
             "The affected nodes: all, a list of node ids and ranges such as node_3..node_9, or {region: ...}, {connection: ...},"
                     + " {fraction: ...}, {count: ...}.");
 
-    private static final Key<InFlight> IN_FLIGHT = Key.withDefault(
+    static final Key<InFlight> IN_FLIGHT = Key.withDefault(
             "in_flight",
             ChoiceSchema.of(InFlight.class),
             "deliver",
@@ -67,7 +67,7 @@ public final class FaultSchema implements FaultKinds {
             "0 s",
             "Flapping period: the partition is in force for half of it and healed for the other half. 0"
                     + " s disables flapping.");
-    private static final Key<Boolean> LOSE_DURABLE_STATE =
+    static final Key<Boolean> LOSE_DURABLE_STATE =
             Key.withDefault("lose_durable_state", new BooleanSchema(), "false", "Whether the disk is lost too.");
     private static final Key<Long> PROCESSING_DELAY = Key.required(
             "processing_delay", QuantitySchema.durationAtLeast(1), "Delay added to every message that the node sends.");
