@@ -16,6 +16,7 @@ public final class NodeCommand extends CommandGroup {
     /** The group with its commands, in the order of use. A new command is added here and nowhere else. */
     public static CommandLine commandLine(Terminal terminal) {
         CommandLine group = new CommandLine(new NodeCommand(terminal))
+                .addSubcommand(new NodeCreateCommand(terminal))
                 .addSubcommand(new NodeInitCommand(terminal))
                 .addSubcommand(new NodeIdentityCommand(terminal))
                 .addSubcommand(new NodeJoinCommand(terminal))

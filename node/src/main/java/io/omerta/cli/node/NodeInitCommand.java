@@ -220,7 +220,7 @@ final class NodeInitCommand implements Callable<Integer> {
         }
     }
 
-    private static long micros(String option, String text) {
+    static long micros(String option, String text) {
         try {
             return Amount.micros(text);
         } catch (IllegalArgumentException e) {

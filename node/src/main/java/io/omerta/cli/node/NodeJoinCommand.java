@@ -9,12 +9,9 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.service.AgreedTerms;
 import io.omerta.node.service.GrantFile;
 import io.omerta.node.service.InviteDetails;
-import io.omerta.node.service.StewardFile;
-import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Instant;
 import java.util.Map;
-import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -43,17 +40,12 @@ final class NodeJoinCommand implements Callable<Integer> {
         Invite read = InviteLink.parse(invite, Instant.now());
         NetworkTerms terms = AgreedTerms.of(read);
         Map<ConfigKey<?>, String> settings = first.settings(terminal);
-        Optional<Appointment> steward = StewardFile.namedBy(read);
-        InviteDetails details = InviteDetails.of(read);
-        PeerId made = node.folder().make(read.key(), node.newPassphrase(), read.bootstrap(), self -> {
-            steward.ifPresent(new StewardFile(node.folder())::write);
-            details.writeAnchors(node.folder());
-            new GrantFile(node.folder()).write(details.grantMicros());
-            return terms;
-        });
+        long grantMicros = InviteDetails.of(read).grantMicros();
+        PeerId made = node.folder().joinNetwork(read, node.newPassphrase());
         NodeInitCommand.tell(terminal, node.folder(), made);
         NewNodeOptions.write(settings, node.folder(), terminal);
-        new GrantFile(node.folder()).notice().forEach(terminal.out()::println);
+        (terms.v3() == null ? new GrantFile(node.folder()).notice() : NodeCreateCommand.notice(grantMicros))
+                .forEach(terminal.out()::println);
         ConnectionNotice.ofInvite(read.bootstrap(), terminal);
         return first.startIfAsked(node, terminal);
     }

@@ -64,7 +64,11 @@ final class NodeStartCommand implements Callable<Integer> {
         OpenJars.hold(ClassLoader.getSystemClassLoader());
         LibraryLogging.into(log::warn);
         try {
-            return run(folder, config, log);
+            char[] passphrase = node.passphrase();
+            while (run(new RunningNode.Start(folder, config, passphrase, HostClock.system(), log))) {
+                config = NodeConfig.read(folder.config());
+            }
+            return CliExit.HELD.code();
         } catch (NodeRefusedException e) {
             log.log(LogLevel.ERROR, String.valueOf(e.getMessage()));
             return (e.isPassing() ? CliExit.TRY_AGAIN : CliExit.INVALID_INPUT).code();
@@ -102,17 +106,17 @@ final class NodeStartCommand implements Callable<Integer> {
         }
     }
 
-    private int run(NodeFolder folder, NodeConfig config, EventLog log) throws InterruptedException {
-        try (RunningNode running =
-                RunningNode.start(new RunningNode.Start(folder, config, node.passphrase(), HostClock.system(), log))) {
+    /** Returns whether the node wants to be started again. */
+    private static boolean run(RunningNode.Start start) throws InterruptedException {
+        try (RunningNode running = RunningNode.start(start)) {
             Thread onSignal = new Thread(running::leave, "stop");
             Runtime.getRuntime().addShutdownHook(onSignal);
-            Signal.handle(new Signal("HUP"), signal -> reload(running, log));
+            Signal.handle(new Signal("HUP"), signal -> reload(running, start.log()));
             running.awaitEnd();
             running.leave();
             Runtime.getRuntime().removeShutdownHook(onSignal);
+            return running.isToRestart();
         }
-        return CliExit.HELD.code();
     }
 
     private static void reload(RunningNode running, EventLog log) {

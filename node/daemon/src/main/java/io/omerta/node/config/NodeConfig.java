@@ -101,6 +101,13 @@ public final class NodeConfig {
         return new NodeConfig(other, keys);
     }
 
+    /** This configuration with another default for one key. */
+    public <T> NodeConfig withDefault(ConfigKey<T> key, T value) {
+        Map<ConfigKey<?>, Object> other = new LinkedHashMap<>(values);
+        other.put(key, value);
+        return isGiven(key) ? this : new NodeConfig(other, givenKeys);
+    }
+
     /** This configuration with the values of another one for the keys that a running node can take. */
     public NodeConfig reloaded(NodeConfig other) {
         Map<ConfigKey<?>, Object> all = new LinkedHashMap<>(values);

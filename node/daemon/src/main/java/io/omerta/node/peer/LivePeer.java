@@ -30,9 +30,15 @@ import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.peer.Recall;
 import io.omerta.protocol.peer.ReplayedPeer;
 import io.omerta.protocol.peer.RestoredJournal;
+import io.omerta.protocol.peer.v3.V3Observer;
+import io.omerta.protocol.peer.v3.V3Setup;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.transaction.ComputePort;
+import io.omerta.protocol.v3.node.TrustLimits;
+import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -60,7 +66,8 @@ public final class LivePeer implements AutoCloseable {
      * @param rateMicros what an hour of its machines costs
      * @param provenMillis for how long it must have listened to a neighbour before that one becomes its witness
      * @param choices of its owner
-     * @param storage where it keeps statements
+     * @param storage where it keeps statements of protocol v2
+     * @param memberMicros for how much it trusts a listed member under protocol v3
      */
     public record Self(
             NodeIdentity identity,
@@ -71,7 +78,8 @@ public final class LivePeer implements AutoCloseable {
             long rateMicros,
             long provenMillis,
             MoneyChoices choices,
-            StatementStorage storage) {
+            StatementStorage storage,
+            long memberMicros) {
         /** With statements on the heap. */
         public Self(
                 NodeIdentity identity,
@@ -91,7 +99,8 @@ public final class LivePeer implements AutoCloseable {
                     rateMicros,
                     provenMillis,
                     choices,
-                    StatementStorage.HEAP);
+                    StatementStorage.HEAP,
+                    TrustLimits.ofAdmission(rateMicros));
         }
 
         /** With the default choices. */
@@ -132,7 +141,8 @@ public final class LivePeer implements AutoCloseable {
                     rateMicros,
                     provenMillis,
                     choices,
-                    files.track(storage));
+                    files.track(storage),
+                    memberMicros);
         }
 
         /** The time that a peer with this journal has written last. */
@@ -168,7 +178,13 @@ public final class LivePeer implements AutoCloseable {
                     RecordedPorts.unrecorded(), new PeerNumbers(identity.peerId(), NUMBERS_MAX), NoMachines.INSTANCE);
         }
 
+        /** The ledger of protocol v3 is not in the journal, so this peer's is empty. */
         Peer.Setup setup(RecordedPorts ports, AddressBook numbers, ComputePort compute) {
+            return setup(ports, numbers, compute, new HeapStore(), V3Observer.NONE);
+        }
+
+        Peer.Setup setup(
+                RecordedPorts ports, AddressBook numbers, ComputePort compute, Store store, V3Observer observer) {
             NetworkTerms.FirstBeacon first = terms.start();
             NetworkTerms.Metered metered = terms.metered();
             Peer.Setup ofVersion1 = new Peer.Setup(
@@ -180,6 +196,15 @@ public final class LivePeer implements AutoCloseable {
                     ports.compute(compute),
                     first == null ? BeaconPort.none() : new FollowedBeacons(first.beacon(), first.anchorChain()),
                     limits);
+            NetworkTerms.V3 v3 = terms.v3();
+            if (v3 != null) {
+                Reader reader = new Reader(terms.network(), identity.hasher(), identity.verifier());
+                return ofVersion1.with(V3Setup.of(reader, store, v3.founder(), rateMicros)
+                        .withIntroduced(believedMicros)
+                        .withForgivenPercent(choices.forgivenPercent())
+                        .withMemberTrustMicros(memberMicros)
+                        .withObserver(observer));
+            }
             return metered == null
                     ? ofVersion1
                     : ofVersion1.with(MoneySetup.ofNode(metered.money(), believedMicros, rateMicros, choices)
@@ -193,13 +218,29 @@ public final class LivePeer implements AutoCloseable {
      * What a peer rests on.
      *
      * @param recorder takes all inputs, or null
+     * @param store holds the ledger of protocol v3
      */
     public record Ports(
             Journal journal,
             @Nullable Recorder recorder,
             ComputePort compute,
             HostClock clock,
-            HostListener listener) {}
+            HostListener listener,
+            Store store) {
+        /** With the store in the heap. */
+        public Ports(
+                Journal journal,
+                @Nullable Recorder recorder,
+                ComputePort compute,
+                HostClock clock,
+                HostListener listener) {
+            this(journal, recorder, compute, clock, listener, new HeapStore());
+        }
+
+        public Ports with(Store other) {
+            return new Ports(journal, recorder, compute, clock, listener, other);
+        }
+    }
 
     /**
      * How a peer begins that asks its neighbours first.

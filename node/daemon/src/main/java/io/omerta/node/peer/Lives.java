@@ -78,12 +78,13 @@ final class Lives {
     }
 
     private Life acting(Function<Peer.Setup, Peer> create, ScratchFiles files) {
-        if (self.terms().metered() != null) {
+        if (self.terms().metered() != null && self.terms().v3() == null) {
             append(Peer.journalOfMoney(ports.journal().readAll(), self.believedMicros(), nowMillis()));
         }
         Recorder recorder = ports.recorder();
         RecordedPorts recorded = recorder == null ? RecordedPorts.unrecorded() : recorder.ports();
-        Peer peer = create.apply(self.using(files).setup(recorded, numbers, ports.compute()));
+        Peer peer = create.apply(
+                self.using(files).setup(recorded, numbers, ports.compute(), ports.store(), book.ofLedger()));
         Machine machine = recorder == null ? peer : recorder.recorded(peer, peer::fingerprint);
         return new Life(peer, host(ports.clock(), ports.journal(), ports.listener(), machine), null, files);
     }

@@ -1,17 +1,24 @@
 package io.omerta.node.peer;
 
+import io.omerta.protocol.crypto.HashDomain;
+import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.health.Beacon;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -24,13 +31,36 @@ import org.jspecify.annotations.Nullable;
  * @param grantsMicros money of version 1 and whom it was given to
  * @param start the beacon of version 1 from which all others follow, or null if there is none
  * @param metered what sessions of version 2 are by; null if those that begin are still of version 1
+ * @param v3 null unless the network runs the ledger of protocol v3
  */
 public record NetworkTerms(
         SortedMap<String, Value> parameters,
         List<TransactionSpec> transactions,
         SortedMap<PeerId, Long> grantsMicros,
         @Nullable FirstBeacon start,
-        @Nullable Metered metered) {
+        @Nullable Metered metered,
+        @Nullable V3 v3) {
+    /**
+     * What a network of protocol v3 begins with.
+     *
+     * @param id binds statements to this network
+     * @param founder its first steward
+     * @param grantMicros of its first member list
+     */
+    public record V3(Hash id, PeerId founder, long grantMicros) {
+        private static final HashDomain ID = HashDomain.of("omerta.network");
+
+        /** Of a new network. The appointment names its first key, so no two have the same id. */
+        public static V3 created(Appointment first, long grantMicros) {
+            Hash id = new Sha256Hasher().hash(ID, ByteString.of(Appointment.CODEC.encode(first)));
+            return new V3(id, first.steward(), grantMicros);
+        }
+
+        public boolean wasCreatedBy(Appointment appointment) {
+            return equals(created(appointment, grantMicros));
+        }
+    }
+
     /**
      * A beacon that is trusted without proof.
      *
@@ -87,6 +117,39 @@ public record NetworkTerms(
         grantsMicros = Collections.unmodifiableSortedMap(new TreeMap<>(grantsMicros));
     }
 
+    /** Of protocol v1 or v2. */
+    public NetworkTerms(
+            SortedMap<String, Value> parameters,
+            List<TransactionSpec> transactions,
+            SortedMap<PeerId, Long> grantsMicros,
+            @Nullable FirstBeacon start,
+            @Nullable Metered metered) {
+        this(parameters, transactions, grantsMicros, start, metered, null);
+    }
+
+    /**
+     * The same network with the ledger and the transactions of protocol v3.
+     *
+     * @throws IllegalArgumentException if the grace period is too short for it
+     */
+    public NetworkTerms withV3(V3 beginning) {
+        if (metered == null) {
+            throw new IllegalArgumentException("protocol v3 cannot follow protocol v1");
+        }
+        List<TransactionSpec> compiled = new ArrayList<>(transactions(1, parameters));
+        compiled.addAll(transactions(3, metered.parameters()));
+        NetworkTerms terms = new NetworkTerms(parameters, compiled, grantsMicros, start, metered, beginning);
+        var unused = terms.network();
+        return terms;
+    }
+
+    /** As the ledger of protocol v3 wants them; only if {@link #v3} is there. */
+    public Network network() {
+        MoneyTerms locks =
+                MoneyTerms.of(Map.of()).withGrace((long) grace().days() * MoneyTerms.DAY, grace().fromSeconds());
+        return new Network(Objects.requireNonNull(v3).id(), locks, LedgerTerms.STANDARD);
+    }
+
     public GracePeriod grace() {
         return metered == null ? GracePeriod.NONE : metered.grace();
     }
@@ -95,7 +158,7 @@ public record NetworkTerms(
     public NetworkTerms withGrace(GracePeriod grace) {
         return metered == null
                 ? this
-                : new NetworkTerms(parameters, transactions, grantsMicros, start, metered.withGrace(grace));
+                : new NetworkTerms(parameters, transactions, grantsMicros, start, metered.withGrace(grace), v3);
     }
 
     /** Of a network that begins with this money, and changes nothing else. */

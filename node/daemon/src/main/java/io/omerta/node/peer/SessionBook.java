@@ -58,6 +58,8 @@ public final class SessionBook implements PeerObserver {
     private final Map<String, Long> messages = new TreeMap<>();
     private volatile Function<PeerId, Optional<String>> conflicts = peer -> Optional.empty();
     private long proofs;
+    private final LedgerEvents ledger = new LedgerEvents();
+    private volatile String listRefusal = "";
 
     private final MoneyObserver money = new MoneyObserver() {
         @Override
@@ -196,6 +198,9 @@ public final class SessionBook implements PeerObserver {
 
     @Override
     public void refused(PeerRefusal reason, String detail) {
+        if (reason == PeerRefusal.MEMBER_LIST) {
+            listRefusal = detail;
+        }
         count(reason.label());
     }
 
@@ -224,6 +229,18 @@ public final class SessionBook implements PeerObserver {
         } else if (knowVersion1Alone.add(neighbour)) {
             earlier.accept(neighbour);
         }
+    }
+
+    /** Why a member list was last refused since this was last asked, if one was. */
+    public Optional<String> takeListRefusal() {
+        String why = listRefusal;
+        listRefusal = "";
+        return Optional.of(why).filter(text -> !text.isEmpty());
+    }
+
+    /** Sees what a ledger of protocol v3 does. */
+    public LedgerEvents ofLedger() {
+        return ledger;
     }
 
     @Override

@@ -105,7 +105,12 @@ public final class AgreedTerms {
         if (folder.isInUse()) {
             throw new NodeRefusedException(folder.root() + ": the node runs; stop it first, with \"omerta node stop\"");
         }
-        return folder.networkTerms();
+        NetworkTerms terms = folder.networkTerms();
+        if (terms.v3() != null) {
+            throw new NodeRefusedException(
+                    "this network runs protocol v3, whose terms do not change; \"omerta node admit\" creates money, and \"omerta node pay\" gives it");
+        }
+        return terms;
     }
 
     static void replace(NodeFolder folder, NetworkTerms terms, NetworkTerms.Metered metered) {

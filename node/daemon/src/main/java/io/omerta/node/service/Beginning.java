@@ -89,11 +89,6 @@ final class Beginning {
         return new ChainRecovery.Patience(listening, ANSWERS * listening, COPY * listening, STRANGERS * listening);
     }
 
-    /** Whether the neighbours are asked after an absence. */
-    boolean asks() {
-        return listeningMillis > 0;
-    }
-
     /** The next start takes the folder for a copy, and asks for what is missing. */
     NodeRefusedException doubt() {
         origin.doubt();

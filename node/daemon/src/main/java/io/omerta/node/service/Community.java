@@ -16,8 +16,6 @@ import java.util.concurrent.ConcurrentHashMap;
 
 /** The node's background work for its network's money: it compares terms with neighbours, pays portions, audits reserves and answers audits. */
 final class Community implements Steward.Members, ReserveWatch.Holders, AutoCloseable {
-    private static final Duration CALL_PATIENCE = Duration.ofSeconds(30);
-
     private final UdpMesh mesh;
     private final EventLog log;
     private final NeighbourTerms terms;
@@ -67,10 +65,6 @@ final class Community implements Steward.Members, ReserveWatch.Holders, AutoClos
         }
     }
 
-    NeighbourTerms terms() {
-        return terms;
-    }
-
     Steward steward() {
         return steward;
     }
@@ -101,7 +95,7 @@ final class Community implements Steward.Members, ReserveWatch.Holders, AutoClos
 
     @Override
     public void call(PeerId member) {
-        var unused = mesh.request(member, new byte[0], CALL_PATIENCE);
+        Company.call(mesh, member);
     }
 
     @Override

@@ -28,7 +28,7 @@ final class Company {
     }
 
     /** Whoever is asked something is looked for, and stays a neighbour. */
-    private static void call(UdpMesh mesh, PeerId peer) {
+    static void call(UdpMesh mesh, PeerId peer) {
         var unused = mesh.request(peer, new byte[0], PERIOD);
     }
 }

@@ -32,7 +32,7 @@ final class GraceSwitch {
             throw new NodeRefusedException("--hours is 0 to " + HOURS_MAX + ", but was " + hours);
         }
         GracePeriod grace = new GracePeriod(days, now + hours * MoneyTerms.HOUR);
-        NeighbourTerms neighbours = node.community().terms();
+        NeighbourTerms neighbours = node.neighbourTerms();
         neighbours.refreshAll();
         AgreedTerms.replace(node.folder(), terms, metered.withGrace(grace));
         ObjectNode answer = JsonNodeFactory.instance.objectNode().put("grace_period", grace.text());

@@ -12,6 +12,10 @@ import java.util.List;
 
 /** The network's grant when this node founded or joined it. Folders without this file keep fixed prices and ask the cheapest provider first. */
 public final class GrantFile {
+    /** What a new node of a network with a grant is told. */
+    public static final String PRICING =
+            "pricing: by-balance, so this node's prices rise and fall with its money; \"machines.pricing: fixed\" turns that off";
+
     private final Path file;
 
     public GrantFile(NodeFolder folder) {
@@ -56,6 +60,6 @@ public final class GrantFile {
                 : List.of(
                         "grant: " + Amount.text(micros) + " credits for each member that the steward admits, up to "
                                 + Amount.text(Grant.PORTION_MICROS) + " a day",
-                        "pricing: by-balance, so this node's prices rise and fall with its money; \"machines.pricing: fixed\" turns that off");
+                        PRICING);
     }
 }

@@ -2,23 +2,16 @@ package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.ops.StatusPage;
-import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.supply.ReserveWatch;
 import io.omerta.protocol.job.Ranking;
 import io.omerta.protocol.rental.BalancePrice;
-import io.omerta.protocol.steward.ReserveFinding;
 import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import java.io.IOException;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.Stream;
 
 /** Prices, ranks, grants and the audit in {@code status}, on the status page and in the metrics. */
 final class MarketStatus {
@@ -33,64 +26,19 @@ final class MarketStatus {
     /** Starts the background work on prices, and registers the metrics. */
     AutoCloseable start() {
         NodeMarket market = node.providing().market();
-        ReserveWatch watch = node.community().reserves();
         GaugeWithCallback.builder()
                 .name("omerta_price_factor")
                 .help("Factor by which this node's balance scales its prices")
                 .callback(each ->
                         each.call(market.scale().orElse(BalancePrice.START).factor()))
                 .register(node.metrics());
-        GaugeWithCallback.builder()
-                .name("omerta_reserve_finding_credits")
-                .help("Credits that left a reserve other than as a grant or a handover")
-                .labelNames("kind", "violation")
-                .callback(each -> Stream.of(ReserveFinding.Kind.values())
-                        .forEach(kind -> each.call(
-                                watch.findings().stream()
-                                                .filter(finding -> finding.kind() == kind)
-                                                .mapToDouble(ReserveFinding::micros)
-                                                .sum()
-                                        / Credits.MICROS,
-                                kind.name().toLowerCase(Locale.ROOT),
-                                String.valueOf(kind.isViolation()))))
-                .register(node.metrics());
-        byHolder(
-                "omerta_reserve_missing_credits",
-                "By how much a holder's balance is below its reserve",
-                holder -> (double) holder.missingMicros() / Credits.MICROS);
-        byHolder(
-                "omerta_reserve_audit_timestamp_seconds",
-                "When a holder's chain was last read to its end; 0 if never",
-                holder -> (double) holder.readSeconds());
         return market.watch(node.peer());
-    }
-
-    private void byHolder(String name, String help, ToDoubleFunction<ReserveWatch.Holder> value) {
-        GaugeWithCallback.builder()
-                .name(name)
-                .help(help)
-                .labelNames("holder")
-                .callback(each -> node.community()
-                        .reserves()
-                        .holders()
-                        .forEach((id, holder) -> each.call(
-                                value.applyAsDouble(holder), ShortPeerId.of(id).hex())))
-                .register(node.metrics());
     }
 
     /** Adds fields and warnings to the answer of {@code status}. */
     void describe(ObjectNode status) {
         NodeMarket market = node.providing().market();
         market.scale().ifPresent(any -> status.put("pricing", market.explanation()));
-        if (node.peer().isMetered()) {
-            NodeGrants grants = new NodeGrants(node);
-            ReserveStatus audit = new ReserveStatus(node);
-            grants.summary().ifPresent(text -> status.put("grant", text));
-            audit.lines()
-                    .forEach(line -> status.withArrayProperty("reserve_audit").add(line));
-            Stream.concat(audit.warnings().stream(), grants.warnings().stream())
-                    .forEach(status.withArrayProperty("warnings")::add);
-        }
     }
 
     void addTo(StatusPage page, JsonNode status) {

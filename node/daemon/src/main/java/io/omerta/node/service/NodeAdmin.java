@@ -57,37 +57,16 @@ final class NodeAdmin implements AdminSocket.Handler {
             case "connect" -> node.connectivity()
                     .connect(request.path("address").asText());
             case "connection" -> node.connectivity().report();
-            case "restore" -> new NodeRestore(node).answer(request);
             case "nat" -> nat();
             case "relay" -> relay();
             case "ping" -> ping(request.path("peer").asText());
             case "tx" -> sessions(request.path("session").asText());
             case "chain" -> chain(count(request.path("blocks").asText("" + BLOCKS_USUAL)));
-            case "wallet" -> request.path("spend_disputed").asBoolean()
-                    ? new NodeMoney(node).releaseDisputed()
-                    : new NodeMoney(node).wallet();
             case "trust" -> trust(request.path("peer").asText());
-            case "carry" -> FirstBalances.list(
-                    node,
-                    request.path("hours").asLong(),
-                    request.path("without_absent").asBoolean(),
-                    request.path("without_open").asBoolean());
-            case "grace" -> GraceSwitch.announce(
-                    node, request.path("days").asInt(), request.path("hours").asLong());
-            case "supply" -> new NodeSupply(node).supply(request);
             case "admit" -> admit(request);
             case "expel" -> expel(request);
             case "handover" -> handOver(request.path("peer").asText());
             case "members" -> new NodeMembers(node).table();
-            case "audit" -> new AuditReport(node).of(peer(request.path("peer").asText()));
-            case "pay" -> new NodeMoney(node)
-                    .pay(
-                            peer(request.path("peer").asText()),
-                            request.path("amount").asText(),
-                            request.path("from_reserve").asBoolean(),
-                            request.path("covers_split").asBoolean());
-            case "payment" -> new NodeMoney(node)
-                    .payment(request.path("session").asText());
             case "invite" -> invite(
                     request, Duration.ofHours(request.path("hours").asLong(168)));
             case "name" -> JSON.createObjectNode()
@@ -103,7 +82,9 @@ final class NodeAdmin implements AdminSocket.Handler {
                 node.stop();
                 yield machines == 0 ? answer : answer.put("machines_ended", machines);
             }
-            default -> throw new NodeRefusedException("this node knows no command \"" + command + "\"");
+            default -> node.ledger()
+                    .answer(node, command, request)
+                    .orElseThrow(() -> new NodeRefusedException("this node knows no command \"" + command + "\""));
         };
     }
 
@@ -123,6 +104,7 @@ final class NodeAdmin implements AdminSocket.Handler {
         answer.put("grace_period", node.peer().terms().grace().text());
         new NodeMembers(node).describe(answer);
         new MarketStatus(node).describe(answer);
+        node.ledger().describe(node, answer);
         answer.put("port", node.port());
         answer.put(
                 "uptime_seconds",
@@ -150,7 +132,7 @@ final class NodeAdmin implements AdminSocket.Handler {
     private ObjectNode peers(Map<PeerId, String> versions) {
         ObjectNode answer = JSON.createObjectNode();
         ArrayNode peers = answer.putArray("peers");
-        NeighbourTerms terms = node.community().terms();
+        NeighbourTerms terms = node.neighbourTerms();
         List<PeerId> older = terms.older();
         for (MeshStatus.Peer peer : node.meshStatus().peers()) {
             peers.addObject()
@@ -251,7 +233,7 @@ final class NodeAdmin implements AdminSocket.Handler {
         PeerLookup lookup = new PeerLookup(node);
         peers.add(lookup.findNewcomer(request.path("peer").asText()));
         request.path("more_peers").forEach(text -> peers.add(lookup.findNewcomer(text.asText())));
-        return new NodeMembers(node)
+        return node.admissions()
                 .admit(
                         List.copyOf(peers),
                         request.path("undo").asBoolean(),
@@ -348,6 +330,9 @@ final class NodeAdmin implements AdminSocket.Handler {
                                         node.identity().signer())))
                 .put("expires", now.plus(validity).toString());
         answer.setAll(notes);
+        if (terms.v3() != null) {
+            return answer.put("needs", "a version of omerta that has \"node create\"; older ones refuse this invite");
+        }
         return terms.grace().days() == 0
                 ? answer
                 : answer.put(

@@ -7,8 +7,10 @@ import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.IdentityFolder;
 import io.omerta.node.identity.InvalidIdentityException;
+import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.KeyFile;
 import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.recording.NoRecordingException;
@@ -25,6 +27,7 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.wire.ByteString;
@@ -37,6 +40,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
@@ -245,6 +249,43 @@ public record NodeFolder(Path root) {
             }
             found(chain, terms.apply(signer.peerId()));
             return signer.peerId();
+        });
+    }
+
+    /**
+     * Makes the first node of a new network of protocol v3, as its steward.
+     *
+     * @param grace at least seven days
+     * @throws NodeRefusedException as above
+     */
+    public PeerId createNetwork(char @Nullable [] passphrase, long grantMicros, GracePeriod grace) {
+        byte[] secret = new byte[NetworkKey.BYTES];
+        new SecureRandom().nextBytes(secret);
+        NetworkKey key = new NetworkKey(secret);
+        NetworkTerms terms = NetworkTerms.usual().withGrace(grace);
+        return make(key, passphrase, List.of(), self -> {
+            Appointment first = new Appointment(self, key.networkId());
+            new StewardFile(this).write(first);
+            return terms.withV3(NetworkTerms.V3.created(first, grantMicros));
+        });
+    }
+
+    /**
+     * Makes a node in the network of an invite.
+     *
+     * @throws NodeRefusedException as above, or if this program cannot read the invite; nothing is written then
+     */
+    public PeerId joinNetwork(Invite invite, char @Nullable [] passphrase) {
+        NetworkTerms terms = AgreedTerms.of(invite);
+        Optional<Appointment> steward = StewardFile.namedBy(invite);
+        InviteDetails details = InviteDetails.of(invite);
+        return make(invite.key(), passphrase, invite.bootstrap(), self -> {
+            steward.ifPresent(new StewardFile(this)::write);
+            details.writeAnchors(this);
+            if (terms.v3() == null) {
+                new GrantFile(this).write(details.grantMicros());
+            }
+            return terms;
         });
     }
 

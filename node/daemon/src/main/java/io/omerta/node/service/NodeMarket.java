@@ -6,6 +6,7 @@ import io.omerta.node.config.Pricing;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.rent.offer.HourlyPrice;
 import io.omerta.node.supply.DailyPrice;
 import io.omerta.node.swarm.Preference;
@@ -40,7 +41,8 @@ final class NodeMarket {
     NodeMarket(NodeFolder folder, Supplier<NodeConfig> config, EventLog log) {
         this.config = config;
         this.log = log;
-        this.joinedGrantMicros = new GrantFile(folder).micros();
+        NetworkTerms.V3 v3 = folder.networkTerms().v3();
+        this.joinedGrantMicros = v3 == null ? new GrantFile(folder).micros() : v3.grantMicros();
         this.daily = new DailyPrice(folder.root().resolve("price"), log::warn);
     }
 

@@ -11,9 +11,7 @@ import io.omerta.protocol.members.MemberNode;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.Recovery;
 import io.omerta.protocol.wire.PeerId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -57,66 +55,8 @@ final class NodeMembers {
         return access.isOut() ? access.list() : node.look(Peer::members);
     }
 
-    private boolean isSteward(Membership list) {
+    boolean isSteward(Membership list) {
         return list.steward().equals(Optional.of(node.peerId()));
-    }
-
-    /** Admits peers to this node's reserve or removes them, and changes the member list likewise if it can. */
-    ObjectNode admit(List<PeerId> peers, boolean undo, boolean withGrant) {
-        NodeMoney money = new NodeMoney(node);
-        money.terms();
-        node.access().requireIn();
-        money.requireActing();
-        Membership before = membership();
-        Optional<String> obstacle =
-                obstacle(before, undo ? new MemberCommand.Remove(peers) : new MemberCommand.Admit(peers, withGrant));
-        if (!withGrant) {
-            sign(new MemberCommand.Admit(peers, false), "nobody was admitted"); // before a portion can be paid
-        }
-        List<PeerId> onChain = node.community().steward().admitted();
-        ObjectNode answer = JSON.createObjectNode();
-        List<PeerId> done = new ArrayList<>();
-        try {
-            for (PeerId peer : peers) {
-                // A restored chain may lack the admission of a listed member.
-                if (!undo || onChain.contains(peer) || !isSteward(before) || !before.isListed(peer)) {
-                    answer = new NodeSupply(node).admit(peer, undo);
-                }
-                done.add(peer);
-            }
-        } catch (NodeRefusedException e) {
-            throw done.isEmpty() ? e : new NodeRefusedException(e.getMessage() + ". Done only for " + names(done), e);
-        } finally {
-            if (obstacle.isEmpty()) {
-                command(undo ? new MemberCommand.Remove(done) : new MemberCommand.Admit(done, withGrant));
-                node.access().refresh();
-            }
-        }
-        if (obstacle.isPresent()) {
-            answer.put(
-                    "warning",
-                    undo
-                            ? "only portions from this node's own reserve have stopped; the member list is unchanged"
-                            : "admitted only to portions from this node's own reserve; the member list is unchanged");
-        }
-        Membership after = membership();
-        List<PeerId> unpaid =
-                done.stream().filter(peer -> !after.hasGrant(peer)).toList();
-        if (obstacle.isEmpty() && after.grantMicros() > 0 && !unpaid.isEmpty()) {
-            answer.put(
-                    "no_grant",
-                    names(unpaid)
-                            + "; a grant ends for good with --no-grant, --undo or an expulsion. \"omerta node pay\" can make up for it");
-        }
-        return answer.put(undo ? "removed" : "admitted", names(done))
-                .put(
-                        "members",
-                        obstacle.isEmpty()
-                                ? after.listed().size() - 1
-                                : node.community().steward().admitted().size())
-                .put(
-                        "member_list",
-                        obstacle.map(why -> "unchanged, because " + why).orElseGet(() -> summary(membership())));
     }
 
     /** @throws NodeRefusedException starting with the outcome, if this node cannot sign that list now */
@@ -128,10 +68,17 @@ final class NodeMembers {
         });
     }
 
-    /** Signs a list and applies it. */
+    /** Signs a list, brings it to the disk and applies it. */
     void sign(MemberCommand command, String outcome) {
         requireSignable(command, outcome);
+        Membership before = node.look(Peer::members);
+        var unused = node.peer().book().takeListRefusal();
         command(command);
+        if (node.peer().lookWhenSynced(Peer::members).join().equals(before)) {
+            node.peer().book().takeListRefusal().ifPresent(why -> {
+                throw new NodeRefusedException(outcome + ", because " + why);
+            });
+        }
         node.access().refresh();
     }
 
@@ -147,18 +94,16 @@ final class NodeMembers {
     }
 
     /** Why this node cannot sign a list now. */
-    private Optional<String> obstacle(Membership list, MemberCommand command) {
+    Optional<String> obstacle(Membership list, MemberCommand command) {
         if (!isSteward(list)) {
             return Optional.of(list.steward()
                     .map(steward -> "only the steward " + node.names().text(steward)
                             + " signs it; ask its owner to run this command")
                     .orElse(NO_STEWARD));
         }
-        if (frozen(list).isEmpty() && node.look(Recovery::isAsking)) {
-            return Optional.of(
-                    "this node was restored, and a peer that has not answered yet may hold a newer list. Repeat this command when all have answered, or after \"omerta node restore --confirm\"");
-        }
+        PeerId next = command instanceof MemberCommand.HandOver to ? to.successor() : node.peerId();
         return frozen(list)
+                .or(() -> node.admissions().obstacle(next))
                 .or(() -> node.look(
                         peer -> peer.memberNode().flatMap(members -> members.refusal(command, peer.chain()))));
     }
@@ -212,7 +157,7 @@ final class NodeMembers {
     /** For {@code status}. */
     Optional<String> warning() {
         Membership list = membership();
-        return frozen(list).or(this::fork).or(() -> otherSteward(list)).or(() -> unlisted(list));
+        return frozen(list).or(this::fork).or(() -> otherSteward(list)).or(node.admissions()::warning);
     }
 
     /** A warning if peers contradict a handover. */
@@ -239,21 +184,8 @@ final class NodeMembers {
         return others.isEmpty() || node.folder().networkKeys().areChanging()
                 ? Optional.empty()
                 : Optional.of(
-                        "trusted peers follow a steward's list that this node does not:  " + names(others)
+                        "trusted peers follow a steward's list that this node does not: " + names(others)
                                 + ". If that is the steward whom the members have agreed on, run \"omerta node rekey INVITE\" with a new invite from it");
-    }
-
-    private Optional<String> unlisted(Membership list) {
-        if (!isSteward(list) || node.peer().listening().isPresent()) {
-            return Optional.empty();
-        }
-        List<PeerId> missing = node.community().steward().admitted().stream()
-                .filter(peer -> !list.isListed(peer) && !list.expelled().contains(peer))
-                .toList();
-        return missing.isEmpty()
-                ? Optional.empty()
-                : Optional.of("admitted here but not on the member list: " + names(missing)
-                        + "; run \"omerta node admit\" for them again, or with --undo");
     }
 
     String names(List<PeerId> peers) {

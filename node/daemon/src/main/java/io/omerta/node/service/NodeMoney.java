@@ -50,7 +50,9 @@ final class NodeMoney {
     /** @throws NodeRefusedException if the network has none */
     NetworkTerms.Metered terms() {
         NetworkTerms.Metered metered = node.peer().terms().metered();
-        if (metered == null || metered.accountsMicros().values().stream().allMatch(micros -> micros == 0)) {
+        if (metered == null
+                || (node.peer().terms().v3() == null
+                        && metered.accountsMicros().values().stream().allMatch(micros -> micros == 0))) {
             throw new NodeRefusedException("this network has no money; \"omerta node money\" gives it some");
         }
         return metered;
@@ -227,7 +229,7 @@ final class NodeMoney {
                     node.names().text(peer)
                             + " sends no payment gossip: it runs an earlier program and has to be upgraded, or is not ready yet after a start or a restore");
         }
-        node.community().terms().refresh(List.of(peer));
+        node.neighbourTerms().refresh(List.of(peer));
         node.peer()
                 .book()
                 .conflict(peer)

@@ -40,6 +40,9 @@ final class NodeRekey {
                     "next",
                     "do this on every member; a node with only the old key is excluded within three minutes of the last one");
         } else if (key.isEmpty()) {
+            node.admissions().appointmentObstacle().ifPresent(why -> {
+                throw new NodeRefusedException("the key was not changed, because " + why);
+            });
             node.access().change(() -> create(details));
         } else {
             Invite invite = InviteLink.parse(key, Instant.now());
@@ -65,7 +68,7 @@ final class NodeRekey {
     /** The former list may be a thief's, so the new one has only those whom this node's owner has admitted. */
     private void create(ObjectNode details) {
         Membership former = members.membership();
-        List<PeerId> admitted = node.community().steward().admitted().stream()
+        List<PeerId> admitted = node.admissions().own().stream()
                 .filter(peer -> !former.expelled().contains(peer))
                 .toList();
         String dropped = former.listed().stream()

@@ -4,6 +4,7 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.mesh.MeshSettings;
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.relay.RelayLimits;
 import io.omerta.node.udp.UdpSettings;
 import io.omerta.protocol.peer.NodeLimits;
@@ -16,9 +17,8 @@ import java.util.List;
 final class NodeSettings {
     private NodeSettings() {}
 
-    /** @param isMetered whether the sessions that begin are of version 2 */
-    static PeerLimits ofPeer(NodeConfig config, boolean isMetered) {
-        return (isMetered ? NodeLimits.V2 : NodeLimits.V1)
+    static PeerLimits ofPeer(NodeConfig config, NetworkTerms terms) {
+        return (terms.v3() != null ? NodeLimits.V3 : terms.metered() != null ? NodeLimits.V2 : NodeLimits.V1)
                 .withIntervals(
                         config.get(ConfigKey.KEEPALIVE_MILLIS),
                         config.get(ConfigKey.COMPARISON_MILLIS),

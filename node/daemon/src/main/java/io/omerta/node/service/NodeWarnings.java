@@ -33,12 +33,12 @@ final class NodeWarnings {
         warnings.addAll(node.journalCare().warnings());
         node.unconfined().ifPresent(warnings::add);
         warnings.addAll(node.providerWarnings());
-        new NodeSupply(node).warning().ifPresent(warnings::add);
+        warnings.addAll(node.ledger().warnings(node));
         return warnings;
     }
 
     private static List<String> differences(RunningNode node) {
-        List<String> all = node.community().terms().differences().stream()
+        List<String> all = node.neighbourTerms().differences().stream()
                 .map(TermsDifference::text)
                 .toList();
         return all.size() <= NEIGHBOURS_NAMED_MAX

@@ -26,7 +26,7 @@ final class PeerLookup {
         return Stream.of(
                         node.members(),
                         new NodeMoney(node).partners(),
-                        node.community().steward().admitted(),
+                        node.admissions().own(),
                         node.look(Peer::members).listed(),
                         node.look(Peer::members).expelled())
                 .flatMap(List::stream);

@@ -10,6 +10,7 @@ import io.omerta.node.recording.Recorder;
 import io.omerta.node.store.ChainArchive;
 import io.omerta.node.store.FileStatementStore;
 import io.omerta.protocol.money.MoneyChoices;
+import io.omerta.protocol.v3.node.TrustLimits;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,12 +27,13 @@ final class PeerSetup {
                 inProtocol,
                 folder.chainOf(inProtocol).withArchive(new ChainArchive(folder.root(), identity.peerId())),
                 terms,
-                NodeSettings.ofPeer(config, terms.metered() != null),
+                NodeSettings.ofPeer(config, terms),
                 Introductions.of(identity.peerId(), terms, folder),
                 config.get(ConfigKey.MACHINES_PRICE),
                 config.get(ConfigKey.PROVEN_MILLIS),
                 new MoneyChoices(config.get(ConfigKey.WITNESSES), config.get(ConfigKey.FORGIVEN_PERCENT)),
-                FileStatementStore.in(folder.journal().toAbsolutePath().resolveSibling("")));
+                FileStatementStore.in(folder.journal().toAbsolutePath().resolveSibling("")),
+                TrustLimits.ofAdmission(config.get(ConfigKey.MACHINES_PRICE)));
     }
 
     /** Starts a recording, and keeps the one before. */

@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.rent.Credits;
 import io.omerta.node.supply.ReserveWatch;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.members.Membership;
@@ -8,10 +10,14 @@ import io.omerta.protocol.steward.ReserveFinding;
 import io.omerta.protocol.steward.Stewardship;
 import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.wire.PeerId;
+import io.prometheus.metrics.core.metrics.GaugeWithCallback;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
+import java.util.function.ToDoubleFunction;
+import java.util.stream.Stream;
 
 /** The results of the background audit, for people. */
 final class ReserveStatus {
@@ -21,6 +27,49 @@ final class ReserveStatus {
     private final Map<PeerId, ReserveWatch.Holder> holders;
     private final List<ReserveFinding> findings;
     private final List<PeerId> stewards;
+
+    /** Registers the metrics of reserves. */
+    static void measure(RunningNode node) {
+        ReserveWatch watch = node.community().reserves();
+        GaugeWithCallback.builder()
+                .name("omerta_reserve_finding_credits")
+                .help("Credits that left a reserve other than as a grant or a handover")
+                .labelNames("kind", "violation")
+                .callback(each -> Stream.of(ReserveFinding.Kind.values())
+                        .forEach(kind -> each.call(
+                                watch.findings().stream()
+                                                .filter(finding -> finding.kind() == kind)
+                                                .mapToDouble(ReserveFinding::micros)
+                                                .sum()
+                                        / Credits.MICROS,
+                                kind.name().toLowerCase(Locale.ROOT),
+                                String.valueOf(kind.isViolation()))))
+                .register(node.metrics());
+        byHolder(
+                node,
+                "omerta_reserve_missing_credits",
+                "By how much a holder's balance is below its reserve",
+                holder -> (double) holder.missingMicros() / Credits.MICROS);
+        byHolder(
+                node,
+                "omerta_reserve_audit_timestamp_seconds",
+                "When a holder's chain was last read to its end; 0 if never",
+                holder -> (double) holder.readSeconds());
+    }
+
+    private static void byHolder(
+            RunningNode node, String name, String help, ToDoubleFunction<ReserveWatch.Holder> value) {
+        GaugeWithCallback.builder()
+                .name(name)
+                .help(help)
+                .labelNames("holder")
+                .callback(each -> node.community()
+                        .reserves()
+                        .holders()
+                        .forEach((id, holder) -> each.call(
+                                value.applyAsDouble(holder), ShortPeerId.of(id).hex())))
+                .register(node.metrics());
+    }
 
     ReserveStatus(RunningNode node) {
         this.node = node;

@@ -19,7 +19,6 @@ import io.omerta.node.rent.api.RentalServices;
 import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
-import io.omerta.node.supply.Steward;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.gossip.GossipRefusal;
@@ -63,6 +62,7 @@ public final class RunningNode implements AutoCloseable {
     private static final int UNANSWERED_SECONDS = 30;
 
     private final Start start;
+    private final LedgerServices ledger;
     private final EventLog log;
     private final GuardedClock clock;
     private final PrometheusRegistry registry = new PrometheusRegistry();
@@ -86,14 +86,16 @@ public final class RunningNode implements AutoCloseable {
     private final UdpMesh mesh;
     private final NetworkAccess access;
     private final NeighbourClocks clocks;
-    private final Community community;
+    private final NeighbourTerms neighbourTerms;
     private final Connectivity connectivity;
     private volatile NodeConfig config;
     private volatile boolean closed;
+    private volatile boolean restarts;
 
     private RunningNode(Start start) throws IOException {
         this.start = start;
-        this.config = start.config();
+        this.ledger = LedgerServices.of(start);
+        this.config = ledger.withDefaults(start.config());
         this.log = start.log();
         this.clock = new GuardedClock(start.clock());
         this.invariants = new LedgerWatch(log);
@@ -139,33 +141,28 @@ public final class RunningNode implements AutoCloseable {
                     clock,
                     ended);
             boolean isCopy = folder.origin().isCopy();
-            if (isCopy) {
-                Steward.requireConfirmation(folder.supply());
-            }
             this.beginning = new Beginning(folder.origin(), config.get(ConfigKey.LISTENING_MILLIS), log);
             opened(folder.origin().keepFresh());
             CompletableFuture<Void> acting = new CompletableFuture<>();
             CompletableFuture<NeighbourClocks> asking = new CompletableFuture<>();
-            this.peer = opened(beginning.start(
+            this.peer = opened(ledger.start(new LedgerServices.Launch(
                     self,
                     ports,
                     book,
+                    beginning,
                     clock,
-                    () -> asking.isDone()
-                            && (isCopy
-                                    ? asking.join().confirmExactly()
-                                    : asking.join().confirm()),
+                    asking,
                     () -> acting.complete(null),
-                    ended::end));
+                    ended::end,
+                    this::opened)));
             NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
-            opened(invariants.watch(peer, LedgerWatch.PERIOD));
-            opened(care.watch(peer, invariants::check));
-            new NodeMembers(this).follow();
+            opened(care.watch(peer, own -> ledger.mayCheckpoint(this, own)));
+            ledger.prepare(this);
             this.succession = new Succession(beganMillis, beginning.patience().copyMillis());
             this.gate = peer.connect(listener -> new ReturnGate<>(gateSetup(self), listener, this::openMesh));
             this.mesh = gate.link();
             PeerVersions.serve(mesh);
-            if (beginning.asks()) {
+            if (ledger.asksFirst()) {
                 var unused = acting.thenRun(gate::watch);
             }
             this.access = opened(new NetworkAccess(this, mesh, office, log));
@@ -173,8 +170,8 @@ public final class RunningNode implements AutoCloseable {
             this.clocks = opened(new NeighbourClocks(mesh, neighbours, clock, this::weightMicros, log));
             asking.complete(clocks);
             opened(Company.keep(peer, mesh, neighbours));
-            this.community = opened(
-                    new Community(peer, mesh, new NeighbourTerms(peer, mesh, neighbours, names, log), folder, log));
+            this.neighbourTerms = new NeighbourTerms(peer, mesh, neighbours, names, log);
+            ledger.serve(this, mesh, this::opened);
             book.findConflictsWith(this::conflict);
             new NodeMetrics(registry, this).watch(office);
             opened(new MarketStatus(this).start());
@@ -337,11 +334,9 @@ public final class RunningNode implements AutoCloseable {
 
     /** Why a peer would not take this node's lock, whose money would then be tied up for the grace period. */
     private Optional<String> conflict(PeerId other) {
-        return access.obstacle(other)
-                .or(() -> community.terms().conflict(other))
-                .or(() -> wrongClock()
-                        .filter(why -> neighbours.withOtherClocks().contains(other)
-                                && WrongClock.isMeasured(clocks.offsetNanos())));
+        return access.obstacle(other).or(() -> neighbourTerms.conflict(other)).or(() -> wrongClock()
+                .filter(why ->
+                        neighbours.withOtherClocks().contains(other) && WrongClock.isMeasured(clocks.offsetNanos())));
     }
 
     /** What to tell the owner if the neighbours ignore this node because of its clock. */
@@ -381,8 +376,38 @@ public final class RunningNode implements AutoCloseable {
         return connectivity;
     }
 
+    LedgerServices ledger() {
+        return ledger;
+    }
+
+    Admissions admissions() {
+        return ledger.admissions(this);
+    }
+
+    /** @throws NodeRefusedException if the network runs protocol v2 */
+    V3Services v3() {
+        if (ledger instanceof V3Services v3) {
+            return v3;
+        }
+        throw new NodeRefusedException(
+                "this network does not run protocol v3; its steward can move it with \"omerta node migrate\"");
+    }
+
+    /** @throws NodeRefusedException if the network runs protocol v3 */
     Community community() {
-        return community;
+        if (ledger instanceof V2Services v2) {
+            return v2.community();
+        }
+        throw new NodeRefusedException("this network runs protocol v3, which has no reserve");
+    }
+
+    NeighbourTerms neighbourTerms() {
+        return neighbourTerms;
+    }
+
+    /** Looks for a peer, and keeps it as a neighbour. */
+    void call(PeerId other) {
+        Company.call(mesh, other);
     }
 
     /** What the owner calls the peers. */
@@ -445,7 +470,7 @@ public final class RunningNode implements AutoCloseable {
      * @throws InvalidConfigException if it cannot be read; nothing changes then
      */
     public List<String> reload() {
-        NodeConfig other = NodeConfig.read(start.folder().config());
+        NodeConfig other = ledger.withDefaults(NodeConfig.read(start.folder().config()));
         log.set(other.get(ConfigKey.LOG_LEVEL), other.get(ConfigKey.LOG_FORMAT));
         mesh.ask(NodeSettings.bootstrap(other, start.folder()));
         mesh.relay(NodeSettings.ofRelay(other));
@@ -459,6 +484,17 @@ public final class RunningNode implements AutoCloseable {
     /** Lets {@link #awaitEnd} return. */
     public void stop() {
         ended.stop();
+    }
+
+    /** The same, and asks whoever runs the node to start it again. */
+    void restart() {
+        restarts = !ended.isDone();
+        ended.stop();
+    }
+
+    /** Whether the node has ended only to be closed and started again. */
+    public boolean isToRestart() {
+        return restarts;
     }
 
     /**

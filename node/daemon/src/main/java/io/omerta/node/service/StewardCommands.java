@@ -2,7 +2,6 @@ package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.supply.Steward;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.wire.PeerId;
@@ -49,24 +48,15 @@ final class StewardCommands {
                 .filter(all::contains)
                 .distinct()
                 .toList();
-        List<PeerId> stewards = members.membership().stewards();
-        List<PeerId> holders = all.stream()
-                .filter(peer -> node.community().isSteward(peer) || stewards.contains(peer))
-                .toList();
-        List<String> keyIds = members.membership().keyIds();
-        members.sign(new MemberCommand.Expel(all), NOT_EXPELLED);
-        if (members.membership().keyIds().equals(keyIds)) {
-            throw new NodeRefusedException(NOT_EXPELLED + ", because another member list has just arrived; try again");
-        }
-        Steward steward = node.community().steward();
-        steward.admitted().stream().filter(all::contains).forEach(peer -> steward.setAdmitted(peer, false));
-        ObjectNode answer = report(peers, unlisted, relays);
-        return holders.isEmpty()
-                ? answer
-                : answer.put(
-                        "reserve",
-                        "any reserve of " + members.names(holders)
-                                + " pays no more grants or portions; to move it, admit that member again and ask for \"omerta node pay --from-reserve\"");
+        return node.admissions().expel(all, () -> {
+            List<String> keyIds = members.membership().keyIds();
+            members.sign(new MemberCommand.Expel(all), NOT_EXPELLED);
+            if (members.membership().keyIds().equals(keyIds)) {
+                throw new NodeRefusedException(
+                        NOT_EXPELLED + ", because another member list has just arrived; try again");
+            }
+            return report(peers, unlisted, relays);
+        });
     }
 
     private ObjectNode report(List<PeerId> peers, List<PeerId> dropped, List<PeerId> relays) {
@@ -102,16 +92,13 @@ final class StewardCommands {
         }
         if (!node.look(peer -> peer.memberNode().flatMap(own -> own.appointmentOf(successor)))
                 .equals(list.appointment())) {
-            node.community().call(successor);
+            node.call(successor);
             throw new NodeRefusedException(NOT_HANDED_OVER + ", because " + name
                     + (node.isConnected(successor)
                             ? " is still starting, or does not follow this member list; an older program needs an upgrade and \"omerta node rekey INVITE\""
                             : " is not connected; try again when it is online"));
         }
         members.sign(new MemberCommand.HandOver(successor), NOT_HANDED_OVER);
-        ObjectNode answer = members.describe(JSON.createObjectNode());
-        return node.community().steward().hasReserve()
-                ? answer.put("note", "the reserve stays on this node; \"omerta node pay --from-reserve\" moves it")
-                : answer;
+        return node.admissions().handedOver(members.describe(JSON.createObjectNode()));
     }
 }

@@ -12,6 +12,7 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
 import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Decoded;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
@@ -38,6 +39,11 @@ final class TermsFile {
     private static final StructShape CARRYING_SHAPE =
             StructShape.of("NETWORK_TERMS", "parameters", "grants", "start", "metered", "carried_from", "carried");
 
+    /** Programs without protocol v3 refuse this, and tell their owners to upgrade. */
+    private static final StructShape V3_SHAPE = StructShape.of(
+            "NETWORK_TERMS", "parameters", "grants", "start", "metered", "carried_from", "carried", "v3");
+
+    private static final StructShape V3 = StructShape.of("V3", "id", "founder", "grant");
     private static final StructShape PAIR = StructShape.of("PAIR", "key", "value");
     private static final StructShape START = StructShape.of("START", "beacon", "anchor_chain");
 
@@ -72,12 +78,17 @@ final class TermsFile {
                 metered == null
                         ? Value.Absent.INSTANCE
                         : Struct.of(METERED, pairs(parametersWithGrace(metered)), amounts(metered.accountsMicros()))));
-        if (metered == null || metered.carried().equals(CarriedBalances.NONE)) {
+        NetworkTerms.V3 v3 = terms.v3();
+        if (metered == null || (v3 == null && metered.carried().equals(CarriedBalances.NONE))) {
             return CanonicalEncoder.encode(Struct.of(SHAPE, values));
         }
         values.add(new Value.Int(metered.carried().fromSeconds()));
         values.add(amounts(metered.carried().changesMicros()));
-        return CanonicalEncoder.encode(Struct.of(CARRYING_SHAPE, values));
+        if (v3 == null) {
+            return CanonicalEncoder.encode(Struct.of(CARRYING_SHAPE, values));
+        }
+        values.add(Struct.of(V3, v3.id(), v3.founder(), new Value.Int(v3.grantMicros())));
+        return CanonicalEncoder.encode(Struct.of(V3_SHAPE, values));
     }
 
     private static SortedMap<String, Value> parametersWithGrace(NetworkTerms.Metered metered) {
@@ -137,7 +148,7 @@ final class TermsFile {
         if (new CanonicalDecoder().decode(bytes) instanceof Decoded.Accepted accepted
                 && accepted.value() instanceof Struct terms
                 && terms.shape().name().equals(SHAPE.name())) {
-            if (!List.of(FIRST_SHAPE, SHAPE, CARRYING_SHAPE).contains(terms.shape())) {
+            if (!List.of(FIRST_SHAPE, SHAPE, CARRYING_SHAPE, V3_SHAPE).contains(terms.shape())) {
                 throw new IllegalArgumentException(
                         "holds terms of a newer program; upgrade omerta to use this network");
             }
@@ -163,12 +174,17 @@ final class TermsFile {
             // Of all that members of such a network know, only this is the same for everybody.
             metered = new NetworkTerms.Metered(new TreeMap<>(), grants);
         } else {
-            CarriedBalances carried = terms.shape().equals(CARRYING_SHAPE)
+            CarriedBalances carried = !terms.shape().equals(SHAPE)
                     ? new CarriedBalances(((Value.Int) terms.get(4)).value(), amounts(terms.get(5)))
                     : CarriedBalances.NONE;
             metered = terms.get(3) instanceof Struct of2 ? metered(of2, carried) : null;
         }
-        return NetworkTerms.of(parameters(terms.get(0)), grants, start, metered);
+        if (!terms.shape().equals(V3_SHAPE)) {
+            return NetworkTerms.of(parameters(terms.get(0)), grants, start, metered);
+        }
+        Struct v3 = (Struct) terms.get(6);
+        return new NetworkTerms(parameters(terms.get(0)), List.of(), grants, start, metered)
+                .withV3(new NetworkTerms.V3((Hash) v3.get(0), (PeerId) v3.get(1), ((Value.Int) v3.get(2)).value()));
     }
 
     private static NetworkTerms.Metered metered(Struct stored, CarriedBalances carried) {

@@ -33,7 +33,8 @@ record TermsSummary(Hash founding, long carriedFromSeconds, GracePeriod grace, b
                 terms.transactions(),
                 terms.grantsMicros(),
                 terms.start(),
-                metered == null ? null : new NetworkTerms.Metered(metered.parameters(), metered.accountsMicros()));
+                metered == null ? null : new NetworkTerms.Metered(metered.parameters(), metered.accountsMicros()),
+                terms.v3());
         return new TermsSummary(
                 new Sha256Hasher().hash(DOMAIN, ByteString.of(TermsFile.encode(founded))),
                 metered == null ? 0 : metered.carried().fromSeconds(),

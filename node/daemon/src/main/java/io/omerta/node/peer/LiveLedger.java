@@ -1,0 +1,97 @@
+package io.omerta.node.peer;
+
+import io.omerta.protocol.peer.ProtocolV3;
+import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.V3Observer;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
+
+/**
+ * The ledger of a running peer of protocol v3, for other threads. Orders are carried out one at a time, so each gets its own answer.
+ * Every method throws an {@link IllegalStateException} with the reason if the ledger refuses, or the peer has stopped.
+ */
+public final class LiveLedger {
+    private static final long POLL_MILLIS = 200;
+
+    private final LivePeer peer;
+
+    public LiveLedger(LivePeer peer) {
+        this.peer = peer;
+    }
+
+    /** Looks at the ledger between two inputs. */
+    public <T> T read(Function<V3Ledger, T> question) {
+        return await(peer.look(own -> question.apply(ProtocolV3.ledger(own).orElseThrow())));
+    }
+
+    /** Sets who else is told, on the host's thread, what the ledger does. */
+    public void listen(V3Observer listener) {
+        peer.book().ofLedger().listen(listener);
+    }
+
+    /** Returns when the command has been carried out and is on the disk. */
+    public void order(LedgerCommand command) {
+        var unused = carryOut(command);
+    }
+
+    /** Returns the payment's id when it is on the disk. It waits a few seconds at most for the exchange with the payee. */
+    public Hash pay(PeerId payee, long micros) {
+        return pay(new LedgerCommand.Pay(payee, micros));
+    }
+
+    /** The same for any form of the command. */
+    public Hash pay(LedgerCommand.Pay command) {
+        return carryOut(command).orElseThrow();
+    }
+
+    private synchronized Optional<Hash> carryOut(LedgerCommand command) {
+        CompletableFuture<Hash> outcome = new CompletableFuture<>();
+        V3Observer watch = new V3Observer() {
+            @Override
+            public void paid(PeerId payee, long micros, Hash payment) {
+                outcome.complete(payment);
+            }
+
+            @Override
+            public void refused(String why) {
+                outcome.completeExceptionally(new IllegalStateException(why));
+            }
+        };
+        listen(watch);
+        try {
+            if (!peer.command(command.toInput())) {
+                throw new IllegalStateException("the node is too busy to take a command; try again in a moment");
+            }
+            while (command instanceof LedgerCommand.Pay && !isDoneSoon(outcome)) {
+                // Fails once the peer has stopped, which would never answer.
+                var unused = read(ledger -> true);
+            }
+            var unused = await(peer.lookWhenSynced(synced -> true));
+            return outcome.isDone() ? Optional.of(await(outcome)) : Optional.empty();
+        } finally {
+            peer.book().ofLedger().forget(watch);
+        }
+    }
+
+    private static boolean isDoneSoon(CompletableFuture<?> outcome) {
+        return outcome.handle((any, failure) -> true)
+                .completeOnTimeout(false, POLL_MILLIS, TimeUnit.MILLISECONDS)
+                .join();
+    }
+
+    private static <T> T await(CompletableFuture<T> answer) {
+        try {
+            return answer.join();
+        } catch (CompletionException e) {
+            Throwable cause = Objects.requireNonNull(e.getCause());
+            throw new IllegalStateException(cause.getMessage(), cause);
+        }
+    }
+}

@@ -1,0 +1,70 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.host.GuardedClock;
+import io.omerta.node.peer.LivePeer;
+import io.omerta.node.peer.SessionBook;
+import io.omerta.node.udp.UdpMesh;
+import io.omerta.protocol.peer.Peer;
+import java.io.IOException;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+
+/** All that a running node does differently under the ledgers of protocol v2 and v3. */
+interface LedgerServices {
+    /**
+     * What a peer is started with.
+     *
+     * @param clocks completes when the mesh is open
+     * @param begun is called when the peer acts
+     * @param refused is told if it must never act
+     * @param opened takes what must be closed after the peer
+     */
+    record Launch(
+            LivePeer.Self self,
+            LivePeer.Ports ports,
+            SessionBook book,
+            Beginning beginning,
+            GuardedClock clock,
+            CompletableFuture<NeighbourClocks> clocks,
+            Runnable begun,
+            Consumer<NodeRefusedException> refused,
+            Consumer<AutoCloseable> opened) {}
+
+    /** The one place that decides which ledger a folder runs. Neither its journal nor its store is open yet. */
+    static LedgerServices of(RunningNode.Start start) {
+        return start.folder().networkTerms().v3() == null ? new V2Services(start) : new V3Services(start);
+    }
+
+    /** The configuration with this ledger's defaults. */
+    NodeConfig withDefaults(NodeConfig config);
+
+    LivePeer start(Launch launch) throws IOException;
+
+    /** Whether the peer must ask its neighbours what it has signed, after a start or an absence, before it signs more. */
+    boolean asksFirst();
+
+    /** Gives the peer its first commands, before it has a link. */
+    void prepare(RunningNode node);
+
+    /** @param opened takes the background work, which ends before the peer */
+    void serve(RunningNode node, UdpMesh mesh, Consumer<AutoCloseable> opened) throws IOException;
+
+    /** Whether a compaction may replace the journal's ledger entries by a checkpoint. Asked between two inputs. */
+    boolean mayCheckpoint(RunningNode node, Peer peer);
+
+    Admissions admissions(RunningNode node);
+
+    /** Answers a command of the owner that depends on the ledger; empty for any other. */
+    Optional<JsonNode> answer(RunningNode node, String command, JsonNode request);
+
+    /** Adds fields to the answer of {@code status}. */
+    void describe(RunningNode node, ObjectNode status);
+
+    /** For {@code status}. */
+    List<String> warnings(RunningNode node);
+}

@@ -1,0 +1,140 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.peer.LivePeer;
+import io.omerta.node.supply.Steward;
+import io.omerta.node.udp.UdpMesh;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** What only protocol v2 needs: asking before signing, the check of its books, and the reserve with its portions and audits. */
+final class V2Services implements LedgerServices {
+    private final RunningNode.Start start;
+    private volatile @Nullable Community community;
+
+    V2Services(RunningNode.Start start) {
+        this.start = start;
+    }
+
+    Community community() {
+        return Objects.requireNonNull(community);
+    }
+
+    @Override
+    public NodeConfig withDefaults(NodeConfig config) {
+        return config;
+    }
+
+    @Override
+    public LivePeer start(Launch launch) throws IOException {
+        boolean isCopy = start.folder().origin().isCopy();
+        if (isCopy) {
+            Steward.requireConfirmation(start.folder().supply());
+        }
+        CompletableFuture<NeighbourClocks> clocks = launch.clocks();
+        return launch.beginning()
+                .start(
+                        launch.self(),
+                        launch.ports(),
+                        launch.book(),
+                        launch.clock(),
+                        () -> clocks.isDone()
+                                && (isCopy
+                                        ? clocks.join().confirmExactly()
+                                        : clocks.join().confirm()),
+                        launch.begun(),
+                        launch.refused());
+    }
+
+    @Override
+    public boolean asksFirst() {
+        return start.config().get(ConfigKey.LISTENING_MILLIS) > 0;
+    }
+
+    @Override
+    public void prepare(RunningNode node) {
+        new NodeMembers(node).follow();
+    }
+
+    @Override
+    public void serve(RunningNode node, UdpMesh mesh, Consumer<AutoCloseable> opened) throws IOException {
+        opened.accept(node.invariants().watch(node.peer(), LedgerWatch.PERIOD));
+        community = new Community(node.peer(), mesh, node.neighbourTerms(), start.folder(), start.log());
+        opened.accept(community());
+        ReserveStatus.measure(node);
+    }
+
+    @Override
+    public boolean mayCheckpoint(RunningNode node, Peer peer) {
+        return node.invariants().check(peer);
+    }
+
+    @Override
+    public Admissions admissions(RunningNode node) {
+        return new V2Admissions(node);
+    }
+
+    @Override
+    public Optional<JsonNode> answer(RunningNode node, String command, JsonNode request) {
+        return Optional.ofNullable(
+                switch (command) {
+                    case "wallet" -> request.path("spend_disputed").asBoolean()
+                            ? new NodeMoney(node).releaseDisputed()
+                            : new NodeMoney(node).wallet();
+                    case "carry" -> FirstBalances.list(
+                            node,
+                            request.path("hours").asLong(),
+                            request.path("without_absent").asBoolean(),
+                            request.path("without_open").asBoolean());
+                    case "grace" -> GraceSwitch.announce(
+                            node,
+                            request.path("days").asInt(),
+                            request.path("hours").asLong());
+                    case "supply" -> new NodeSupply(node).supply(request);
+                    case "audit" -> new AuditReport(node).of(peer(node, request));
+                    case "pay" -> new NodeMoney(node)
+                            .pay(
+                                    peer(node, request),
+                                    request.path("amount").asText(),
+                                    request.path("from_reserve").asBoolean(),
+                                    request.path("covers_split").asBoolean());
+                    case "payment" -> new NodeMoney(node)
+                            .payment(request.path("session").asText());
+                    case "restore" -> new NodeRestore(node).answer(request);
+                    default -> null;
+                });
+    }
+
+    private static PeerId peer(RunningNode node, JsonNode request) {
+        return new PeerLookup(node).find(request.path("peer").asText());
+    }
+
+    @Override
+    public void describe(RunningNode node, ObjectNode status) {
+        if (node.peer().isMetered()) {
+            NodeGrants grants = new NodeGrants(node);
+            ReserveStatus audit = new ReserveStatus(node);
+            grants.summary().ifPresent(text -> status.put("grant", text));
+            audit.lines()
+                    .forEach(line -> status.withArrayProperty("reserve_audit").add(line));
+            Stream.concat(audit.warnings().stream(), grants.warnings().stream())
+                    .forEach(status.withArrayProperty("warnings")::add);
+        }
+    }
+
+    @Override
+    public List<String> warnings(RunningNode node) {
+        return new NodeSupply(node).warning().stream().toList();
+    }
+}

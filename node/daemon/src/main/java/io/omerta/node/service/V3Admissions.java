@@ -1,0 +1,169 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.peer.LiveLedger;
+import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Admits members under protocol v3, where the ledger creates each grant and fills the witnesses' places, and says what it has done. */
+final class V3Admissions implements Admissions {
+    private static final JsonMapper JSON = new JsonMapper();
+
+    private final RunningNode node;
+    private final NodeMembers members;
+    private final LiveLedger ledger;
+
+    V3Admissions(RunningNode node) {
+        this.node = node;
+        this.members = new NodeMembers(node);
+        this.ledger = node.v3().ledger();
+    }
+
+    /**
+     * The founder signs the first member list and its own admission. Both follow from the terms alone, so a founder that has lost its
+     * disk signs the same bytes again, and no rival of them.
+     */
+    void found() {
+        NetworkTerms.V3 terms = Objects.requireNonNull(node.peer().terms().v3());
+        Membership list = node.look(Peer::members);
+        if (list.number() <= 1
+                && members.isSteward(list)
+                && list.appointment().filter(terms::wasCreatedBy).isPresent()
+                && ledger.read(own -> own.node().history().heads(node.peerId()).isEmpty())) {
+            members.command(new MemberCommand.SetGrant(terms.grantMicros(), List.of()));
+        }
+    }
+
+    @Override
+    public ObjectNode admit(List<PeerId> peers, boolean undo, boolean withGrant) {
+        List<PeerId> witnesses = witnesses();
+        List<Long> had = grantsMicros(peers);
+        if (undo) {
+            Membership list = members.membership();
+            List<PeerId> unlisted =
+                    peers.stream().filter(peer -> !list.isListed(peer)).toList();
+            if (members.isSteward(list) && !unlisted.isEmpty()) {
+                throw new NodeRefusedException("nobody was removed, because these are not admitted: "
+                        + members.names(unlisted) + "; \"omerta node members\" lists those that are");
+            }
+            members.sign(new MemberCommand.Remove(peers), "nobody was removed");
+        } else {
+            members.sign(new MemberCommand.Admit(peers, withGrant), "nobody was admitted");
+        }
+        Membership after = members.membership();
+        ObjectNode answer = JSON.createObjectNode()
+                .put(undo ? "removed" : "admitted", members.names(peers))
+                .put("members", after.listed().size() - 1)
+                .put("member_list", members.summary(after));
+        if (!undo) {
+            describeGrants(peers, had, after, answer);
+        }
+        return describeWitnesses(witnesses, answer);
+    }
+
+    private void describeGrants(List<PeerId> peers, List<Long> hadMicros, Membership list, ObjectNode answer) {
+        List<Long> haveMicros = grantsMicros(peers);
+        Map<Long, List<PeerId>> created = new TreeMap<>();
+        for (int i = 0; i < peers.size(); i++) {
+            if (haveMicros.get(i) > hadMicros.get(i)) {
+                created.computeIfAbsent(haveMicros.get(i) - hadMicros.get(i), any -> new ArrayList<>())
+                        .add(peers.get(i));
+            }
+        }
+        List<PeerId> without =
+                peers.stream().filter(peer -> !list.mayHaveGrant(peer)).toList();
+        if (!created.isEmpty()) {
+            answer.put(
+                    "grant",
+                    created.entrySet().stream()
+                            .map(each -> Amount.text(each.getKey()) + " credits created for "
+                                    + (each.getValue().size() > 1 ? "each of " : "") + members.names(each.getValue()))
+                            .collect(Collectors.joining("; ")));
+        } else if (without.size() < peers.size()) {
+            answer.put("grant", "none created, since a member gets it only once");
+        }
+        if (!without.isEmpty()) {
+            answer.put(
+                    "no_grant",
+                    members.names(without)
+                            + "; a grant ends for good with --no-grant, --undo or an expulsion. \"omerta node pay\" can make up for it");
+        }
+    }
+
+    private List<Long> grantsMicros(List<PeerId> peers) {
+        return ledger.read(own -> peers.stream()
+                .map(peer -> own.node().history().ledger().account(peer).grantMicros())
+                .toList());
+    }
+
+    private List<PeerId> witnesses() {
+        return ledger.read(own -> own.node().history().members().witnesses());
+    }
+
+    private ObjectNode describeWitnesses(List<PeerId> before, ObjectNode answer) {
+        List<PeerId> now = witnesses();
+        List<PeerId> added = now.stream().filter(peer -> !before.contains(peer)).toList();
+        answer.put("witnesses", members.names(now));
+        return added.isEmpty()
+                ? answer
+                : answer.put(
+                        "new_witnesses",
+                        members.names(added) + "; payments become firm while "
+                                + LedgerTerms.STANDARD.quorum(now.size()) + " of " + now.size()
+                                + " are online. \"omerta node witnesses\" changes them");
+    }
+
+    /** Each list that this node signs is noted on its own chain. */
+    @Override
+    public List<PeerId> own() {
+        return node.look(
+                peer -> members.isSteward(peer.members()) && !peer.members().isNewerThan(peer.chain())
+                        ? peer.members().listed().stream()
+                                .filter(member -> !member.equals(node.peerId()))
+                                .toList()
+                        : List.of());
+    }
+
+    @Override
+    public Optional<String> obstacle(PeerId nextSteward) {
+        return ledger.read(own -> own.node()
+                .listRefusal(nextSteward)
+                .map(why ->
+                        own.node().unheardPeers().isEmpty() ? why : why + " with \"omerta node restore --confirm\""));
+    }
+
+    @Override
+    public Optional<String> appointmentObstacle() {
+        return obstacle(node.peerId());
+    }
+
+    @Override
+    public ObjectNode expel(List<PeerId> peers, Supplier<ObjectNode> expulsion) {
+        List<PeerId> before = witnesses();
+        return describeWitnesses(before, expulsion.get());
+    }
+
+    @Override
+    public ObjectNode handedOver(ObjectNode answer) {
+        return answer.put("witnesses", members.names(witnesses()));
+    }
+
+    @Override
+    public Optional<String> warning() {
+        return Optional.empty();
+    }
+}

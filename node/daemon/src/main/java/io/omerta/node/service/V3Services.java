@@ -1,0 +1,106 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.peer.LiveLedger;
+import io.omerta.node.peer.LivePeer;
+import io.omerta.node.udp.UdpMesh;
+import io.omerta.protocol.peer.Peer;
+import java.io.IOException;
+import java.time.Duration;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Runs a node on the ledger of protocol v3. It acts at once, also after a restore, since a fork convicts nobody. */
+final class V3Services implements LedgerServices {
+    private static final Duration POLL = Duration.ofSeconds(3);
+
+    /** How long a VM runs before it is asked to make room for a member that waits. */
+    private static final long TURN_MILLIS = Duration.ofMinutes(10).toMillis();
+
+    private final RunningNode.Start start;
+    private volatile @Nullable LiveLedger ledger;
+
+    V3Services(RunningNode.Start start) {
+        this.start = start;
+    }
+
+    LiveLedger ledger() {
+        return Objects.requireNonNull(ledger);
+    }
+
+    @Override
+    public NodeConfig withDefaults(NodeConfig config) {
+        return config.withDefault(ConfigKey.MACHINES_TURNS, TURN_MILLIS)
+                .withDefault(ConfigKey.MACHINES_OWNER_FIRST, true);
+    }
+
+    @Override
+    public LivePeer start(Launch launch) throws IOException {
+        LivePeer peer = LivePeer.start(launch.self(), new V3Folder(start).open(launch), launch.book());
+        ledger = new LiveLedger(peer);
+        launch.opened().accept(guardWhenConfirmed(launch.clocks()));
+        launch.begun().run();
+        return peer;
+    }
+
+    /** Until the neighbours agree with the computer's clock, the node follows each correction of it. */
+    private static Recurring guardWhenConfirmed(CompletableFuture<NeighbourClocks> clocks) {
+        AtomicBoolean isGuarded = new AtomicBoolean();
+        return new Recurring("clock", Duration.ZERO, Duration.ofSeconds(1), () -> {
+            if (!isGuarded.get() && clocks.isDone()) {
+                isGuarded.set(clocks.join().confirm());
+            }
+        });
+    }
+
+    @Override
+    public boolean asksFirst() {
+        return false;
+    }
+
+    @Override
+    public void prepare(RunningNode node) {
+        new NodeMembers(node).follow();
+        new V3Admissions(node).found();
+    }
+
+    @Override
+    public void serve(RunningNode node, UdpMesh mesh, Consumer<AutoCloseable> opened) {
+        opened.accept(new Recurring("terms", Duration.ofSeconds(1), POLL, () -> node.neighbourTerms()
+                .poll(false)));
+    }
+
+    /** The journal has only sessions and the member list. */
+    @Override
+    public boolean mayCheckpoint(RunningNode node, Peer peer) {
+        return false;
+    }
+
+    @Override
+    public Admissions admissions(RunningNode node) {
+        return new V3Admissions(node);
+    }
+
+    @Override
+    public Optional<JsonNode> answer(RunningNode node, String command, JsonNode request) {
+        return V3Commands.answer(node, command, request);
+    }
+
+    @Override
+    public void describe(RunningNode node, ObjectNode status) {
+        new V3Status(node).describe(status);
+    }
+
+    @Override
+    public List<String> warnings(RunningNode node) {
+        return new V3Status(node).warnings();
+    }
+}

@@ -1,0 +1,108 @@
+package io.omerta.cli.node;
+
+import io.omerta.cli.options.NodeIdentityOptions;
+import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.peer.GracePeriod;
+import io.omerta.node.service.GrantFile;
+import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.scenarios.model.InvalidInputException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.Callable;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** Founds a network of protocol v3, with its first node. */
+@Command(
+        name = "create",
+        description = "Create a new network and its first node, which is its steward.",
+        footer = {"", "Example:", "  omerta node create --name ann --share 1 --start"},
+        sortOptions = false)
+final class NodeCreateCommand implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Mixin
+    private NodeIdentityOptions node;
+
+    @Mixin
+    private NewNodeOptions first;
+
+    @Option(
+            names = "--grant",
+            paramLabel = "AMOUNT",
+            defaultValue = "320",
+            description =
+                    "Credits that each admitted member gets once, the founder too (default: ${DEFAULT-VALUE}, for as many hours at the default price).")
+    private String grant = "";
+
+    @Option(
+            names = "--grace",
+            paramLabel = "DAYS",
+            defaultValue = "" + MoneyTerms.GRACE_DAYS,
+            description = "How long a provider may be offline before a consumer releases its lock: "
+                    + Network.GRACE_DAYS_MIN + " to " + MoneyTerms.GRACE_DAYS_MAX + " (default: ${DEFAULT-VALUE}).")
+    private String graceDays = "";
+
+    /** Options of {@code init}, for a better answer than "unknown option". */
+    @Option(
+            names = {"--money", "--founder", "--reserve"},
+            hidden = true)
+    private List<String> premine = new ArrayList<>();
+
+    NodeCreateCommand(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() throws InterruptedException {
+        if (!premine.isEmpty()) {
+            throw new InvalidInputException(
+                    "--money, --founder and --reserve belong to \"omerta node init\". Here all money comes from admissions: set its amount with --grant");
+        }
+        long grantMicros = NodeInitCommand.micros("--grant", grant);
+        if (grantMicros == 0) {
+            throw new InvalidInputException(
+                    "--grant must be above 0, since all money comes from it; to lend for free, use --share");
+        }
+        GracePeriod grace = grace();
+        Map<ConfigKey<?>, String> settings = first.settings(terminal);
+        PeerId made = node.folder().createNetwork(node.newPassphrase(), grantMicros, grace);
+        NodeInitCommand.tell(terminal, node.folder(), made);
+        NewNodeOptions.write(settings, node.folder(), terminal);
+        terminal.out().println("grace period: " + grace.text());
+        terminal.out().println("steward: this node; run \"omerta node admit PEER\" for each member that joins");
+        notice(grantMicros).forEach(terminal.out()::println);
+        return first.startIfAsked(node, terminal);
+    }
+
+    private GracePeriod grace() {
+        GracePeriod grace;
+        try {
+            grace = GracePeriod.parse(graceDays);
+        } catch (IllegalArgumentException e) {
+            grace = GracePeriod.NONE;
+        }
+        if (grace.days() < Network.GRACE_DAYS_MIN) {
+            throw new InvalidInputException(
+                    "--grace: a grace period is " + Network.GRACE_DAYS_MIN + " to " + MoneyTerms.GRACE_DAYS_MAX
+                            + " whole days, usually " + MoneyTerms.GRACE_DAYS + ", but was \"" + graceDays + "\"");
+        }
+        return grace;
+    }
+
+    /** What {@code create} and {@code join} say about the money. */
+    static List<String> notice(long grantMicros) {
+        return grantMicros == 0
+                ? List.of()
+                : List.of(
+                        "grant: " + Amount.text(grantMicros)
+                                + " credits for each member, the founder too, as soon as it is admitted",
+                        GrantFile.PRICING);
+    }
+}
