@@ -6,14 +6,22 @@ import org.jspecify.annotations.Nullable;
 /**
  * All that a ledger keeps in the heap for an account.
  *
+ * @param grantMicros what admissions have created for it
+ * @param carriedMicros what the base and additions have created for it
  * @param head the end of its winning chain; null while that is empty
  * @param length of the winning chain
  * @param lastCounted the last entry that counts; null if none does
  * @param counted how many entries count. The rest wait.
  */
 public record Account(
-        Sum balance, long grantMicros, @Nullable Hash head, long length, @Nullable Hash lastCounted, long counted) {
-    static final Account EMPTY = new Account(Sum.ZERO, 0, null, 0, null, 0);
+        Sum balance,
+        long grantMicros,
+        long carriedMicros,
+        @Nullable Hash head,
+        long length,
+        @Nullable Hash lastCounted,
+        long counted) {
+    static final Account EMPTY = new Account(Sum.ZERO, 0, 0, null, 0, null, 0);
 
     public long balanceMicros() {
         return balance.clamped();
@@ -25,19 +33,20 @@ public record Account(
     }
 
     Account withBalance(Sum sum) {
-        return new Account(sum, grantMicros, head, length, lastCounted, counted);
+        return new Account(sum, grantMicros, carriedMicros, head, length, lastCounted, counted);
     }
 
-    Account withGrant(long micros) {
-        return new Account(balance, micros, head, length, lastCounted, counted);
+    Account withCreated(long grant, long carried) {
+        Sum sum = balance.plus(grant - grantMicros).plus(carried - carriedMicros);
+        return new Account(sum, grant, carried, head, length, lastCounted, counted);
     }
 
     /** With a chain of which everything counts. */
     Account endingAt(@Nullable Hash entry, long position) {
-        return new Account(balance, grantMicros, entry, position, entry, position);
+        return new Account(balance, grantMicros, carriedMicros, entry, position, entry, position);
     }
 
     Account countingTo(@Nullable Hash entry, long position) {
-        return new Account(balance, grantMicros, head, length, entry, position);
+        return new Account(balance, grantMicros, carriedMicros, head, length, entry, position);
     }
 }

@@ -10,6 +10,7 @@ import java.util.stream.Stream;
 /**
  * The invariants of a ledger, checked by adding up its chains. This reads the whole history, so it is for tests and diagnosis.
  *
+ * @param grantsMicros all money that was created: by admissions, the base and additions
  * @param withheldMicros the open locks and burnt fees of all counted entries
  */
 public record Audit(BigInteger grantsMicros, BigInteger withheldMicros) {
@@ -25,8 +26,10 @@ public record Audit(BigInteger grantsMicros, BigInteger withheldMicros) {
         Sum withheld = Sum.ZERO;
         for (Map.Entry<PeerId, Account> row : ledger.accounts().entrySet()) {
             PeerId id = row.getKey();
-            grants = grants.plus(row.getValue().grantMicros());
+            grants = grants.plus(row.getValue().grantMicros())
+                    .plus(row.getValue().carriedMicros());
             add(sums, id, row.getValue().grantMicros());
+            add(sums, id, row.getValue().carriedMicros());
             for (Item item : ledger.chain(id, Long.MAX_VALUE)) {
                 if (item.position() <= row.getValue().counted()) {
                     add(sums, id, -item.costMicros());
@@ -36,6 +39,12 @@ public record Audit(BigInteger grantsMicros, BigInteger withheldMicros) {
                             withheld.plus(item.costMicros() - item.paysMicros()).plus(terms.feeMicros());
                 }
             }
+        }
+        for (Base.OpenLock open : terms.openLocks()) {
+            Item item = ledger.item(open.lock().id());
+            add(sums, open.lock().account(), -item.costMicros());
+            add(sums, item.payee(), item.paysMicros());
+            withheld = withheld.plus(item.costMicros() - item.paysMicros());
         }
         BigInteger total = withheld.exact();
         for (Map.Entry<PeerId, Sum> sum : sums.entrySet()) {

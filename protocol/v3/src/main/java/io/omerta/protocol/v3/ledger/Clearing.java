@@ -49,13 +49,17 @@ final class Clearing {
         return accounts;
     }
 
-    void grant(PeerId member, long micros) {
+    void create(PeerId member, long grantMicros, long carriedMicros) {
         Account account = uncleared(member);
-        if (micros != account.grantMicros()) {
-            update(
-                    member,
-                    account.withGrant(micros).withBalance(account.balance().plus(micros - account.grantMicros())));
+        if (grantMicros != account.grantMicros() || carriedMicros != account.carriedMicros()) {
+            update(member, account.withCreated(grantMicros, carriedMicros));
         }
+    }
+
+    /** Books an open lock of the base, which burns no fee and is never taken back. */
+    void hold(Item item) {
+        Account account = uncleared(item.entry().account());
+        update(item.entry().account(), account.withBalance(account.balance().plus(-item.costMicros())));
     }
 
     void append(Item item) {

@@ -101,6 +101,15 @@ public sealed interface Fact {
     record Admission(Hash id, PeerId steward, @Nullable Hash previous, PeerId member, long grantMicros)
             implements StewardAct {}
 
+    /** Adds to a member's balance in the base. Only the highest total counts, so a steward that has forgotten one adds nothing twice. */
+    record Addition(Hash id, PeerId steward, @Nullable Hash previous, PeerId member, long totalMicros)
+            implements StewardAct {
+        @Override
+        public boolean isValid() {
+            return totalMicros >= 0 && totalMicros <= Base.MICROS_MAX;
+        }
+    }
+
     record Seal(Hash id, PeerId steward, @Nullable Hash previous, List<Hash> ids) implements StewardAct {
         public Seal {
             ids = List.copyOf(ids);

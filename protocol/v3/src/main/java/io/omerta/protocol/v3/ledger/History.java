@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.ledger;
 
+import io.omerta.protocol.v3.ledger.Fact.Addition;
 import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
@@ -61,12 +62,20 @@ public final class History {
         this.facts = store.history("facts", Codec.HASH, Codec.of(Fact.class));
         this.testimonies = store.history("testimonies", Codec.HASH, Codec.of(Testimony.class));
         this.list = store.summary("members", Codec.TEXT, Codec.of(Members.class));
+        boolean isNew = list.isEmpty();
         this.stewards = new Stewards(store, terms, list.computeIfAbsent(IN_FORCE, unused -> first));
         this.votes = new Votes(store, observer);
         this.slots = new Slots(store, terms, stewards, votes);
-        this.ledger =
-                new Ledger(store, "ledger", terms.feeMicros(), slots::winner, observer::displaced, observer::recounted);
-        this.firm = new Ledger(store, "firm", terms.feeMicros(), slots::decided, entry -> {}, observer::recounted);
+        this.ledger = new Ledger(store, "ledger", terms, slots::winner, observer::displaced, observer::recounted);
+        this.firm = new Ledger(store, "firm", terms, slots::decided, entry -> {}, observer::recounted);
+        if (isNew && terms.base() != null) {
+            terms.base().accounts().forEach(opening -> updateGrant(opening.account()));
+            for (Base.OpenLock open : terms.openLocks()) {
+                updateGrant(open.lock().account());
+                ledger.open(open);
+                firm.open(open);
+            }
+        }
     }
 
     /** Over all winners. A payment that counts here can be spent. */
@@ -93,6 +102,11 @@ public final class History {
 
     public @Nullable Fact fact(Hash id) {
         return facts.get(id);
+    }
+
+    /** What the steward has added to a member's balance in the base. */
+    public long addedMicros(PeerId member) {
+        return stewards.addedMicros(member);
     }
 
     /** Reads the whole history. */
@@ -171,6 +185,8 @@ public final class History {
             Fact act = facts.get(id);
             if (act instanceof Admission admission) {
                 updateGrant(admission.member());
+            } else if (act instanceof Addition addition) {
+                updateGrant(addition.member());
             } else if (act instanceof Seal seal) {
                 seal.ids().forEach(this::updateSlotOf);
             }
@@ -188,8 +204,8 @@ public final class History {
     }
 
     private void updateGrant(PeerId member) {
-        ledger.grant(member, stewards.grantMicros(member));
-        firm.grant(member, stewards.grantMicros(member));
+        ledger.create(member, stewards.grantMicros(member), stewards.carriedMicros(member));
+        firm.create(member, stewards.grantMicros(member), stewards.carriedMicros(member));
     }
 
     private void updateSlotOf(Hash id) {

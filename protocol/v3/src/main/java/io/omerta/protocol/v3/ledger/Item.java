@@ -8,7 +8,7 @@ import java.util.List;
 /**
  * An entry on a winning chain, with what it takes from its account and gives to its payee.
  *
- * @param position on the chain, from 1
+ * @param position on the chain, from 1; 0 for an open lock of the base, which comes before it
  * @param payee the account itself if the entry can never pay anything
  * @param costMicros without the fee
  * @param topUps of a lock, in the order of the chain

@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * which differ only in the winners that they are shown.
  */
 public final class Ledger {
-    private final long feeMicros;
+    private final LedgerTerms terms;
     private final Function<Slot, @Nullable Candidate> winners;
     private final Consumer<Entry> displaced;
     private final Clearing clearing;
@@ -41,15 +41,15 @@ public final class Ledger {
     Ledger(
             Store store,
             String name,
-            long feeMicros,
+            LedgerTerms terms,
             Function<Slot, @Nullable Candidate> winners,
             Consumer<Entry> displaced,
             Consumer<Entry> recounted) {
-        this.feeMicros = feeMicros;
+        this.terms = terms;
         this.winners = winners;
         this.displaced = displaced;
         this.items = store.history(name + ".items", Codec.HASH, Codec.of(Item.class));
-        this.clearing = new Clearing(store, name, items, feeMicros, recounted);
+        this.clearing = new Clearing(store, name, items, terms.feeMicros(), recounted);
     }
 
     public Account account(PeerId id) {
@@ -106,7 +106,7 @@ public final class Ledger {
         Account account = account(entry.account());
         return Objects.equals(entry.previous(), account.head())
                 && !account.waits()
-                && account.balanceMicros() - feeMicros >= itemOf(entry).costMicros();
+                && account.balanceMicros() - terms.feeMicros() >= itemOf(entry).costMicros();
     }
 
     /** The last items of an account's winning chain, the newest first. */
@@ -129,7 +129,8 @@ public final class Ledger {
         if (item == null || !included.test(item)) {
             return 0;
         }
-        return item.paysMicros()
+        return paidBeforeMicros(origin)
+                + item.paysMicros()
                 + item.topUps().stream()
                         .map(this::item)
                         .filter(included)
@@ -139,8 +140,15 @@ public final class Ledger {
 
     // ---- Following the winners
 
-    void grant(PeerId member, long micros) {
-        clearing.grant(member, micros);
+    void create(PeerId member, long grantMicros, long carriedMicros) {
+        clearing.create(member, grantMicros, carriedMicros);
+    }
+
+    /** Takes an open lock of the base into a new ledger. */
+    void open(Base.OpenLock open) {
+        Item item = pricedLock(new Item(open.lock(), 0, open.lock().payee(), 0, 0, List.of()));
+        put(item);
+        clearing.hold(item);
     }
 
     /** Makes the chain agree with a slot's winner, which may have changed. */
@@ -168,6 +176,7 @@ public final class Ledger {
         }
         Item item = items.get(id);
         return item != null
+                && item.position() > 0
                 && item.entry().id().equals(id)
                 && item.entry().account().equals(account);
     }
@@ -222,7 +231,7 @@ public final class Ledger {
         }
     }
 
-    private Item item(Hash id) {
+    Item item(Hash id) {
         return requireNonNull(items.get(id), "an entry of a winning chain is missing from the store");
     }
 
@@ -248,12 +257,20 @@ public final class Ledger {
         return new Item(entry, position, entry.account(), 0, 0, List.of());
     }
 
-    /** A lock costs its amount while it has no outcome. With one, it costs and pays that total. */
+    /** A lock costs its amount while it has no outcome. With one, it costs and pays that total. What it has paid before the base is not paid again. */
     private Item pricedLock(Item item) {
         Lock lock = lockOf(item);
-        return winners.apply(Slot.outcomeOf(lock)) instanceof Outcome outcome
-                ? item.priced(outcome.totalMicros(), outcome.totalMicros())
-                : item.priced(lock.amountMicros(), 0);
+        long before = paidBeforeMicros(lock.id());
+        if (winners.apply(Slot.outcomeOf(lock)) instanceof Outcome outcome) {
+            long more = Math.max(0, outcome.totalMicros() - before);
+            return item.priced(more, more);
+        }
+        return item.priced(lock.amountMicros() - before, 0);
+    }
+
+    private long paidBeforeMicros(Hash lock) {
+        Base.OpenLock open = terms.openLock(lock);
+        return open == null ? 0 : open.paidMicros();
     }
 
     /** A top-up raises what a lock with an outcome pays, up to the lock's amount. */
@@ -264,7 +281,7 @@ public final class Ledger {
     }
 
     private void reprice(Item lock) {
-        long soFar = replace(lock, pricedLock(lock));
+        long soFar = paidBeforeMicros(lockOf(lock).id()) + replace(lock, pricedLock(lock));
         for (Hash id : lock.topUps()) {
             Item topUp = item(id);
             soFar += replace(topUp, pricedTopUp(topUp, lockOf(lock), soFar));

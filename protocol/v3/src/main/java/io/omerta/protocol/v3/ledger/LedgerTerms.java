@@ -1,17 +1,20 @@
 package io.omerta.protocol.v3.ledger;
 
+import io.omerta.protocol.wire.Hash;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The constants of a network's ledger.
  *
  * @param feeMicros what each entry burns
  * @param disabled empty except in experiments
+ * @param base null unless the network comes from protocol v2
  */
 @API(status = API.Status.INTERNAL)
-public record LedgerTerms(long feeMicros, List<Rule> disabled) {
+public record LedgerTerms(long feeMicros, List<Rule> disabled, @Nullable Base base) {
     public static final LedgerTerms STANDARD = new LedgerTerms(1_000, List.of());
 
     public LedgerTerms {
@@ -22,9 +25,26 @@ public record LedgerTerms(long feeMicros, List<Rule> disabled) {
         }
     }
 
+    public LedgerTerms(long feeMicros, List<Rule> disabled) {
+        this(feeMicros, disabled, null);
+    }
+
+    public LedgerTerms on(Base first) {
+        return new LedgerTerms(feeMicros, disabled, first);
+    }
+
+    /** Null unless the lock is an open one of the base. */
+    public Base.@Nullable OpenLock openLock(Hash id) {
+        return base == null ? null : base.openLock(id);
+    }
+
+    public List<Base.OpenLock> openLocks() {
+        return base == null ? List.of() : base.locks();
+    }
+
     public LedgerTerms without(Rule rule) {
         return new LedgerTerms(
-                feeMicros, Stream.concat(disabled.stream(), Stream.of(rule)).toList());
+                feeMicros, Stream.concat(disabled.stream(), Stream.of(rule)).toList(), base);
     }
 
     public boolean has(Rule rule) {

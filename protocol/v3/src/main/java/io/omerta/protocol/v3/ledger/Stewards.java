@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.ledger;
 
+import io.omerta.protocol.v3.ledger.Fact.Addition;
 import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Seal;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
@@ -21,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The rules of money and of stewards. All admissions and seals of the present steward count, and of a former one those that lead to a
- * pinned head. A member gets the highest grant that was signed for it, at most the member list's.
+ * pinned head. A member gets the highest grant that was signed for it, at most the member list's, less what it had before the base.
  */
 final class Stewards {
     /** @param earlier the act of the same signer that arrived before this one */
@@ -39,6 +40,8 @@ final class Stewards {
     private Map<Hash, Integer> seniorities = new LinkedHashMap<>();
 
     private final Map<PeerId, Long> highestGrants = new LinkedHashMap<>();
+
+    private final Map<PeerId, Long> highestAdditions = new LinkedHashMap<>();
 
     /** Where a pinned chain breaks off, because the act has not arrived. */
     private final Set<Hash> awaited = new LinkedHashSet<>();
@@ -72,7 +75,18 @@ final class Stewards {
     }
 
     long grantMicros(PeerId member) {
-        return Math.min(highestGrants.getOrDefault(member, 0L), members.grantMicros());
+        Base.Opening opening = terms.base() == null ? null : terms.base().opening(member);
+        long micros = Math.min(highestGrants.getOrDefault(member, 0L), members.grantMicros());
+        return Math.max(0, micros - (opening == null ? 0 : opening.grantHadMicros()));
+    }
+
+    long addedMicros(PeerId member) {
+        return highestAdditions.getOrDefault(member, 0L);
+    }
+
+    /** Without a base, additions create nothing. */
+    long carriedMicros(PeerId member) {
+        return terms.base() == null ? 0 : terms.base().moneyMicros(member) + addedMicros(member);
     }
 
     Set<PeerId> admitted() {
@@ -118,6 +132,7 @@ final class Stewards {
         heads = null;
         seniorities = new LinkedHashMap<>();
         highestGrants.clear();
+        highestAdditions.clear();
         awaited.clear();
         inOffice.clear();
         inOffice.put(list.steward(), list.pinned().size());
@@ -180,6 +195,8 @@ final class Stewards {
         seniorities.putIfAbsent(act.id(), seniority);
         if (act instanceof Admission admission) {
             highestGrants.merge(admission.member(), Math.max(0, admission.grantMicros()), Math::max);
+        } else if (act instanceof Addition addition) {
+            highestAdditions.merge(addition.member(), addition.totalMicros(), Math::max);
         }
     }
 

@@ -5,7 +5,7 @@
  * firm ledger up to date. Each rule has one class:
  *
  * <ol>
- *   <li>{@code Stewards}: which admissions and seals count, and the money that admissions create.
+ *   <li>{@code Stewards}: which admissions and seals count, and the money that admissions, a {@link io.omerta.protocol.v3.ledger.Base} and additions create.
  *   <li>{@code Slots}: which of several rivals wins, and whether it is decided.
  *   <li>{@code Ledger}: what each entry of a winning chain costs and pays.
  *   <li>{@code Clearing}: which entries count, and which wait for money.

@@ -53,6 +53,10 @@ public final class Author {
         return sign(Kind.ADMISSION, before(previous), member, new Value.Int(grantMicros));
     }
 
+    public Statement addition(@Nullable Hash previous, PeerId member, long totalMicros) {
+        return sign(Kind.ADDITION, before(previous), member, new Value.Int(totalMicros));
+    }
+
     public Statement seal(@Nullable Hash previous, List<Hash> ids) {
         return sign(Kind.SEAL, before(previous), ValueList.of(ids));
     }

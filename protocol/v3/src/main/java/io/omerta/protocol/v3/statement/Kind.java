@@ -25,7 +25,8 @@ public enum Kind {
     RELEASE(signed("Release", List.of("lock", "total"), HASH, UINT)),
     TESTIMONY(signed("Testimony", List.of("ids"), new ListOf(HASH))),
     ADMISSION(signed("Admission", List.of("before", "member", "grant"), HASH, PEER_ID, UINT)),
-    SEAL(signed("Seal", List.of("before", "ids"), HASH, new ListOf(HASH)));
+    SEAL(signed("Seal", List.of("before", "ids"), HASH, new ListOf(HASH))),
+    ADDITION(signed("Addition", List.of("before", "member", "total"), HASH, PEER_ID, UINT));
 
     @SuppressWarnings("ImmutableEnumChecker") // a form never changes
     private final StructOf form;

@@ -20,6 +20,7 @@ import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
@@ -33,6 +34,9 @@ import java.util.stream.Stream;
 public record LedgerList(Members members, List<PeerId> pinnedSigners, List<Hash> heads, long number) {
     /** The first byte of an extension, so that any release can tell it whatever follows. */
     public static final int VERSION = 1;
+
+    /** The first byte in a network with a base. The base's id and the plain extension follow. */
+    private static final int ON_BASE = 'B';
 
     /** Of the pinned heads, and of the steward's own. */
     public static final int HEADS_MAX = 256;
@@ -84,6 +88,9 @@ public record LedgerList(Members members, List<PeerId> pinnedSigners, List<Hash>
     /** Reads the extension of a verified list. Never throws. */
     public static Parsed<LedgerList> read(PeerId steward, long grantMicros, ByteString extension) {
         byte[] bytes = extension.toByteArray();
+        if (base(extension).isPresent()) {
+            bytes = Arrays.copyOfRange(bytes, 1 + Hash.BYTES, bytes.length);
+        }
         if (bytes.length == 0) {
             return new Parsed.Unreadable<>("the member list names no witnesses");
         }
@@ -114,6 +121,26 @@ public record LedgerList(Members members, List<PeerId> pinnedSigners, List<Hash>
         } catch (IllegalArgumentException broken) {
             return new Parsed.Unreadable<>(String.valueOf(broken.getMessage()));
         }
+    }
+
+    /** The id of the base that a list's extension names. */
+    public static Optional<Hash> base(ByteString extension) {
+        byte[] bytes = extension.toByteArray();
+        return bytes.length > Hash.BYTES && bytes[0] == ON_BASE
+                ? Optional.of(Hash.of(Arrays.copyOfRange(bytes, 1, 1 + Hash.BYTES)))
+                : Optional.empty();
+    }
+
+    /** Every list of a network with a base names it, so that a member learns of it however late it returns. */
+    public ByteString extension(Network network) {
+        ByteString plain = extension();
+        return network.baseId()
+                .map(base -> ByteString.ofOwned(ByteBuffer.allocate(1 + Hash.BYTES + plain.length())
+                        .put((byte) ON_BASE)
+                        .put(base.toByteArray())
+                        .put(plain.toByteArray())
+                        .array()))
+                .orElse(plain);
     }
 
     public ByteString extension() {

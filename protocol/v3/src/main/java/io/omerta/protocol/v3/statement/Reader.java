@@ -6,6 +6,7 @@ import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Verifier;
 import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalDecoder;
@@ -88,8 +89,16 @@ public final class Reader {
         return refuse(Refusal.MALFORMED, refused);
     }
 
-    /** What the first statement of a chain names as the one before it. This binds locks, which have no other field for it, to the network. */
+    /**
+     * What the first statement of a chain names as the one before it. This binds locks, which have no other field for it, to the network.
+     * An account of the base goes on from its last lock there, so its later locks of protocol v2 are entries like any other.
+     */
     public Hash beginning(PeerId signer) {
+        Base base = network.ledger().base();
+        Base.Opening opening = base == null ? null : base.opening(signer);
+        if (opening != null) {
+            return opening.last();
+        }
         return hasher.hash(
                 BEGINNING,
                 network.ledger().has(Rule.NETWORK_BINDING) ? ValueList.of(network.id(), signer) : ValueList.of(signer));

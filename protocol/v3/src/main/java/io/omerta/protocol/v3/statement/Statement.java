@@ -4,7 +4,9 @@ import static java.util.Objects.requireNonNull;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Fact.Addition;
 import io.omerta.protocol.v3.ledger.Fact.Admission;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
 import io.omerta.protocol.v3.ledger.Fact.Entry;
@@ -16,6 +18,7 @@ import io.omerta.protocol.v3.ledger.Fact.Seal;
 import io.omerta.protocol.v3.ledger.Fact.StewardAct;
 import io.omerta.protocol.v3.ledger.Fact.Testimony;
 import io.omerta.protocol.v3.ledger.Fact.TopUp;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Hash;
@@ -58,13 +61,16 @@ public final class Statement {
             default -> signedHash();
         };
         Value before = (kind == Kind.LOCK ? (Struct) struct.get(0) : struct).get("before");
-        this.previous = before instanceof Hash hash && !hash.equals(reader.beginning(signer())) ? hash : null;
+        // What comes before an open lock of the base is in the base's sums, and nobody holds it.
+        this.previous = openLock() == null && before instanceof Hash hash && !hash.equals(reader.beginning(signer()))
+                ? hash
+                : null;
         List<Hash> others =
                 switch (kind) {
                     case REPEAT -> List.of(hash("entry"));
                     case TOP_UP, CLOSING, RELEASE -> List.of(hash("lock"));
                     case SEAL -> ids();
-                    case PAYMENT, LOCK, ADMISSION, TESTIMONY -> List.of();
+                    case PAYMENT, LOCK, ADMISSION, ADDITION, TESTIMONY -> List.of();
                 };
         this.names = Stream.concat(Stream.ofNullable(previous), others.stream()).toList();
     }
@@ -149,6 +155,10 @@ public final class Statement {
     }
 
     private @Nullable Fact said(Function<Hash, @Nullable Fact> held) {
+        Base.OpenLock open = openLock();
+        if (open != null) {
+            return isWellFormedLock() ? open.lock() : null;
+        }
         return switch (kind) {
             case PAYMENT -> new Payment(id, signer(), previous, peer("payee"), number("amount"));
             case LOCK -> isWellFormedLock()
@@ -166,33 +176,53 @@ public final class Statement {
             case TOP_UP -> ownLock(held) == null
                     ? null
                     : new TopUp(id, signer(), previous, hash("lock"), number("total"));
-            case CLOSING -> held.apply(hash("lock")) instanceof Lock of ? new Outcome(id, of, number("total")) : null;
+            case CLOSING -> held.apply(hash("lock")) instanceof Lock of ? outcome(of) : null;
             case RELEASE -> {
                 Lock own = ownLock(held);
-                yield own == null ? null : new Outcome(id, own, number("total"));
+                yield own == null ? null : outcome(own);
             }
             case TESTIMONY -> hasDistinctIds() ? new Testimony(id, signer(), ids()) : null;
             case ADMISSION -> new Admission(id, signer(), previous, peer("member"), number("grant"));
+            case ADDITION -> terms().base() == null
+                    ? null
+                    : new Addition(id, signer(), previous, peer("member"), number("total"));
             case SEAL -> hasDistinctIds() && ids().stream().allMatch(named -> held.apply(named) instanceof Candidate)
                     ? new Seal(id, signer(), previous, ids())
                     : null;
         };
     }
 
+    /** Protocol v2 may have returned a part of an open lock of the base, which then pays no more than the rest. */
+    private Outcome outcome(Lock of) {
+        long total = number("total");
+        return new Outcome(id, of, terms().openLock(of.id()) == null ? total : Math.min(total, of.amountMicros()));
+    }
+
+    private Base.@Nullable OpenLock openLock() {
+        return kind == Kind.LOCK ? terms().openLock(id) : null;
+    }
+
+    private LedgerTerms terms() {
+        return reader.network().ledger();
+    }
+
+    /** Nothing follows an open lock of the base: that would be a lock which the base has paid already, and its payer would repeat it. */
     private boolean followsOwnChain(Fact said, Function<Hash, @Nullable Fact> held) {
         if (previous == null) {
             return true;
         }
         Fact before = held.apply(previous);
         return said instanceof Entry
-                ? before instanceof Entry entry && entry.account().equals(signer())
+                ? before instanceof Entry entry
+                        && entry.account().equals(signer())
+                        && terms().openLock(previous) == null
                 : before instanceof StewardAct act && act.steward().equals(signer());
     }
 
-    /** The member list names the witnesses, so a lock has none of its own. */
+    /** The member list names the witnesses, so a lock has none of its own. Those that a lock of protocol v2 names mean nothing. */
     private boolean isWellFormedLock() {
         return lock().isWellFormed(reader.network().locks())
-                && lock().witnesses().isEmpty()
+                && (lock().witnesses().isEmpty() || terms().base() != null)
                 && StatementReader.signers(struct).isEmpty();
     }
 

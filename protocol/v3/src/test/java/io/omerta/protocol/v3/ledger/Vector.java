@@ -51,15 +51,16 @@ record Vector(long seed, LedgerTerms terms, Members members, List<Fact> facts, E
             parser.nextToken();
             Json json = Json.read(parser);
             Json list = json.get("members");
+            List<Fact> facts = json.get("statements").list(Vector::fact);
             return new Vector(
                     json.get("seed").number(),
-                    new LedgerTerms(json.get("fee").number(), List.of()),
+                    new LedgerTerms(json.get("fee").number(), List.of(), base(json.fields.get("base"))),
                     new Members(
                             list.get("steward").peer(),
                             list.get("witnesses").list(Json::peer),
                             list.get("max_grant").number(),
                             list.get("pinned").list(Json::id)),
-                    json.get("statements").list(Vector::fact),
+                    facts,
                     expected(json.get("ledger")),
                     expected(json.get("firm")));
         }
@@ -67,6 +68,30 @@ record Vector(long seed, LedgerTerms terms, Members members, List<Fact> facts, E
 
     static PeerId peer(String name) {
         return PeerId.of(Arrays.copyOf(name.getBytes(StandardCharsets.UTF_8), 32));
+    }
+
+    /** The model's base names neither last locks nor previous ones, so an id stands in that no statement has. */
+    private static @Nullable Base base(@Nullable Json json) {
+        Hash unknown = Hash.ofWords(1, 1, 1, 1);
+        return json == null
+                ? null
+                : new Base(
+                        json.get("accounts")
+                                .list(row -> new Base.Opening(
+                                        row.get("account").peer(),
+                                        unknown,
+                                        row.get("balance").number(),
+                                        row.get("grant_had").number())),
+                        json.get("locks")
+                                .list(row -> new Base.OpenLock(
+                                        new Lock(
+                                                row.get("id").id(),
+                                                row.get("account").peer(),
+                                                unknown,
+                                                row.get("payee").peer(),
+                                                row.get("amount").number(),
+                                                0),
+                                        row.get("paid").number())));
     }
 
     private static Expected expected(Json json) {
@@ -86,6 +111,12 @@ record Vector(long seed, LedgerTerms terms, Members members, List<Fact> facts, E
                     json.previous(),
                     json.get("member").peer(),
                     json.get("grant").number());
+            case "addition" -> new Fact.Addition(
+                    id,
+                    json.get("steward").peer(),
+                    json.previous(),
+                    json.get("member").peer(),
+                    json.get("total").number());
             case "seal" -> new Seal(
                     id,
                     json.get("steward").peer(),

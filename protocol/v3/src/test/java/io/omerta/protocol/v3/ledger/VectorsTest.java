@@ -25,13 +25,15 @@ import org.junit.jupiter.api.Test;
 
 /** Compares the ledgers with those of the reference model. {@code -Domerta.v3.vectors=FILE} reads more lines, gzipped. */
 class VectorsTest {
-    private static final List<Vector> VECTORS = read();
+    private static final List<Vector> VECTORS = Stream.concat(
+                    read("vectors.jsonl.gz", System.getProperty("omerta.v3.vectors"), 300).stream(),
+                    read("vectors-with-base.jsonl.gz", null, 150).stream())
+            .toList();
 
-    private static List<Vector> read() {
-        String file = System.getProperty("omerta.v3.vectors");
+    private static List<Vector> read(String resource, String file, int least) {
         List<Vector> vectors = new ArrayList<>();
         try (InputStream in = file == null
-                        ? VectorsTest.class.getResourceAsStream("vectors.jsonl.gz")
+                        ? VectorsTest.class.getResourceAsStream(resource)
                         : Files.newInputStream(Path.of(file));
                 var lines =
                         new BufferedReader(new InputStreamReader(new GZIPInputStream(in), StandardCharsets.UTF_8))) {
@@ -41,7 +43,7 @@ class VectorsTest {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        assertTrue(vectors.size() >= 300, "only " + vectors.size() + " vectors");
+        assertTrue(vectors.size() >= least, "only " + vectors.size() + " vectors");
         return vectors;
     }
 
