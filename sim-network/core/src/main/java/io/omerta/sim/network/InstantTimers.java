@@ -18,17 +18,18 @@ final class InstantTimers {
     }
 
     /** A timer that has run out starts one that is due at once. */
-    void count(int node, long nowNanos) {
+    void count(int node, long nowNanos, String timer) {
         counts[node] = atNanos[node] == nowNanos ? counts[node] + 1 : 1;
         atNanos[node] = nowNanos;
         if (counts[node] > MOST) {
             throw new BeyondLimit(String.format(
                     Locale.ROOT,
                     "time stands still at %s: timers of node %d have started more than %,d others of 0 s, the"
-                            + " limit for one instant; make the zero timeout or interval positive, or very long to turn it off",
+                            + " limit for one instant; make the zero timeout or interval positive, or very long to turn it off (the last was started by the timer \"%s\")",
                     VirtualTime.format(nowNanos),
                     node,
-                    MOST));
+                    MOST,
+                    timer));
         }
     }
 }

@@ -37,6 +37,12 @@ public final class Network {
     private final Endpoints endpoints;
     private final Carrier carrier;
     private final LateMessages late;
+    private final RandomStreams streams;
+    private final MonotonicClocks monotonic;
+    private long clockNanosMin = Long.MIN_VALUE;
+
+    /** Null unless the model wants to hear of them. */
+    private @Nullable Disconnections disconnections;
 
     /** Null while messages travel as datagrams. */
     private @Nullable PacketWire packets;
@@ -55,6 +61,9 @@ public final class Network {
         this.population = population;
         this.conditions = new Conditions(nodes);
         this.states = new NodeStates(kernel, conditions, nodes, options.heldLimit());
+        this.streams = streams;
+        this.monotonic = new MonotonicClocks(kernel, conditions, nodes);
+        states.addLifecycle(monotonic);
         this.links = new Links(population);
         this.draws = new PathDraws(kernel, population, delays, conditions, options, streams);
         this.endpoints = new Endpoints(kernel, conditions, states, options.heldLimit());
@@ -187,14 +196,48 @@ public final class Network {
         reportState(node, state, () -> "");
     }
 
+    /** Adds a line to the node's present step in {@code omerta view}. It is evaluated at once, and only if the run is observed. */
+    public void log(int node, Supplier<String> line) {
+        note(node, NodeObserver.Note.Kind.PRINT, line);
+    }
+
+    /** {@link #log} for any kind of note. */
+    @API(status = API.Status.INTERNAL)
+    public void note(int node, NodeObserver.Note.Kind kind, Supplier<String> text) {
+        if (states.observer != null) {
+            states.observer.onNote(Objects.checkIndex(node, nodes()), new NodeObserver.Note(kind, text.get()));
+        }
+    }
+
+    /** The nodes' disks. Asking for them or observing them does not change the trace. */
+    public Disks disks() {
+        if (states.disks == null) {
+            states.disks = new Disks(kernel, conditions, states, nodes(), streams);
+        }
+        return states.disks;
+    }
+
     /** Sets the one observer of the nodes' steps; for the viewer and the fuzzer. */
     public void observeNodes(NodeObserver observer) {
         states.observer = observer;
     }
 
-    /** What the node's own clock shows, nanoseconds. */
+    /** What the node's wall clock shows, nanoseconds. It may jump, also to below 0. True time is {@code kernel().now()}. */
     public long clockNanos(int node) {
-        return conditions.clear(node, node) ? kernel.now() : conditions.clockNanos(node, kernel.now());
+        return conditions.clear(node, node)
+                ? kernel.now()
+                : Math.max(clockNanosMin, conditions.clockNanos(node, kernel.now()));
+    }
+
+    /** Nanoseconds since the node's last start, by a clock that drifts with its wall clock but never jumps. */
+    public long monotonicNanos(int node) {
+        return monotonic.nanos(node);
+    }
+
+    /** Wall clocks that are set back too far wait at 0, for protocol machines, whose timestamps have no sign. */
+    @API(status = API.Status.INTERNAL)
+    public void stopClocksAtZero() {
+        clockNanosMin = 0;
     }
 
     /** Whether the node runs, paused or not. */
@@ -362,8 +405,16 @@ public final class Network {
     /** Carries all messages over reliable, ordered connections. Call it before the first message. The first call decides, so a scenario's settings take precedence over a model's. */
     public void useReliableTransport(TransportOptions options) {
         if (packets == null) {
-            packets = new PacketWire(kernel, conditions, states, carrier, endpoints, options);
+            packets = new PacketWire(kernel, conditions, states, carrier, endpoints, options, () -> disconnections);
         }
+    }
+
+    /** Sets the one handler for broken and refused connections. Datagrams have none, so without the reliable transport it is never called. */
+    public void onDisconnect(DisconnectHandler handler) {
+        if (disconnections != null) {
+            throw new IllegalStateException("the network has a handler for broken connections already");
+        }
+        disconnections = new Disconnections(states, handler);
     }
 
     /** The reliable transport; null if messages travel as datagrams. */

@@ -1,5 +1,6 @@
 package io.omerta.sim.network;
 
+import java.util.Locale;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -8,6 +9,26 @@ import org.jspecify.annotations.Nullable;
 public interface NodeObserver {
     /** A message as the model sent it. */
     record Message(String kind, int from, int to, long sentNanos, long payload, @Nullable Object body) {}
+
+    /** Something that a step did or suffered, beside its messages and its state. */
+    record Note(Kind kind, String text) {
+        /** A printed line, a lie about a message, or one of the kinds of {@code DiskEvent}. */
+        public enum Kind {
+            PRINT,
+            LIE,
+            WRITE,
+            FLUSH,
+            FLUSHED,
+            KEPT,
+            LOST,
+            TORN
+        }
+
+        @Override
+        public String toString() {
+            return kind.name().toLowerCase(Locale.ROOT) + (text.isEmpty() ? "" : ": " + text);
+        }
+    }
 
     /** The handler of a message is about to run. */
     void onReceive(Message message);
@@ -20,4 +41,7 @@ public interface NodeObserver {
 
     /** The model has called {@link Network#reportState}. */
     void onState(int node, String state, String detail);
+
+    /** Belongs to the node's present step, or to its crash. */
+    default void onNote(int node, Note note) {}
 }

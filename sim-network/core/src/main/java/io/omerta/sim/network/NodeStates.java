@@ -33,7 +33,9 @@ final class NodeStates {
     /** Made when it is first needed, which few runs do. */
     private @Nullable InstantTimers instantTimers;
 
-    private boolean isInTimer;
+    /** The name of the timer whose handler runs. */
+    private @Nullable String firing;
+
     private final BitSet timerTypes = new BitSet();
 
     /** Null in ordinary runs. */
@@ -43,6 +45,10 @@ final class NodeStates {
     /** Null until a node is busy, because declaring its event changes the trace. */
     @Nullable
     Processors processors;
+
+    /** Null until a model or an observer asks for them. */
+    @Nullable
+    Disks disks;
 
     /** Told of messages that waited at a node when it crashed. */
     @FunctionalInterface
@@ -127,14 +133,15 @@ final class NodeStates {
         return type[0];
     }
 
-    private void fire(String name, TimerHandler.WithBody handler, int node, long payload, @Nullable Object body) {
+    private void fire(String kind, TimerHandler.WithBody handler, int node, long payload, @Nullable Object body) {
+        String name = body instanceof TimerHandler.Named named ? named.timerName() : kind;
         if (observer != null) {
             observer.onTimer(node, name);
         }
         conditions.triggers().onStep(node, Step.TIMER, name);
-        isInTimer = true;
+        firing = name;
         handler.onTimer(node, payload, body);
-        isInTimer = false;
+        firing = null;
     }
 
     void busy(int node, long nanos) {
@@ -146,6 +153,15 @@ final class NodeStates {
 
     long busyNanos(int node) {
         return processors == null ? 0 : processors.remainingNanos(node);
+    }
+
+    /** Runs an action when the node's present work is done, or never if it crashes first. */
+    void afterWork(int node, Runnable action) {
+        if (processors == null || processors.remainingNanos(node) == 0) {
+            action.run();
+        } else {
+            processors.addOutput(node, new Processors.Task(Processors.TIMER, action, () -> {}));
+        }
     }
 
     boolean cancelTimer(long handle) {
@@ -162,12 +178,17 @@ final class NodeStates {
         }
         long delay = conditions.clear(node, node) ? delayNanos : byTrueTime(node, delayNanos);
         long begin = kernel.now() + busyNanos(node);
-        if (delay == 0 && isInTimer) {
+        if (delay == 0 && firing != null) {
             instantTimers = instantTimers == null ? new InstantTimers(crashes.length) : instantTimers;
-            instantTimers.count(node, kernel.now());
+            instantTimers.count(node, kernel.now(), firing);
         }
         long at = delay > EventKernel.MAX_TIME_NANOS - begin ? EventKernel.MAX_TIME_NANOS : begin + delay;
-        return kernel.schedule(at, node + 1, timerKind, node, payload, incarnation[node], 0, body);
+        return scheduleTimer(node, timerKind, at, payload, body);
+    }
+
+    /** A timer that is due at a true time. */
+    long scheduleTimer(int node, int timerKind, long atNanos, long payload, @Nullable Object body) {
+        return kernel.schedule(atNanos, node + 1, timerKind, node, payload, incarnation[node], 0, body);
     }
 
     /** A clock that gains d in each unit of time shows a duration after 1 / (1 + d) of it. */
@@ -197,6 +218,9 @@ final class NodeStates {
             processors.onCrash(node);
         }
         if (wasUp || durableStateLost) {
+            if (disks != null) {
+                disks.onCrash(node, durableStateLost);
+            }
             lifecycles.forEach(lifecycle -> lifecycle.onCrash(node, durableStateLost));
         }
     }

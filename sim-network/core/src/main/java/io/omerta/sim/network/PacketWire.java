@@ -2,11 +2,13 @@ package io.omerta.sim.network;
 
 import io.omerta.sim.kernel.EventHandler;
 import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.network.DisconnectHandler.Reason;
 import io.omerta.sim.network.fault.Conditions;
 import io.omerta.sim.network.transport.ReliableTransport;
 import io.omerta.sim.network.transport.TransportOptions;
 import io.omerta.sim.network.transport.Wire;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Carries the packets of the reliable transport over the links, delays and faults that datagrams meet. */
@@ -18,6 +20,7 @@ final class PacketWire implements Wire, NodeLifecycle {
     private final Endpoints endpoints;
     private final Carrier.PacketEvents events;
     private final ReliableTransport transport;
+    private final Supplier<@Nullable Disconnections> disconnections;
 
     PacketWire(
             EventKernel kernel,
@@ -25,7 +28,9 @@ final class PacketWire implements Wire, NodeLifecycle {
             NodeStates states,
             Carrier carrier,
             Endpoints endpoints,
-            TransportOptions options) {
+            TransportOptions options,
+            Supplier<@Nullable Disconnections> disconnections) {
+        this.disconnections = disconnections;
         this.kernel = kernel;
         this.conditions = conditions;
         this.states = states;
@@ -50,8 +55,37 @@ final class PacketWire implements Wire, NodeLifecycle {
 
     boolean send(
             int kind, int from, int to, int sizeBytes, long payload, @Nullable Object body, long sentAt, long readyAt) {
-        return transport.send(new Message(
-                kind, from, to, sizeBytes, payload, body, sentAt, readyAt + conditions.processingDelayNanos(from)));
+        Message message = new Message(
+                kind, from, to, sizeBytes, payload, body, sentAt, readyAt + conditions.processingDelayNanos(from));
+        Disconnections listening = disconnections.get();
+        Reason untold = listening == null ? null : listening.untold(from, to);
+        if (untold == null) {
+            return transport.send(message);
+        }
+        drop(
+                message,
+                switch (untold) {
+                    case RESET, REFUSED -> Failure.RECEIVER_DOWN;
+                    case TIMED_OUT -> Failure.TIMED_OUT;
+                    case OVERFLOW -> Failure.BUFFER_FULL;
+                });
+        return false;
+    }
+
+    @Override
+    public boolean reportsBroken(int node, int peer, Failure failure, boolean wasEstablished) {
+        Disconnections listening = disconnections.get();
+        if (listening != null) {
+            listening.onBroken(
+                    node,
+                    peer,
+                    switch (failure) {
+                        case SENDER_DOWN, RECEIVER_DOWN -> wasEstablished ? Reason.RESET : Reason.REFUSED;
+                        case TIMED_OUT -> Reason.TIMED_OUT;
+                        case BUFFER_FULL -> Reason.OVERFLOW;
+                    });
+        }
+        return listening != null;
     }
 
     @Override

@@ -13,6 +13,11 @@ public interface TimerHandler {
      */
     void onTimer(int node, long payload);
 
+    /** An object of a timer that gives it a name of its own in sequence diagrams. */
+    interface Named {
+        String timerName();
+    }
+
     /** For timers that are started with an object. */
     @FunctionalInterface
     interface WithBody {

@@ -231,13 +231,18 @@ public final class Conditions {
         return factor;
     }
 
-    /** What a node's clock shows when it is {@code now}, nanoseconds; never negative. */
+    /** What a node's clock shows when it is {@code now}, nanoseconds; negative if it was set back to before the start. */
     public long clockNanos(int node, long now) {
         double error = 0;
         for (Spell spell : spells.of(node)) {
             error += spell.fault.clockErrorNanos(now);
         }
-        return Math.max(0, now + Math.round(error));
+        return now + Math.round(error);
+    }
+
+    /** The faults that last at a node, in the order in which they began. */
+    public List<NodeFault> faultsAt(int node) {
+        return spells.of(node).stream().map(Spell::fault).toList();
     }
 
     /** What a node's clock gains in each unit of time: 0 for a good one. */

@@ -34,8 +34,13 @@ public final class NodeSteps implements NodeObserver {
             @Nullable Message received,
             State before,
             State after,
-            List<Message> sent) {}
+            List<Message> sent,
+            List<Note> notes) {}
 
+    /** The cause of the step that says what a crash did to a disk. */
+    public static final String CRASH = "crash";
+
+    private final Network network;
     private final EventKernel kernel;
     private final Consumer<Step> listener;
     private final State[] states;
@@ -46,6 +51,7 @@ public final class NodeSteps implements NodeObserver {
     private long openEvent;
 
     private NodeSteps(Network network, Consumer<Step> listener) {
+        this.network = network;
         this.kernel = network.kernel();
         this.listener = listener;
         this.states = new State[network.nodes()];
@@ -83,6 +89,17 @@ public final class NodeSteps implements NodeObserver {
         }
     }
 
+    @Override
+    public void onNote(int node, Note note) {
+        (network.isUp(node) ? stepOf(node) : crashOf(node)).notes().add(note);
+    }
+
+    private Step crashOf(int node) {
+        return open != null && open.node() == node && open.cause().equals(CRASH) && openEvent == kernel.executed()
+                ? open
+                : begin(node, CRASH, null);
+    }
+
     private Step stepOf(int node) {
         return open != null && open.node() == node && openEvent == kernel.executed()
                 ? open
@@ -92,7 +109,8 @@ public final class NodeSteps implements NodeObserver {
     private Step begin(int node, String cause, @Nullable Message received) {
         flush();
         openEvent = kernel.executed();
-        open = new Step(kernel.now(), node, cause, received, states[node], states[node], new ArrayList<>());
+        open = new Step(
+                kernel.now(), node, cause, received, states[node], states[node], new ArrayList<>(), new ArrayList<>());
         return open;
     }
 
@@ -108,7 +126,8 @@ public final class NodeSteps implements NodeObserver {
                     step.received(),
                     step.before(),
                     states[step.node()],
-                    step.sent()));
+                    step.sent(),
+                    step.notes()));
         }
     }
 }

@@ -45,6 +45,10 @@ public final class ReliableTransport {
         }
         Flow flow = flow(message.from(), message.to());
         if (flow.isFull()) {
+            // Later messages would follow a gap, so a node that can be told gets a new connection.
+            if (wire.reportsBroken(flow.from, flow.to, Wire.Failure.BUFFER_FULL, true)) {
+                flow.close(Wire.Failure.BUFFER_FULL);
+            }
             wire.drop(message, Wire.Failure.BUFFER_FULL);
             return false;
         }
@@ -76,6 +80,9 @@ public final class ReliableTransport {
     /** Breaks the node's connections. Its peers notice at once. */
     public void onCrash(int node) {
         for (Flow flow : flowsOf(bySender, node)) {
+            if (flow.isEstablished()) {
+                wire.reportsBroken(flow.to, node, Wire.Failure.SENDER_DOWN, true);
+            }
             forget(flow);
             flow.onSenderCrash();
         }
@@ -157,6 +164,10 @@ public final class ReliableTransport {
 
     /** The flow is forgotten first, because a workload may send again when it hears of a drop. */
     void onClosed(Flow flow, List<Wire.Message> dropped, Wire.Failure failure) {
+        // The flow of a sender that has crashed since is none of its present connections.
+        if (flow.equals(bySender.get(key(flow.from, flow.to)))) {
+            wire.reportsBroken(flow.from, flow.to, failure, flow.isEstablished());
+        }
         forget(flow);
         for (Wire.Message message : dropped) {
             undelivered[message.kind()]--;

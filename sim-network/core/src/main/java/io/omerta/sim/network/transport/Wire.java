@@ -51,4 +51,13 @@ public interface Wire {
     void deliver(Message message);
 
     void drop(Message message, Failure failure);
+
+    /**
+     * A node's connection with a peer has failed. Called before its messages are dropped.
+     *
+     * @return whether the node will be told
+     */
+    default boolean reportsBroken(int node, int peer, Failure failure, boolean wasEstablished) {
+        return false;
+    }
 }

@@ -60,8 +60,34 @@ final class NodeClockTest {
     }
 
     @Test
-    void aClockNeverShowsTimeBeforeTheStart() {
-        assertEquals(0, shown(network(clock(-50 * MILLIS, 0)), 1, BEGIN));
+    void aClockThatIsSetBackToBeforeTheStartGoesOn() {
+        TestNetwork network = network(clock(-50 * MILLIS, 0));
+        assertEquals(-40 * MILLIS, shown(network, 1, BEGIN));
+        assertEquals(-35 * MILLIS, shown(network, 1, BEGIN + 5 * MILLIS));
+    }
+
+    @Test
+    void theClockOfAProtocolMachineNeverShowsTimeBeforeTheStart() {
+        TestNetwork network = network(clock(-50 * MILLIS, 0));
+        network.network().stopClocksAtZero();
+        assertEquals(0, shown(network, 1, BEGIN));
+    }
+
+    @Test
+    void theMonotonicClockDriftsButNeverJumps() {
+        TestNetwork network = network(clock(-50 * MILLIS, 250_000));
+        network.kernel().runUntil(BEGIN + 100 * MILLIS);
+        assertEquals(BEGIN + 125 * MILLIS, network.network().monotonicNanos(1));
+        network.kernel().runUntil(BEGIN + LASTS + MILLIS);
+        assertEquals(BEGIN + 1251 * MILLIS, network.network().monotonicNanos(1));
+        assertEquals(BEGIN + 1001 * MILLIS, network.network().monotonicNanos(0));
+    }
+
+    @Test
+    void theMonotonicClockCountsFromTheLastStart() {
+        TestNetwork network = network(new Fault.Crash(BEGIN, LASTS, nodes(1), false, Fault.InFlight.DELIVER));
+        network.kernel().runUntil(BEGIN + LASTS + MILLIS);
+        assertEquals(MILLIS, network.network().monotonicNanos(1));
     }
 
     @Test

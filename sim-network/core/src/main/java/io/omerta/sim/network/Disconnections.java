@@ -1,0 +1,52 @@
+package io.omerta.sim.network;
+
+import io.omerta.sim.network.DisconnectHandler.Reason;
+import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Tells nodes of their broken connections. A busy or paused node hears late, and what it sends until then still belongs to the broken
+ * connection: otherwise its peer would see a gap of which the node knows nothing.
+ */
+final class Disconnections implements NodeLifecycle {
+    private final NodeStates states;
+    private final int timer;
+
+    /** By node and peer. */
+    private final TreeMap<Long, Reason> untold = new TreeMap<>();
+
+    Disconnections(NodeStates states, DisconnectHandler handler) {
+        this.states = states;
+        this.timer = states.timerKind(
+                "disconnect",
+                (node, peer, body) -> {
+                    Reason reason = untold.remove(key(node, peer));
+                    if (reason != null) {
+                        handler.onDisconnect(node, (int) peer, reason);
+                    }
+                },
+                null);
+        states.addLifecycle(this);
+    }
+
+    void onBroken(int node, int peer, Reason reason) {
+        if (states.isUp(node) && untold.putIfAbsent(key(node, peer), reason) == null) {
+            states.startTimer(node, timer, 0, peer, null);
+        }
+    }
+
+    /** Why the connection broke, if the node has yet to hear of it. */
+    @Nullable
+    Reason untold(int node, int peer) {
+        return untold.isEmpty() ? null : untold.get(key(node, peer));
+    }
+
+    @Override
+    public void onCrash(int node, boolean durableStateLost) {
+        untold.subMap(key(node, 0), key(node + 1, 0)).clear();
+    }
+
+    private static long key(int node, long peer) {
+        return (long) node << 32 | peer;
+    }
+}
