@@ -100,7 +100,6 @@ public final class RestoredJournal {
 
     /** A provider must still take its consumer's last receipt. Its ledger keeps it from signing a second closing. */
     private static boolean claimsIncome(SessionKey key) {
-        return key.transaction().equals(ShippedTransactions.CLOSING.id())
-                && key.role().equals("Provider");
+        return ShippedTransactions.isClosing(key.transaction()) && key.role().equals("Provider");
     }
 }

@@ -237,8 +237,8 @@ public final class LivePeer implements AutoCloseable {
             this(journal, recorder, compute, clock, listener, new HeapStore());
         }
 
-        public Ports with(Store other) {
-            return new Ports(journal, recorder, compute, clock, listener, other);
+        public Ports with(Journal otherJournal, Store otherStore) {
+            return new Ports(otherJournal, recorder, compute, clock, listener, otherStore);
         }
     }
 

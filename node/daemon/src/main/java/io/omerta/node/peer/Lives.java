@@ -1,5 +1,6 @@
 package io.omerta.node.peer;
 
+import io.omerta.node.database.JointJournal;
 import io.omerta.node.host.Carrier;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.host.HostListener;
@@ -86,6 +87,9 @@ final class Lives {
         Peer peer = create.apply(
                 self.using(files).setup(recorded, numbers, ports.compute(), ports.store(), book.ofLedger()));
         Machine machine = recorder == null ? peer : recorder.recorded(peer, peer::fingerprint);
+        if (ports.journal() instanceof JointJournal joint) {
+            machine = joint.committing(machine);
+        }
         return new Life(peer, host(ports.clock(), ports.journal(), ports.listener(), machine), null, files);
     }
 

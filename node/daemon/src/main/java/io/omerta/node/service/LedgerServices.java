@@ -6,6 +6,7 @@ import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.GuardedClock;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
+import io.omerta.node.store.FileJournal;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.peer.Peer;
 import java.io.IOException;
@@ -42,6 +43,13 @@ interface LedgerServices {
 
     /** The configuration with this ledger's defaults. */
     NodeConfig withDefaults(NodeConfig config);
+
+    /**
+     * Opens what the ledger keeps besides the journal, before anything reads that.
+     *
+     * @param opened takes what must be closed after the peer
+     */
+    default void open(FileJournal journal, LivePeer.Self self, Consumer<AutoCloseable> opened) throws IOException {}
 
     LivePeer start(Launch launch) throws IOException;
 

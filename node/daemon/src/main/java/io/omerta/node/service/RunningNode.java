@@ -113,6 +113,7 @@ public final class RunningNode implements AutoCloseable {
             }
             this.identity = folder.identity(start.passphrase(), new SecureRandom());
             LivePeer.Self self = PeerSetup.self(folder, identity, config);
+            ledger.open(file, self, this::opened);
             this.care = new JournalCare(
                     file,
                     this::ownPeer,

@@ -1,31 +1,53 @@
 package io.omerta.node.service;
 
-import io.omerta.node.peer.LivePeer;
-import io.omerta.protocol.chain.Journal;
-import io.omerta.protocol.peer.v3.V3Setup;
-import io.omerta.protocol.v3.store.HeapStore;
-import io.omerta.protocol.v3.store.Store;
-import java.io.IOException;
+import static java.util.Objects.requireNonNull;
 
-/** Opens what a node of protocol v3 keeps besides its journal. */
+import io.omerta.node.database.DiskStore;
+import io.omerta.node.database.JointJournal;
+import io.omerta.node.peer.LivePeer;
+import io.omerta.node.store.FileJournal;
+import io.omerta.node.store.ShrinkingJournal;
+import io.omerta.protocol.peer.v3.V3Setup;
+import java.io.IOException;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Opens what a node of protocol v3 keeps besides its journal, and makes the two agree. */
 final class V3Folder {
     private final RunningNode.Start start;
+    private @Nullable DiskStore store;
 
     V3Folder(RunningNode.Start start) {
         this.start = start;
     }
 
-    /** The ports of the acting peer, with its store. */
-    LivePeer.Ports open(LedgerServices.Launch launch) throws IOException {
+    /** Each step can be repeated after a crash, since the folder counts as a copy until the last. */
+    void open(FileJournal journal, LivePeer.Self self, Consumer<AutoCloseable> opened) throws IOException {
         NodeFolder folder = start.folder();
-        Store store = new HeapStore();
+        DiskStore own = DiskStore.open(folder.root());
+        opened.accept(own);
+        store = own;
+        JointJournal.complete(own, journal);
         if (folder.origin().isCopy()) {
             start.log().warn("this folder was copied or restored: the node fetches what it has missed");
-            V3Setup.markRestored(store, launch.self().believedMicros().keySet());
-            Journal journal = launch.ports().journal();
-            journal.replace(launch.self().restored(journal.readAll()));
+            V3Setup.markRestored(own, self.believedMicros().keySet());
+            own.commit();
+            journal.replace(self.restored(journal.readAll()));
         }
         folder.origin().settle();
-        return launch.ports().with(store);
+    }
+
+    /** Only for the peer's thread, once that runs. */
+    DiskStore store() {
+        return requireNonNull(store);
+    }
+
+    /** The ports of the acting peer. */
+    LivePeer.Ports ports(LedgerServices.Launch launch) {
+        return launch.ports()
+                .with(
+                        new JointJournal(
+                                store(), (ShrinkingJournal) launch.ports().journal()),
+                        store());
     }
 }

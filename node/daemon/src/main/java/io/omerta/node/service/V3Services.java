@@ -6,6 +6,7 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.peer.LivePeer;
+import io.omerta.node.store.FileJournal;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.peer.Peer;
 import java.io.IOException;
@@ -26,10 +27,16 @@ final class V3Services implements LedgerServices {
     private static final long TURN_MILLIS = Duration.ofMinutes(10).toMillis();
 
     private final RunningNode.Start start;
+    private final V3Folder folder;
     private volatile @Nullable LiveLedger ledger;
 
     V3Services(RunningNode.Start start) {
         this.start = start;
+        this.folder = new V3Folder(start);
+    }
+
+    V3Folder folder() {
+        return folder;
     }
 
     LiveLedger ledger() {
@@ -43,8 +50,13 @@ final class V3Services implements LedgerServices {
     }
 
     @Override
+    public void open(FileJournal journal, LivePeer.Self self, Consumer<AutoCloseable> opened) throws IOException {
+        folder.open(journal, self, opened);
+    }
+
+    @Override
     public LivePeer start(Launch launch) throws IOException {
-        LivePeer peer = LivePeer.start(launch.self(), new V3Folder(start).open(launch), launch.book());
+        LivePeer peer = LivePeer.start(launch.self(), folder.ports(launch), launch.book());
         ledger = new LiveLedger(peer);
         launch.opened().accept(guardWhenConfirmed(launch.clocks()));
         launch.begun().run();

@@ -240,6 +240,31 @@ public final class FileJournal implements Journal, Closeable {
         }
     }
 
+    /** Stands for all that the journal holds: its length and last checksum. */
+    public long end() {
+        return end(bytes(), checksum);
+    }
+
+    private static long end(long bytes, int checksum) {
+        return bytes << Integer.SIZE | Integer.toUnsignedLong(checksum);
+    }
+
+    /**
+     * Finishes an append that a crash may have cut off. A journal that has gone on since, or was replaced, stays as it is.
+     *
+     * @param before the {@link #end} at which the append began
+     */
+    public void appendMissing(long before, List<byte[]> entries) {
+        long end = end();
+        long place = before;
+        int arrived = 0;
+        for (; arrived < entries.size() && place != end; arrived++) {
+            ByteBuffer record = JournalFormat.record((int) place, entries.get(arrived));
+            place = end((place >>> Integer.SIZE) + record.remaining(), JournalFormat.last(record));
+        }
+        appendAll(entries.subList(arrived, entries.size()));
+    }
+
     @Override
     public void sync() {
         requireUsable();

@@ -7,13 +7,13 @@ import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 
 /** A journal cannot be used. The message is one line, for the operator: which file, what, where, and what to do. */
-public final class JournalException extends RuntimeException {
+public class JournalException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
     private final long offset;
     private final boolean passing;
 
-    private JournalException(String message, long offset, boolean passing, @Nullable Throwable cause) {
+    protected JournalException(String message, long offset, boolean passing, @Nullable Throwable cause) {
         super(message, cause);
         this.offset = offset;
         this.passing = passing;
@@ -83,6 +83,11 @@ public final class JournalException extends RuntimeException {
                 -1,
                 true,
                 cause);
+    }
+
+    /** For the store of protocol v3, which is one log with the journal. */
+    public static JournalException ofHistory(String message, boolean passing, @Nullable Throwable cause) {
+        return new JournalException(message, -1, passing, cause);
     }
 
     /** Whether it is worth trying again: the disk is full, say, or another process has the file. */

@@ -4,6 +4,7 @@ import io.omerta.protocol.chain.Journal;
 import io.omerta.protocol.host.LazyEntries;
 import java.util.List;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -71,6 +72,13 @@ public final class ShrinkingJournal implements Journal {
             throw JournalException.full(bytes);
         }
         file.appendAll(entries);
+    }
+
+    /** @param before is first told the journal's {@link FileJournal#end}, which no compaction changes meanwhile */
+    public synchronized void appendAndSync(List<byte[]> entries, LongConsumer before) {
+        before.accept(file.end());
+        appendAll(entries);
+        sync();
     }
 
     @Override

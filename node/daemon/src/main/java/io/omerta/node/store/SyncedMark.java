@@ -14,10 +14,10 @@ import java.nio.file.StandardOpenOption;
  *
  * <p>A second number follows, which older releases ignore: the journal's length after its last compaction.
  */
-final class SyncedMark implements Closeable {
+public final class SyncedMark implements Closeable {
     private final FileChannel channel;
 
-    SyncedMark(Path file) throws IOException {
+    public SyncedMark(Path file) throws IOException {
         this.channel =
                 FileChannel.open(file, StandardOpenOption.READ, StandardOpenOption.WRITE, StandardOpenOption.CREATE);
     }
@@ -28,7 +28,7 @@ final class SyncedMark implements Closeable {
     }
 
     /** The same without making or changing the file. */
-    static long read(Path file) throws IOException {
+    public static long read(Path file) throws IOException {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
             return read(channel, 0);
         } catch (NoSuchFileException none) {
@@ -41,7 +41,7 @@ final class SyncedMark implements Closeable {
         return channel.read(length, offset) == Long.BYTES ? length.flip().getLong() : 0;
     }
 
-    void write(long journalBytes) throws IOException {
+    public void write(long journalBytes) throws IOException {
         channel.write(ByteBuffer.allocate(Long.BYTES).putLong(journalBytes).flip(), 0);
     }
 

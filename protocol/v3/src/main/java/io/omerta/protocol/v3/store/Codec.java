@@ -15,12 +15,15 @@ public interface Codec<T> {
 
     byte[] encode(T item);
 
+    /** Differs between two codecs whose bytes mean different things, so that a store can tell what another version has written. */
+    String shape();
+
     /** @throws IllegalArgumentException if the bytes are not those of a {@code T} */
     T decode(byte[] bytes);
 
     /**
      * For an integer, boolean, string, enum or protocol value, a record of these and of lists, or a sealed interface of records. The
-     * bytes follow the declaration: to change a record's components, or to rename a constant or a case, changes the stored format.
+     * bytes follow the declaration: to change a record's components, a constant or a case changes the {@link #shape}.
      */
     static <T> Codec<T> of(Class<T> type) {
         return new DerivedCodec<>(type, false);
@@ -37,6 +40,11 @@ public interface Codec<T> {
             @Override
             public byte[] encode(U item) {
                 return stored.encode(write.apply(item));
+            }
+
+            @Override
+            public String shape() {
+                return stored.shape();
             }
 
             @Override

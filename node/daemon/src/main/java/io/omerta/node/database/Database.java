@@ -1,0 +1,278 @@
+package io.omerta.node.database;
+
+import io.omerta.node.file.DurableFile;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.store.JournalException;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Optional;
+import java.util.concurrent.locks.ReadWriteLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
+import java.util.function.BiConsumer;
+import org.jspecify.annotations.Nullable;
+import org.rocksdb.AbstractNativeReference;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.Checkpoint;
+import org.rocksdb.CompactionStyle;
+import org.rocksdb.CompressionType;
+import org.rocksdb.IndexType;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+import org.rocksdb.ReadOptions;
+import org.rocksdb.RocksDB;
+import org.rocksdb.RocksDBException;
+import org.rocksdb.RocksIterator;
+import org.rocksdb.Slice;
+import org.rocksdb.Status;
+import org.rocksdb.WALRecoveryMode;
+import org.rocksdb.WriteBatch;
+import org.rocksdb.WriteOptions;
+
+/**
+ * Sorted rows of bytes in a folder, for any thread. Each block has a checksum, which is checked whenever the block is read.
+ *
+ * <p>Every failure is a {@link JournalException}, and all later calls fail in the same way. Damage is also noted in the folder, so that
+ * the next start knows of it.
+ */
+final class Database implements AutoCloseable {
+    enum Mode {
+        WRITE,
+        /** Sees the rows as they were when it was opened. Another process may be writing. */
+        READ,
+        /** The same for what is left of a damaged one. */
+        SALVAGE
+    }
+
+    private static final String DAMAGE = "DAMAGED";
+
+    // Outside the heap: two write buffers and a cache of blocks, which also holds the filters and indexes.
+    private static final long WRITE_BUFFER_BYTES = 16 << 20;
+    private static final long CACHE_BYTES = 64 << 20;
+
+    private final Path folder;
+    private final Mode mode;
+    private final Deque<AbstractNativeReference> owned = new ArrayDeque<>();
+    private final RocksDB rocks;
+    private final WriteOptions unsynced;
+
+    /** Closing takes the write lock: a call into a closed database would crash the process. */
+    private final ReadWriteLock use = new ReentrantReadWriteLock();
+
+    private volatile @Nullable JournalException failure;
+
+    Database(Path folder, Mode mode) {
+        NativeCode.load(folder.toAbsolutePath().resolveSibling(""));
+        this.folder = folder;
+        this.mode = mode;
+        try {
+            this.unsynced = own(new WriteOptions());
+            this.rocks = own(
+                    mode == Mode.WRITE
+                            ? RocksDB.open(options(), folder.toString())
+                            : RocksDB.openReadOnly(options(), folder.toString()));
+        } catch (RocksDBException e) {
+            release();
+            throw fail(e);
+        }
+    }
+
+    private Options options() {
+        BlockBasedTableConfig tables = new BlockBasedTableConfig()
+                .setBlockCache(own(new LRUCache(CACHE_BYTES, 0, false, 0.75)))
+                .setFilterPolicy(own(new BloomFilter(10)))
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setCacheIndexAndFilterBlocks(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                .setPinTopLevelIndexAndFilter(true);
+        return own(new Options())
+                .setCreateIfMissing(mode == Mode.WRITE)
+                .setTableFormatConfig(tables)
+                .setWriteBufferSize(WRITE_BUFFER_BYTES)
+                .setMemtableWholeKeyFiltering(true)
+                .setMemtablePrefixBloomSizeRatio(0.02)
+                // Keys are hashes, so levels would rewrite each row three times as often.
+                .setCompactionStyle(CompactionStyle.UNIVERSAL)
+                .setLevel0FileNumCompactionTrigger(8)
+                .setCompressionType(CompressionType.LZ4_COMPRESSION)
+                .setAllowFAllocate(false)
+                .setMaxFileOpeningThreads(1)
+                .setMaxBgErrorResumeCount(0)
+                .setParanoidChecks(mode != Mode.SALVAGE)
+                // A torn end of the log is dropped. DiskStore notices if that was more than a crash explains.
+                .setWalRecoveryMode(
+                        mode == Mode.SALVAGE
+                                ? WALRecoveryMode.SkipAnyCorruptedRecords
+                                : WALRecoveryMode.PointInTimeRecovery)
+                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+                .setKeepLogFileNum(2)
+                .setMaxLogFileSize(1 << 20)
+                .setMaxManifestFileSize(4 << 20)
+                .setStatsDumpPeriodSec(0)
+                .setStatsPersistPeriodSec(0);
+    }
+
+    private <T extends AbstractNativeReference> T own(T part) {
+        owned.push(part);
+        return part;
+    }
+
+    /** What an earlier use of a folder has found wrong. */
+    static Optional<String> notedDamage(Path folder) {
+        try {
+            Path note = folder.resolve(DAMAGE);
+            return Files.exists(note) ? Optional.of(Files.readString(note).strip()) : Optional.empty();
+        } catch (IOException e) {
+            return Optional.of(FileTrouble.describe(e));
+        }
+    }
+
+    byte @Nullable [] get(byte[] key) {
+        return call(() -> rocks.get(key));
+    }
+
+    /** Visits the rows whose keys have a prefix, in their order, from a key on. */
+    void scan(byte[] prefix, byte[] from, BiConsumer<byte[], byte[]> action) {
+        byte[] end = prefix.clone();
+        end[end.length - 1]++;
+        run(() -> {
+            try (Slice bound = new Slice(end);
+                    ReadOptions options = new ReadOptions().setFillCache(false).setIterateUpperBound(bound);
+                    RocksIterator rows = rocks.newIterator(options)) {
+                for (rows.seek(from); rows.isValid(); rows.next()) {
+                    action.accept(rows.key(), rows.value());
+                }
+                rows.status();
+            }
+        });
+    }
+
+    /** The changes survive the end of the process at once, and a power failure after {@link #sync}. */
+    void write(Changes changes) {
+        run(() -> {
+            try (WriteBatch batch = new WriteBatch()) {
+                for (Changes.Change change : changes.all()) {
+                    if (change.value() == null) {
+                        batch.delete(change.key());
+                    } else {
+                        batch.put(change.key(), change.value());
+                    }
+                }
+                rocks.write(unsynced, batch);
+            }
+        });
+    }
+
+    void sync() {
+        run(rocks::syncWal);
+    }
+
+    /** Reads every block. */
+    void verify() {
+        run(rocks::verifyChecksum);
+    }
+
+    /** Makes a copy in a new folder, with hard links where it can. */
+    void copyTo(Path other) {
+        run(() -> {
+            try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
+                checkpoint.createCheckpoint(other.toString());
+            }
+        });
+    }
+
+    void requireUsable() {
+        JournalException known = failure;
+        if (known != null) {
+            throw known;
+        }
+    }
+
+    private interface Call<T extends @Nullable Object> {
+        T get() throws RocksDBException;
+    }
+
+    private interface Step {
+        void run() throws RocksDBException;
+    }
+
+    private void run(Step step) {
+        Boolean unused = call(() -> {
+            step.run();
+            return true;
+        });
+    }
+
+    private <T extends @Nullable Object> T call(Call<T> call) {
+        use.readLock().lock();
+        try {
+            requireUsable();
+            return call.get();
+        } catch (RocksDBException e) {
+            throw fail(e);
+        } finally {
+            use.readLock().unlock();
+        }
+    }
+
+    private JournalException fail(RocksDBException cause) {
+        Status status = cause.getStatus();
+        String what = String.valueOf(cause.getMessage());
+        if (status != null && (status.getCode() == Status.Code.Corruption || isLostFile(what))) {
+            return damaged(what, cause);
+        }
+        return remember(JournalException.ofHistory(
+                folder + ": cannot use the history: " + what + "; nothing is lost. "
+                        + (what.contains("No space") || what.contains("quota")
+                                ? "Free some space on that disk"
+                                : "Check the disk and the folder's permissions")
+                        + ", then start the node again",
+                true,
+                cause));
+    }
+
+    private static boolean isLostFile(String what) {
+        return what.contains("No such file") || what.contains("Input/output error") && what.contains("read");
+    }
+
+    /** The failure for rows that are not what was written. */
+    JournalException damaged(String what, @Nullable Throwable cause) {
+        if (mode == Mode.WRITE) {
+            try {
+                DurableFile.write(folder.resolve(DAMAGE), what + "\n");
+            } catch (IOException e) {
+                // The next read of those rows finds it again.
+            }
+        }
+        return remember(new DamagedHistoryException(folder, what, cause));
+    }
+
+    private JournalException remember(JournalException e) {
+        if (mode != Mode.SALVAGE) {
+            failure = e;
+        }
+        return e;
+    }
+
+    @Override
+    public void close() {
+        use.writeLock().lock();
+        try {
+            failure = JournalException.ofHistory(folder + ": the history is closed", true, null);
+            release();
+        } finally {
+            use.writeLock().unlock();
+        }
+    }
+
+    private void release() {
+        while (!owned.isEmpty()) {
+            owned.pop().close();
+        }
+    }
+}

@@ -1,0 +1,8 @@
+/**
+ * The store of protocol v3 on disk, in an embedded RocksDB. Start at {@link io.omerta.node.database.DiskStore}. Only {@code Database}
+ * and {@code NativeCode} know that library.
+ */
+@NullMarked
+package io.omerta.node.database;
+
+import org.jspecify.annotations.NullMarked;
