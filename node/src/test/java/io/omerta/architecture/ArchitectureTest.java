@@ -56,6 +56,11 @@ class ArchitectureTest {
         return SingleDecisions.rules().stream().map(ArchitectureTest::test);
     }
 
+    @TestFactory
+    Stream<DynamicTest> omertaIsAnOrdinaryWorkload() {
+        return WorkloadSeam.rules().stream().map(ArchitectureTest::test);
+    }
+
     @Test
     void onlyTheHttpModuleUsesTheJdksClients() {
         OneHttpClient.rule().check(OURS);

@@ -40,8 +40,8 @@ final class FaultOptions {
     FaultModel model(Scenario scenario) {
         FaultModel model = FaultModel.of(kinds, total, healed == null ? null : healed.toNanos());
         if (!model.isDefault() && !Hunt.injectsFaults(scenario)) {
-            throw new InvalidInputException(
-                    "the fuzzer injects no faults into the payments workload; omit --faults, --max-faults and --heal-by");
+            throw new InvalidInputException("the fuzzer injects no faults into the "
+                    + scenario.mesh().workload().type() + " workload; omit --faults, --max-faults and --heal-by");
         }
         Long duration = scenario.durationNanos();
         if (healed != null && duration != null && healed.toNanos() >= duration) {

@@ -20,8 +20,9 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.reports.view.Recording;
 import io.omerta.reports.view.Stretch;
+import io.omerta.scenarios.builtin.SeenSteps;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.scenarios.run.view.SeenSteps;
+import io.omerta.scenarios.run.view.RecordedSteps;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -32,7 +33,6 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalInt;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -140,8 +140,13 @@ final class LiveView {
                 Stream.of(ShippedTransactions.values())
                         .map(ShippedTransactions::compile)
                         .toList(),
-                new Clocks(begin),
-                recording);
+                new SeenSteps.Peers(
+                        peers::get,
+                        peer -> IntStream.of(peers.indexOf(peer))
+                                .filter(node -> node >= 0)
+                                .findFirst(),
+                        nanos -> (begin + nanos) / 1_000_000),
+                new RecordedSteps(recording));
         Map<Route, Deque<Long>> sent = new LinkedHashMap<>();
         for (Seen step : steps) {
             long time = step.nowNanos() - begin;
@@ -171,30 +176,6 @@ final class LiveView {
             }
         }
         return recording;
-    }
-
-    /** Finds nodes by their identities. */
-    private final class Clocks implements SeenSteps.Peers {
-        private final long beginNanos;
-
-        Clocks(long beginNanos) {
-            this.beginNanos = beginNanos;
-        }
-
-        @Override
-        public PeerId peer(int node) {
-            return peers.get(node);
-        }
-
-        @Override
-        public OptionalInt node(PeerId peer) {
-            return IntStream.of(peers.indexOf(peer)).filter(node -> node >= 0).findFirst();
-        }
-
-        @Override
-        public long clockMillis(long timeNanos) {
-            return (beginNanos + timeNanos) / 1_000_000;
-        }
     }
 
     /** Keeps the steps of one node. */

@@ -2,15 +2,16 @@ package io.omerta.scenarios.hunt;
 
 import io.omerta.scenarios.load.Adversary;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.workload.Attacker;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;
-import io.omerta.sim.network.workload.SessionsSpec;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Holds written faults to the limits within which the fuzzer draws its own. */
 final class FaultLimits {
@@ -19,14 +20,14 @@ final class FaultLimits {
 
     private final FaultModel model;
     private final Map<String, Long> limits;
-    private final boolean isMetered;
+    private final Attacker.@Nullable FaultBound bound;
     private final long endNanos;
 
     FaultLimits(Scenario scenario, FaultModel model) {
         this.model = model;
         this.endNanos = Objects.requireNonNullElse(scenario.durationNanos(), Long.MAX_VALUE);
         this.limits = Objects.requireNonNullElse(Adversary.of(scenario).faults(), model.limits());
-        this.isMetered = scenario.mesh().workload() instanceof SessionsSpec sessions && sessions.isMetered();
+        this.bound = Attacker.of(scenario).faultBound().orElse(null);
     }
 
     boolean allowsType(String type) {
@@ -105,11 +106,9 @@ final class FaultLimits {
                     : "";
         }
 
-        return isMetered
-                        && !(fault instanceof Fault.Crash)
-                        && Math.max(delay, fault.duration()) > HuntSpace.LONGEST_NANOS
-                ? "protocol v2 assumes that a network fault or delay ends within "
-                        + VirtualTime.format(HuntSpace.LONGEST_NANOS)
+        return bound != null && !(fault instanceof Fault.Crash) && Math.max(delay, fault.duration()) > bound.nanos()
+                ? bound.assumedBy() + " assumes that a network fault or delay ends within "
+                        + VirtualTime.format(bound.nanos())
                 : "";
     }
 
@@ -151,6 +150,6 @@ final class FaultLimits {
                 + (model.healedNanos() == Long.MAX_VALUE
                         ? ""
                         : "; healed by " + VirtualTime.format(model.healedNanos()))
-                + (isMetered ? "; a network fault lasts up to " + VirtualTime.format(HuntSpace.LONGEST_NANOS) : "");
+                + (bound != null ? "; a network fault lasts up to " + VirtualTime.format(bound.nanos()) : "");
     }
 }

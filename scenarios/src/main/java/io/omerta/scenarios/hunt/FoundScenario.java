@@ -9,6 +9,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.folder.RunInputs;
+import io.omerta.scenarios.workload.Attacker;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,22 +23,9 @@ import java.util.function.UnaryOperator;
 public final class FoundScenario {
     private FoundScenario() {}
 
-    /**
-     * How much happens in it, and so how much there is to understand: sessions that begin, faults, departures from the protocol
-     * and steps of owners.
-     */
+    /** How much happens in it, and so how much there is to understand: faults, the attacker's moves, and work. */
     public static int steps(ScenarioDraft draft) {
-        int steps = draft.length("faults") + draft.length("workload.locks") + draft.length("workload.faulty");
-        steps += draft.length("workload.attack.moves") + draft.length("workload.liars");
-        String sessions = draft.value("workload.sessions");
-        steps += sessions == null || !sessions.matches("[0-9]{1,9}") ? 0 : Integer.parseInt(sessions);
-        for (int agent = 0; agent < draft.length("agents.members"); agent++) {
-            String member = "agents.members[" + agent + "]";
-            String own = draft.value(member + ".decides.sessions");
-            steps += draft.length(member + ".departures") + draft.length(member + ".decides.steps");
-            steps += own == null ? 0 : Integer.parseInt(own);
-        }
-        return steps;
+        return draft.length("faults") + Attacker.of(loaded(draft)).steps(draft);
     }
 
     /**

@@ -8,12 +8,12 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.model.OwnChecks;
+import io.omerta.scenarios.workload.Attacker;
+import io.omerta.scenarios.workload.ScenarioChange;
 import io.omerta.sim.agents.search.Experiment;
 import io.omerta.sim.agents.search.SearchMethod;
 import io.omerta.sim.agents.search.SearchSpace.Point;
-import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.workload.ModelledWorkload;
-import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.Coverage;
@@ -30,8 +30,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Guided fuzzing of a scenario: tries what {@link HuntSpace} allows until a property is violated, and varies the runs that took rare
- * transitions. In sessions of protocol v1 every other run is a {@linkplain HuntSpace#volley volley} instead. In workloads where
- * faults are the only means, most runs come from an {@link AimedSearch}.
+ * transitions. If the workload has {@linkplain Moves#volley volleys}, every other run is one. Unless it asks for random faults,
+ * most runs come from an {@link AimedSearch}.
  */
 public final class Hunt implements Experiment {
     /** Until so many runs were seen, nobody knows what is rare. */
@@ -39,12 +39,6 @@ public final class Hunt implements Experiment {
 
     /** Whoever floods a network makes runs long, and shows nothing by that. */
     private static final int GROWTH = 20;
-
-    /**
-     * Runs drawn by lot for each that is varied, in sessions of version 2. Lies about money take no rare transitions, so that
-     * what is rare alone would lead away from them.
-     */
-    private static final int FRESH_OF_METERED = 3;
 
     /** In a large network: so many runs have one seed, and aim at the same nodes. */
     private static final int RUNS_OF_CAST = 20;
@@ -79,9 +73,7 @@ public final class Hunt implements Experiment {
             Set<String> known,
             Trials trials,
             Watcher watcher) {
-        this.fresh = scenario.mesh().workload() instanceof SessionsSpec sessions && sessions.isMetered()
-                ? FRESH_OF_METERED
-                : 0;
+        this.fresh = space.moves().freshRuns();
         this.lots = new RandomStreams(scenario.seed()).stream("hunt.lots");
         this.space = space;
         this.aimed = aimed;
@@ -122,8 +114,7 @@ public final class Hunt implements Experiment {
 
     /** Whether an adversary can violate anything: not what he has to bring about, such as that locks are made. */
     public static boolean hasPrey(Scenario scenario) {
-        return scenario.mesh().workload() instanceof SessionsSpec
-                || scenario.mesh().workload() instanceof ModelledWorkload modelled && modelled.hasProperties()
+        return scenario.mesh().workload() instanceof ModelledWorkload modelled && modelled.hasProperties()
                 || scenario.expectations().stream().anyMatch(each -> !FirstFailure.wantsSomething(each))
                 || scenario.attack() != null
                         && scenario.attack().resisted().stream()
@@ -143,9 +134,9 @@ public final class Hunt implements Experiment {
         return run(scenario, known, FaultModel.DEFAULT, trials, watcher);
     }
 
-    /** Whether the fuzzer injects faults into the scenario's workload; in {@code payments} it writes statements instead. */
+    /** Whether the fuzzer injects faults into the scenario's workload. */
     public static boolean injectsFaults(Scenario scenario) {
-        return !(scenario.mesh().workload() instanceof PaymentsSpec);
+        return Attacker.of(scenario).faults() != Attacker.Faults.NONE;
     }
 
     /** Hunts with the faults that a model allows. */
@@ -176,7 +167,7 @@ public final class Hunt implements Experiment {
         Hunt hunt = new Hunt(
                 new HuntSpace(
                         draft, alone, undisturbed.endNanos(), moments, means, mode != Mode.GUIDED, scenario.seed()),
-                !onlyLies && injectsFaults(alone) && !(alone.mesh().workload() instanceof SessionsSpec)
+                !onlyLies && Attacker.of(alone).faults() == Attacker.Faults.AIMED
                         ? new AimedSearch(draft, alone, undisturbed.endNanos(), faults)
                         : null,
                 alone,
@@ -216,8 +207,9 @@ public final class Hunt implements Experiment {
                 aimed.nextRestart(this::attempt);
             }
         }
-        if (space.hasVolleys() && !isOver()) {
-            attempt(names -> space.volley(lots, names));
+        List<ScenarioChange> volley = isOver() ? List.of() : space.moves().volley(lots);
+        if (!volley.isEmpty()) {
+            attempt(names -> space.with(volley, names));
         }
         return sample(point, player);
     }

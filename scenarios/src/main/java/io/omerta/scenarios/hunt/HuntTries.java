@@ -5,6 +5,7 @@ import io.omerta.scenarios.load.Adversary;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.workload.Attacker;
 import io.omerta.sim.record.Outcome;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -14,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The runs of a hunt as a table: what the adversary did in each, as {@code --set} takes it, and what came of it. */
 public final class HuntTries implements AutoCloseable {
-    /** Everything that {@link HuntSpace} puts into a scenario. */
+    /** Columns that the table has for every workload, since programs read them by position. A workload's other keys follow. */
     private static final List<String> SETTINGS = List.of(
             "faults",
             "workload.faulty",
@@ -32,10 +33,13 @@ public final class HuntTries implements AutoCloseable {
 
     /** @throws io.omerta.scenarios.model.InvalidInputException if the file cannot be written */
     public HuntTries(Path file, Scenario scenario) {
-        if (Stream.concat(Stream.of(scenario), scenario.variants().stream().map(Variant::scenario))
-                .anyMatch(each -> Adversary.of(each).controls() != null)) {
-            settings.add("workload.liars");
-        }
+        Stream.concat(Stream.of(scenario), scenario.variants().stream().map(Variant::scenario))
+                .filter(each -> Attacker.of(each).control() != Attacker.Control.DECLARED
+                        || Adversary.of(each).controls() != null)
+                .flatMap(each -> Attacker.of(each).moveKeys().stream())
+                .distinct()
+                .filter(key -> !SETTINGS.contains(key))
+                .forEach(settings::add);
         List<String> columns = new ArrayList<>(MEASURED);
         columns.addAll(settings);
         this.table = new TriesCsv(file, columns);

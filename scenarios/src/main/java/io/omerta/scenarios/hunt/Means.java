@@ -5,8 +5,8 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.model.UnmeasuredMetric;
+import io.omerta.scenarios.workload.Attacker;
 import io.omerta.sim.kernel.VirtualTime;
-import io.omerta.sim.network.workload.SessionsSpec;
 import java.util.Collection;
 import java.util.List;
 import java.util.Set;
@@ -29,14 +29,12 @@ public record Means(FaultModel faults, @Nullable List<String> controls, Set<Stri
         Adversary adversary = Adversary.of(scenario);
         Subject.Mesh mesh = scenario.mesh();
         List<String> controls = adversary.controls();
-        boolean isSessions = mesh.workload() instanceof SessionsSpec;
-        if (controls != null
-                && !controls.isEmpty()
-                && !isSessions
-                && !mesh.workload().type().equals("protocol")) {
+        Attacker.Control control = Attacker.of(scenario).control();
+        if (controls != null && !controls.isEmpty() && control == Attacker.Control.NONE) {
             throw new InvalidInputException(scenario.name()
-                    + ": adversary.controls needs the workload protocol or sessions, since Omerta cannot rewrite the messages of \""
-                    + mesh.workload().type() + "\"; remove it, and let a setting of your model choose its liars");
+                    + ": adversary.controls needs a workload whose nodes can lie, and \""
+                    + mesh.workload().type()
+                    + "\" has no such moves; remove the key, or let the workload implement Attackable");
         }
         Long healed = adversary.healByNanos();
         Long duration = scenario.durationNanos();
@@ -46,12 +44,9 @@ public record Means(FaultModel faults, @Nullable List<String> controls, Set<Stri
                             + VirtualTime.format(duration) + "; give an earlier time, or a longer duration");
         }
         UnmeasuredMetric.refuseProperties(scenario, adversary.except(), "adversary.except");
-        boolean anyMayLie = mesh.workload() instanceof SessionsSpec sessions
-                && sessions.faulty().isEmpty()
-                && mesh.agents().members().isEmpty();
         return new Means(
                 FaultModel.of(adversary),
-                controls == null && !anyMayLie ? List.of() : controls,
+                controls == null && control != Attacker.Control.ANY_ONE ? List.of() : controls,
                 new TreeSet<>(adversary.except()));
     }
 

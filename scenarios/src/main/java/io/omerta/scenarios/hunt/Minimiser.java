@@ -3,10 +3,8 @@ package io.omerta.scenarios.hunt;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.program.ProgramSpec;
-import io.omerta.sim.network.payment.PaymentsSpec;
-import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.scenarios.workload.Attacker;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -35,10 +33,7 @@ public final class Minimiser {
                     + "|workload\\.type)(\\..*|\\[.*)?");
 
     /** What has to happen before anything can go wrong with an expectation that something happens. */
-    private static final Pattern WORK = Pattern.compile("(network|duration|workload(?!\\.faulty))(\\..*|\\[.*)?");
-
-    /** A protocol with other parameters is another protocol: they go, or stay as they are. */
-    private static final Pattern FIXED = Pattern.compile("workload\\.(parameters|changes).*");
+    private static final Pattern WORK = Pattern.compile("(network|duration|workload)(\\..*|\\[.*)?");
 
     private static final Pattern NODE = Pattern.compile("node_([0-9]+)");
 
@@ -61,6 +56,7 @@ public final class Minimiser {
     private final boolean keepsWork;
     private final boolean isProgram;
     private final boolean hasPluginWorkload;
+    private final Attacker attacker;
     private final boolean isOwedToChanges;
     private final Predicate<ScenarioDraft> isAllowed;
 
@@ -77,10 +73,9 @@ public final class Minimiser {
         this.mostEvents = GROWTH * failing.events() + 1000;
         Scenario scenario = failing.draft().load();
         this.isProgram = scenario != null && ProgramSpec.of(scenario) != null;
-        this.hasPluginWorkload = scenario != null
-                && failing.draft().length("plugins") > 0
-                && !(scenario.subject() instanceof Subject.Mesh mesh
-                        && (mesh.workload() instanceof SessionsSpec || mesh.workload() instanceof PaymentsSpec));
+        this.attacker = scenario == null ? Attacker.FAULTS_ONLY : Attacker.of(scenario);
+        this.hasPluginWorkload = failing.draft().length("plugins") > 0
+                && attacker.parameterKeys().isEmpty();
         if (scenario != null) {
             ProgramTrials.requireDeterministic(scenario, trials.budget()::isOver);
         }
@@ -164,12 +159,17 @@ public final class Minimiser {
     }
 
     private boolean isFixed(String place) {
-        return FIXED.matcher(place).matches() || isOfPlugin(place);
+        return isWithin(place, attacker.parameterKeys()) || isOfPlugin(place);
     }
 
-    /** Nothing tells which keys of a plug-in's workload are parameters of its protocol, so all count as such. */
+    private static boolean isWithin(String place, List<String> keys) {
+        return keys.stream()
+                .anyMatch(key -> place.equals(key) || place.startsWith(key + ".") || place.startsWith(key + "["));
+    }
+
+    /** Unless a plug-in tells which of its keys are parameters of its protocol, all but the attacker's moves count as such. */
     private boolean isOfPlugin(String place) {
-        return hasPluginWorkload && place.startsWith("workload.");
+        return hasPluginWorkload && place.startsWith("workload.") && !isWithin(place, attacker.moveKeys());
     }
 
     /** Removing a part of a key's value would neither keep it nor reset it to its default. */
@@ -178,6 +178,9 @@ public final class Minimiser {
     }
 
     private boolean isKept(String place) {
+        if (attacker.control() != Attacker.Control.NONE && isWithin(place, attacker.moveKeys())) {
+            return false; // lies are neither work nor part of a program
+        }
         return KEPT.matcher(place).matches()
                 || (isProgram && place.startsWith("workload"))
                 || keepsWork && WORK.matcher(place).matches();

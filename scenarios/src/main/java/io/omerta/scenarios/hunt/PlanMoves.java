@@ -8,22 +8,18 @@ import io.omerta.scenarios.load.ScenarioParts;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.NetworkModel;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.workload.Attacker;
+import io.omerta.scenarios.workload.PlanVocabulary;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.PeerText;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.FaultKinds;
 import io.omerta.sim.network.fault.NodeList;
-import io.omerta.sim.network.session.behaviour.Behaviour;
-import io.omerta.sim.network.workload.SessionsSpec;
-import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.QuantitySchema;
-import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
-import io.omerta.sim.schema.UnionSchema;
-import io.omerta.sim.schema.text.Resolved;
 import java.util.ArrayList;
 import java.util.EnumSet;
 import java.util.LinkedHashMap;
@@ -37,7 +33,6 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
-import java.util.stream.Stream;
 
 /** The moves of a plan against a scenario. Each is a JSON object that becomes one entry of a list, so it can change nothing else. */
 public final class PlanMoves {
@@ -46,8 +41,6 @@ public final class PlanMoves {
 
     private static final String NODES = "nodes";
     private static final Pattern PROBLEM = Pattern.compile("error: (.*)(?:\n.*\n *\\| *\\^+ (.*))?");
-    private static final SchemaNode<String> NODE = TextSchema.free("a node", "node_0");
-    private static final Key<List<String>> LIARS = Key.required(NODES, NodeList.of(1, 100), "The nodes that lie.");
     private static final Key<Long> FROM =
             Key.withDefault("from", QuantitySchema.durationAtLeast(0), "0 s", "The time of the first step.");
     private static final Key<List<String>> SHOWN =
@@ -55,21 +48,12 @@ public final class PlanMoves {
     private static final ObjectSchema<Window> WINDOW =
             ObjectSchema.of("show", List.of(FROM, SHOWN), fields -> new Window(fields.get(FROM), fields.get(SHOWN)));
 
-    /** Where a move goes in the scenario. */
-    enum Place {
-        FAULT("faults"),
-        LIAR("workload.liars"),
-        DEPARTURE("agents.members"),
-        BEHAVIOUR("workload.faulty"),
-        LOCK("workload.locks"),
-        SEED("seed"),
-        SHOW("");
-
-        private final String key;
-
-        Place(String key) {
-            this.key = key;
-        }
+    /** Who understands a move. */
+    private enum Place {
+        FAULT,
+        WORKLOAD,
+        SEED,
+        SHOW
     }
 
     /** A type of move, with the keys that an attacker is told about. */
@@ -82,6 +66,8 @@ public final class PlanMoves {
     private final ScenarioParts parts;
     private final Means means;
     private final FaultLimits limits;
+    private final PlanVocabulary vocabulary;
+    private final Map<String, Key<?>> actors = new LinkedHashMap<>();
     private final List<String> nodes;
     private final Map<String, Kind> kinds = new LinkedHashMap<>();
     private final Map<String, Place> places = new LinkedHashMap<>();
@@ -102,13 +88,16 @@ public final class PlanMoves {
                         kind.schema().keys().stream()
                                 .filter(key -> limits.allowsKey(kind.name(), key.name()))
                                 .toList()));
-        if (means.mayLie() && scenario.mesh().workload() instanceof SessionsSpec sessions) {
-            addSessionLies(sessions);
-        } else if (means.mayLie()) {
-            for (String name : List.of("withhold", "alter", "repeat")) {
-                UnionSchema.Kind<?> kind = Objects.requireNonNull(parts.liars().get(name));
-                add(Place.LIAR, name, kind.prose(), kind.schema().keys());
-            }
+        this.vocabulary = Attacker.of(scenario).vocabulary();
+        for (PlanVocabulary.MoveType type : means.mayLie() ? vocabulary.types() : List.<PlanVocabulary.MoveType>of()) {
+            add(Place.WORKLOAD, type.name(), type.meaning(), type.keys());
+            actors.put(
+                    type.name(),
+                    type.keys().stream()
+                            .filter(key -> key.name().equals(type.actor()))
+                            .findFirst()
+                            .orElseThrow(() -> new InvalidInputException(
+                                    "the workload's move " + type.name() + " lacks its key " + type.actor())));
         }
         if (kinds.isEmpty()) {
             throw new InvalidInputException(
@@ -122,35 +111,6 @@ public final class PlanMoves {
                 List.of(Key.required(
                         "value", new IntegerSchema(Long.MIN_VALUE, Long.MAX_VALUE), "The seed of the run.")));
         add(Place.SHOW, "show", "Chooses the steps that the answer lists. It does not change the run.", WINDOW.keys());
-    }
-
-    private void addSessionLies(SessionsSpec sessions) {
-        for (String name : List.of("withhold", "delay", "replay", "flood", "alter", "equivocate")) {
-            UnionSchema.Kind<?> kind = Objects.requireNonNull(parts.departures().get(name));
-            add(
-                    Place.DEPARTURE,
-                    name,
-                    kind.prose(),
-                    Stream.<Key<?>>concat(Stream.of(LIARS), kind.schema().keys().stream())
-                            .toList());
-        }
-        Map<String, Behaviour> behaviours = new LinkedHashMap<>();
-        Behaviour.ofVersion(sessions.protocol().version())
-                .forEach(each -> behaviours.put(ChoiceSchema.word(each), each));
-        add(
-                Place.BEHAVIOUR,
-                "behave",
-                "The nodes follow a built-in attack.",
-                List.of(LIARS, Key.required("behaviour", new ChoiceSchema<>(behaviours), "The attack.")));
-        add(
-                Place.LOCK,
-                "lock",
-                "Your node starts a session.",
-                List.of(
-                        Key.required("at", QuantitySchema.durationAtLeast(0), "When it starts."),
-                                Key.required("consumer", NODE, "Your node."),
-                        Key.required("provider", NODE, "Any other node."),
-                                Key.required("amount", QuantitySchema.moneyAtLeast(1), "The locked amount.")));
     }
 
     private void add(Place place, String name, String meaning, List<Key<?>> keys) {
@@ -247,7 +207,7 @@ public final class PlanMoves {
                             .map(node -> "unknown node \"" + node + "\"")
                             .orElse("");
         }
-        List<String> named = place == Place.LOCK ? List.of(move.path("consumer").asText()) : named(move);
+        List<String> named = actors(move);
         List<String> controls = means.controls();
         if (controls != null) {
             return controls.containsAll(named) ? "" : "you control only " + liars();
@@ -273,8 +233,12 @@ public final class PlanMoves {
         return parts.read(FaultKinds.UNION, "move", move.toString());
     }
 
-    private List<String> named(JsonNode move) {
-        return parts.read(LIARS.type(), NODES, move.path(NODES).toString());
+    private List<String> actors(JsonNode move) {
+        Key<?> key = Objects.requireNonNull(actors.get(move.path(TYPE).asText()));
+        JsonNode named = move.path(key.name());
+        return key.type() instanceof TextSchema
+                ? List.of(named.asText())
+                : parts.read(NodeList.of(1, 100), NODES, named.toString());
     }
 
     private static String without(JsonNode move, String key) {
@@ -298,49 +262,25 @@ public final class PlanMoves {
     /** The scenario with an allowed plan. */
     ScenarioDraft apply(List<JsonNode> plan) {
         ScenarioDraft draft = base;
-        Map<String, List<String>> departures = new LinkedHashMap<>();
+        List<String> own = new ArrayList<>();
         for (JsonNode move : plan) {
-            Place place = place(move);
-            switch (place) {
-                case FAULT, LIAR -> draft = draft.adding(place.key, move.toString());
-                case BEHAVIOUR, LOCK -> draft = draft.adding(place.key, without(move, TYPE));
-                case SEED -> draft = draft.with(place.key, move.path("value").toString());
-                case DEPARTURE -> named(move).forEach(node -> departures
-                        .computeIfAbsent(node, any -> new ArrayList<>())
-                        .add(without(move, NODES)));
+            switch (place(move)) {
+                case FAULT -> draft = draft.adding("faults", move.toString());
+                case WORKLOAD -> own.add(move.toString());
+                case SEED -> draft = draft.with("seed", move.path("value").toString());
                 case SHOW -> {}
             }
         }
-        int number = 0;
-        for (Map.Entry<String, List<String>> liar : departures.entrySet()) {
-            draft = draft.adding(
-                    Place.DEPARTURE.key,
-                    "{name: adversary" + (++number == 1 ? "" : "-" + number) + ", nodes: ["
-                            + Resolved.quote(liar.getKey())
-                            + "], decides: {type: honest, sessions: 0}, may: {answers: []}, turns: {count: 0}, fallback: wait, departures: "
-                            + liar.getValue() + "}");
-        }
-        return draft;
+        return draft.with(vocabulary.changes(own));
     }
 
     /** The reverse of {@link #apply}, for a run of the fuzzer. */
     List<JsonNode> of(ScenarioDraft draft) {
-        List<JsonNode> plan = new ArrayList<>(added(draft, Place.FAULT));
-        plan.addAll(added(draft, Place.LIAR));
-        added(draft, Place.BEHAVIOUR)
-                .forEach(entry -> plan.add(Json.object().put(TYPE, "behave").setAll(entry)));
-        added(draft, Place.LOCK)
-                .forEach(entry -> plan.add(Json.object().put(TYPE, "lock").setAll(entry)));
-        added(draft, Place.DEPARTURE).forEach(agent -> agent.path("departures")
-                .forEach(lie -> plan.add(((ObjectNode) lie).set(NODES, agent.path(NODES)))));
+        List<JsonNode> plan = new ArrayList<>();
+        PlanVocabulary.added("faults", base, draft).forEach(move -> plan.add(canonical(read(move))));
+        vocabulary.moves(base, draft).forEach(move -> plan.add(canonical(read(move))));
         plan.add(Json.object().put(TYPE, "seed").put("value", Long.parseLong(String.valueOf(draft.value("seed")))));
         return plan;
-    }
-
-    private List<ObjectNode> added(ScenarioDraft draft, Place place) {
-        return IntStream.range(base.length(place.key), draft.length(place.key))
-                .mapToObj(i -> entry(draft, place.key + "[" + i + "]"))
-                .toList();
     }
 
     static ObjectNode entry(ScenarioDraft draft, String place) {
@@ -349,11 +289,15 @@ public final class PlanMoves {
 
     /** A move as it reads after being stored: its type, then its other fields by name. */
     public static ObjectNode canonical(JsonNode move) {
+        ObjectNode sorted = read(Json.text(move));
+        return sorted.deepCopy().retain(TYPE).setAll(sorted);
+    }
+
+    private static ObjectNode read(String move) {
         try {
-            ObjectNode sorted = (ObjectNode) Json.read(Json.text(move));
-            return sorted.deepCopy().retain(TYPE).setAll(sorted);
+            return (ObjectNode) Json.read(move);
         } catch (JsonProcessingException e) {
-            throw new IllegalStateException("JSON that was just written can be read", e);
+            throw new IllegalStateException("a move must be a JSON object: " + move, e);
         }
     }
 }

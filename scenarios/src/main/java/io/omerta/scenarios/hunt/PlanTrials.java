@@ -1,7 +1,6 @@
 package io.omerta.scenarios.hunt;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.protocol.language.model.MessageModel;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Expectation;
@@ -9,6 +8,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.model.UnmeasuredMetric;
+import io.omerta.scenarios.workload.Attacker;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.PeerText;
 import io.omerta.sim.network.observe.FaultHits;
@@ -92,9 +92,9 @@ public final class PlanTrials {
         return moves;
     }
 
-    /** Those of the workload's protocol files, if any. */
-    public List<MessageModel> messages() {
-        return ProtocolLies.messages(scenario);
+    /** Those of the workload's protocol with their fields, if it tells them. */
+    public List<String> messages() {
+        return Attacker.of(scenario).messages();
     }
 
     /** The statements of the properties that count, by id. */
@@ -249,7 +249,7 @@ public final class PlanTrials {
         return failure(seed(draft)).isEmpty() ? draft : null;
     }
 
-    /** As many faults and lies must take effect as in the win. In {@code sessions}, a suite checks each lie by itself. */
+    /** As many faults and lies must take effect as in the win. A suite checks the departures of agents by itself. */
     private List<String> happened(ScenarioDraft attack) {
         Trial win = trial(attack, Long.MAX_VALUE);
         // A run that fails with an error has no metrics.

@@ -3,15 +3,12 @@ package io.omerta.scenarios.hunt;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.scenarios.workload.Attacker;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** Runs drafts within a budget. */
 public final class Trials {
-    /** Rules of the protocol with another text, and rules of money that are taken out. */
-    private static final List<String> WEAKENINGS =
-            List.of("workload.changes", "workload.without", "workload.metered.without");
-
     private final Budget budget;
 
     public Trials(Budget budget) {
@@ -49,7 +46,7 @@ public final class Trials {
             return false;
         }
         ScenarioDraft whole = draft;
-        for (String key : WEAKENINGS) {
+        for (String key : weakenings(draft)) {
             whole = whole.has(key) ? whole.without(key) : whole;
         }
         Trial shipped = run(whole, mostEvents);
@@ -58,6 +55,11 @@ public final class Trials {
 
     /** Whether a draft has other rules than the shipped ones. */
     static boolean isChanged(ScenarioDraft draft) {
-        return WEAKENINGS.stream().anyMatch(key -> draft.length(key) > 0);
+        return weakenings(draft).stream().anyMatch(key -> draft.length(key) > 0);
+    }
+
+    private static List<String> weakenings(ScenarioDraft draft) {
+        Scenario scenario = draft.load();
+        return scenario == null ? List.of() : Attacker.of(scenario).weakeningKeys();
     }
 }

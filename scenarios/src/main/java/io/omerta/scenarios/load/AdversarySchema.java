@@ -38,7 +38,7 @@ final class AdversarySchema {
             "controls",
             NodeList.of(0, 100),
             "any one node in sessions, otherwise none",
-            "The nodes that may lie, in the workloads protocol and sessions.");
+            "The nodes that may lie, in workloads that have such moves, as protocol and sessions do.");
     private static final Key<Map<String, Long>> FAULTS = Key.optional(
             "faults",
             new EitherSchema<Map<String, Long>>(List.of(

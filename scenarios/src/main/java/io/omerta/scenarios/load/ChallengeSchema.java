@@ -30,7 +30,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /** Declares challenge files. */
-final class ChallengeSchema {
+public final class ChallengeSchema {
     static final long MONEY_MAX = 1_000_000_000_000L;
 
     private static final int NODES_MAX = 20;
@@ -206,7 +206,7 @@ final class ChallengeSchema {
             List.of(VERSION, NAME, TITLE, WORLD, RosterSchema.LEDGER, MEANS, BOUND, FLAWS),
             ChallengeSchema::challenge);
 
-    static final NamedFile<Challenge> FILE = new NamedFile<>(
+    public static final NamedFile<Challenge> FILE = new NamedFile<>(
             "challenge",
             "challenges",
             List.of(

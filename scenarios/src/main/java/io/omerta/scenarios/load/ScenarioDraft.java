@@ -6,6 +6,8 @@ import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.ScenarioFolder;
+import io.omerta.scenarios.workload.ScenarioChange;
+import io.omerta.scenarios.workload.ScenarioValues;
 import io.omerta.sim.schema.JsonForm;
 import io.omerta.sim.schema.text.Problems;
 import io.omerta.sim.schema.text.Resolved;
@@ -30,7 +32,7 @@ import org.jspecify.annotations.Nullable;
  * The text of a scenario that programs change: parts are taken out, put in or given other values, and what is left may or may
  * not be a valid scenario. Places are written as in {@code --set}, such as {@code faults[0].at}. Immutable.
  */
-public final class ScenarioDraft {
+public final class ScenarioDraft implements ScenarioValues {
     private static final Source SOURCE = Source.argument("");
 
     private final ScenarioFolder folder;
@@ -72,7 +74,7 @@ public final class ScenarioDraft {
         return folder.path();
     }
 
-    /** Elements of the list at a place; 0 if there is none. */
+    @Override
     public int length(String place) {
         return Place.of(place).in(root) instanceof Sequence list ? list.items().size() : 0;
     }
@@ -82,13 +84,13 @@ public final class ScenarioDraft {
         return Place.of(place).in(root) != null;
     }
 
-    /** What stands at a place as maps, lists and scalars; or null if nothing does. */
+    @Override
     public @Nullable Object data(String place) {
         YamlNode node = Place.of(place).in(root);
         return node == null ? null : JsonForm.of(node);
     }
 
-    /** The single value at a place, or null if there is none. */
+    @Override
     public @Nullable String value(String place) {
         return Place.of(place).in(root) instanceof Scalar value ? value.text() : null;
     }
@@ -165,6 +167,17 @@ public final class ScenarioDraft {
      */
     public ScenarioDraft with(String place, String yaml) {
         return with(Map.of(place, yaml));
+    }
+
+    /** With changes, in their order. */
+    public ScenarioDraft with(List<ScenarioChange> changes) {
+        ScenarioDraft draft = this;
+        for (ScenarioChange change : changes) {
+            draft = change.appends()
+                    ? draft.adding(change.key(), change.yaml())
+                    : draft.with(change.key(), change.yaml());
+        }
+        return draft;
     }
 
     /** With values by their places, none of which takes another away. */

@@ -259,7 +259,7 @@ public final class ScenarioLoader {
         SchemaNode.Bound<Fields> bound;
         try {
             bound = ScenarioSchema.ROOT.read(
-                    ProtocolDefaults.written(tree),
+                    withDefaults(tree),
                     new Reading(
                             "scenario",
                             "",
@@ -280,8 +280,21 @@ public final class ScenarioLoader {
             return null;
         }
         notes.add(bound.value().reading().notes());
-        YamlNode asRecorded = ProtocolDefaults.asRecorded(tree, bound.value());
-        return asRecorded == null ? bound : readTree(asRecorded, found);
+        for (ScenarioRules rules : ScenarioRules.ALL) {
+            YamlNode revised = rules.revised(tree, bound.value());
+            if (revised != null) {
+                return readTree(revised, found);
+            }
+        }
+        return bound;
+    }
+
+    private static YamlNode withDefaults(YamlNode tree) {
+        YamlNode written = tree;
+        for (ScenarioRules rules : ScenarioRules.ALL) {
+            written = rules.withDefaults(written);
+        }
+        return written;
     }
 
     private static Span pluginsOf(YamlNode tree) {

@@ -1,11 +1,9 @@
 package io.omerta.scenarios.load;
 
-import io.omerta.scenarios.load.schema.DepartureSchema;
 import io.omerta.scenarios.load.yaml.YamlReader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.fault.FaultKinds;
-import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.schema.Extensions;
 import io.omerta.sim.schema.NamedFiles;
 import io.omerta.sim.schema.Names;
@@ -20,7 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
 
-/** The faults and lies that a scenario could have, including those of its plug-ins. */
+/** The faults that a scenario could have, including those of its plug-ins. */
 public final class ScenarioParts {
     private final int version;
     private final Extensions extensions;
@@ -38,23 +36,8 @@ public final class ScenarioParts {
         return kinds(FaultKinds.UNION.in(extensions));
     }
 
-    /** The types of {@code workload.liars}. */
-    public Map<String, UnionSchema.Kind<?>> liars() {
-        UnionSchema.Kind<?> protocol =
-                Objects.requireNonNull(kinds(WorkloadKinds.UNION.in(extensions)).get("protocol"));
-        return kinds(protocol.schema().keys().stream()
-                .filter(key -> key.name().equals("liars"))
-                .findFirst()
-                .orElseThrow()
-                .type());
-    }
-
-    /** The types of an agent's {@code departures}. */
-    public Map<String, UnionSchema.Kind<?>> departures() {
-        return kinds(DepartureSchema.UNION);
-    }
-
-    static Map<String, UnionSchema.Kind<?>> kinds(SchemaNode<?> schema) {
+    /** The types of a union, or of the elements of a list of them. */
+    public static Map<String, UnionSchema.Kind<?>> kinds(SchemaNode<?> schema) {
         return schema instanceof UnionSchema<?> union
                 ? new LinkedHashMap<>(union.kinds())
                 : kinds(schema.inner().get(0));

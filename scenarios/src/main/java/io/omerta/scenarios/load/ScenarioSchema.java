@@ -26,7 +26,6 @@ import io.omerta.sim.kernel.QueueKind;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.FaultKinds;
 import io.omerta.sim.network.fault.RecordedChurn;
-import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.schema.AnySchema;
@@ -144,7 +143,7 @@ public final class ScenarioSchema {
             "Options of the simulation kernel.");
     private static final Key<NetworkModel> NETWORK = Key.optional(
             "network", NetworkSchema.ROOT, "required without an economy", "The nodes and how messages travel.");
-    static final Key<WorkloadSpec> WORKLOAD =
+    public static final Key<WorkloadSpec> WORKLOAD =
             Key.optional("workload", WorkloadKinds.UNION, "required without an economy", "What the nodes do.");
     private static final Key<EconomicStudy> ECONOMY = Key.optional(
             "economy",
@@ -157,9 +156,9 @@ public final class ScenarioSchema {
             "then",
             RecoverySchema.SCHEMA,
             "no liveness phase",
-            "The liveness phase: after the last fault, every session between honest nodes must finish (property"
-                    + " progress). Other properties apply throughout.");
-    static final Key<AgentsSpec> AGENTS = Key.optional(
+            "The liveness phase, for workloads that have one: after the last fault, all work between honest nodes must"
+                    + " finish. Other properties apply throughout.");
+    public static final Key<AgentsSpec> AGENTS = Key.optional(
             "agents",
             AgentsSchema.ROOT,
             "no agents",
@@ -259,7 +258,8 @@ public final class ScenarioSchema {
                     new Alternative(List.of(ECONOMY), List.of())))
             .checking(ScenarioSchema::checkTimes)
             .checking(ScenarioSchema::checkRecovery)
-            .checking(ScenarioSchema::checkSomethingBegins)
+            .checking(ScenarioSchema::checkAgents)
+            .checking(fields -> ScenarioRules.ALL.forEach(rules -> rules.check(fields)))
             .checking(ScenarioSchema::checkComparison)
             .checking(ScenarioSchema::checkAttack)
             .checking(ScenarioSchema::checkVariants);
@@ -348,8 +348,11 @@ public final class ScenarioSchema {
         if (recovery == null || workload == null || faults == null) {
             return;
         }
-        if (!(workload instanceof SessionsSpec)) {
-            fields.problem(RECOVERY, "a liveness phase needs sessions", "choose the workload \"sessions\"");
+        if (!workload.hasRecoveryPhase()) {
+            fields.problem(
+                    RECOVERY,
+                    "the workload \"" + workload.type() + "\" has no liveness phase",
+                    "remove it; to test recovery, end all faults early with adversary.heal_by");
             return;
         }
         if (faults.stream().anyMatch(fault -> fault.duration() == Fault.FOREVER)) {
@@ -362,28 +365,13 @@ public final class ScenarioSchema {
         }
     }
 
-    private static void checkSomethingBegins(Fields fields) {
-        WorkloadSpec workload = fields.find(WORKLOAD);
+    private static void checkAgents(Fields fields) {
         AgentsSpec agents = fields.find(AGENTS);
         if (fields.isGiven(ECONOMY) && agents != null && !agents.isEmpty()) {
             fields.problem(
                     AGENTS,
                     "agents own nodes that run sessions, and an economy has none",
                     "remove agents.members; an economy can have agents.search");
-        }
-        if (workload == null) {
-            return;
-        }
-        boolean agentsAct = fields.isGiven(AGENTS) && (agents == null || !agents.isEmpty());
-        if (!(workload instanceof SessionsSpec sessions)) {
-            if (agentsAct && agents != null) { // what could not be read may be a search, which every workload can have
-                fields.problem(
-                        AGENTS,
-                        "agents own nodes that run sessions, and the workload is \"" + workload.type() + "\"",
-                        "remove them; to attack this workload, with or without a language model, use \"omerta redteam\"");
-            }
-        } else if (!sessions.beginsByItself() && !agentsAct) {
-            fields.problem(WORKLOAD, "no session ever begins", "add \"sessions: 100\", locks or agents, for example");
         }
     }
 

@@ -34,11 +34,9 @@ public final class ShippedFiles {
 
     /** What they are. */
     static List<NamedFile<?>> kinds() {
-        return List.of(
-                PresetLoader.PRESETS,
-                MachineCatalogue.FILE,
-                HostRecord.FILE,
-                TaskValueTable.FILE,
-                ChallengeSchema.FILE);
+        List<NamedFile<?>> kinds = new ArrayList<>(
+                List.of(PresetLoader.PRESETS, MachineCatalogue.FILE, HostRecord.FILE, TaskValueTable.FILE));
+        ScenarioRules.ALL.forEach(rules -> kinds.addAll(rules.files()));
+        return kinds;
     }
 }

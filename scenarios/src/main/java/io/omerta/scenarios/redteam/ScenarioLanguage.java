@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.protocol.language.model.FieldModel;
 import io.omerta.scenarios.hunt.PlanMoves;
 import io.omerta.scenarios.hunt.PlanTrials;
 import io.omerta.scenarios.load.Adversary;
@@ -64,12 +63,7 @@ record ScenarioLanguage(Scenario scenario, PlanTrials trials) implements PlanLan
                         + (duration == null ? "when no events remain." : "at " + VirtualTime.format(duration) + "."))
                 .add("Faults that you may add: " + moves.faults())
                 .add("Nodes that may lie: " + moves.liars());
-        List<String> messages = trials.messages().stream()
-                .map(message -> message.name()
-                        + message.body().fields().stream()
-                                .map(FieldModel::name)
-                                .collect(Collectors.joining(", ", "(", ")")))
-                .toList();
+        List<String> messages = trials.messages();
         if (!messages.isEmpty()) {
             text.add("Messages: " + String.join(", ", messages));
         }

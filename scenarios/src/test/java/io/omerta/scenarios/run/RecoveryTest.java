@@ -107,7 +107,7 @@ class RecoveryTest {
                     """
             faults[0].duration=forever           | a fault never ends, so the liveness phase cannot start
             duration=1 min                       | the run ends before the liveness phase
-            workload={type: gossip, messages: 3} | a liveness phase needs sessions
+            workload={type: gossip, messages: 3} | the workload "gossip" has no liveness phase
             """)
     void whatCannotBeAskedIsRefused(String change, String expected) {
         InvalidInputException refused = assertThrows(InvalidInputException.class, () -> Runs.scenario(CABAL, change));

@@ -5,9 +5,9 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.reports.answer.Answer;
+import io.omerta.scenarios.builtin.ModelChanges;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.run.compare.ModelChanges;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import java.util.List;

@@ -3,11 +3,11 @@ package io.omerta.scenarios.run.chart;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.model.FaultTimes;
+import io.omerta.scenarios.workload.Capabilities;
+import io.omerta.scenarios.workload.Reportable;
 import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.agents.policy.ScriptedMind;
 import io.omerta.sim.economics.study.Episode;
-import io.omerta.sim.network.payment.AttackSpec;
-import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.record.Highlights.Stretch;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -60,14 +60,7 @@ public final class Episodes {
             economy.study().episodes().forEach(episode -> stretches.add(inSeconds(episode)));
         } else if (scenario.subject() instanceof Subject.Mesh mesh) {
             mesh.agents().members().forEach(member -> stretches.addAll(acts(member)));
-            if (mesh.workload() instanceof PaymentsSpec payments) {
-                stretches.addAll(between(
-                        "attack",
-                        payments.attack().moves().stream()
-                                .mapToLong(AttackSpec.Move::atSeconds)
-                                .summaryStatistics(),
-                        1));
-            }
+            Capabilities.of(scenario, Reportable.class).ifPresent(workload -> stretches.addAll(workload.stretches()));
         }
         return stretches;
     }
@@ -91,12 +84,9 @@ public final class Episodes {
                 times.accept(step.atNanos() + step.delayNanos());
             }
         }
-        return between(agents.name() + " acts", times, NANOS_PER_SECOND);
-    }
-
-    private static List<Stretch> between(String label, LongSummaryStatistics times, double perSecond) {
         return times.getCount() == 0
                 ? List.of()
-                : List.of(new Stretch(label, times.getMin() / perSecond, times.getMax() / perSecond));
+                : List.of(new Stretch(
+                        agents.name() + " acts", times.getMin() / NANOS_PER_SECOND, times.getMax() / NANOS_PER_SECOND));
     }
 }

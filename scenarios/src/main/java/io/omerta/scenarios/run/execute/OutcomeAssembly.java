@@ -35,8 +35,8 @@ import io.omerta.scenarios.run.warning.UnheardModels;
 import io.omerta.scenarios.run.warning.UnknownLeads;
 import io.omerta.scenarios.run.warning.UnusedFaults;
 import io.omerta.scenarios.run.warning.UnusedSettings;
-import io.omerta.scenarios.run.warning.VersionNote;
 import io.omerta.scenarios.run.warning.Warnings;
+import io.omerta.scenarios.workload.WorkloadAdapters;
 import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
@@ -154,7 +154,7 @@ public final class OutcomeAssembly {
                 traces.add(new ReplicationRecord(part.variant(), findings.trace(), findings.marks()));
             }
         }
-        badges.addAll(VersionNote.of(scenarios));
+        WorkloadAdapters.ALL.forEach(adapters -> badges.addAll(adapters.badges(scenarios)));
         FigureChecks figures = new FigureChecks();
         Map<String, Map<String, Metric>> paired = complete ? byVariant : beforeGaps();
         verdicts.addAll(verdicts(figures, byVariant, paired));
@@ -169,7 +169,7 @@ public final class OutcomeAssembly {
         tables.addAll(VariantTables.of(scenario, metrics));
         coverage = coverage.plus(attackCoverage());
         for (Part part : parts) {
-            tables.addAll(ReplicationVerdicts.badClubs(
+            tables.addAll(ReplicationVerdicts.tables(
                     part.variant(), part.scenario(), part.findings(), seed -> context.command()
                             .ofReplication(part.variant(), seed)));
             if (part.scenario().swarm() != null) {

@@ -1,6 +1,6 @@
 package io.omerta.scenarios.run.folder;
 
-import io.omerta.scenarios.run.compare.ModelChanges;
+import io.omerta.scenarios.workload.WorkloadAdapters;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
@@ -23,7 +23,7 @@ final class Dependencies {
         }
         Map<String, String> versions = new TreeMap<>();
         properties.stringPropertyNames().forEach(name -> versions.put(name, properties.getProperty(name)));
-        versions.put(ModelChanges.MANIFEST_KEY, Integer.toString(ModelChanges.revision()));
+        WorkloadAdapters.ALL.forEach(adapters -> versions.putAll(adapters.versions()));
         return versions;
     }
 }

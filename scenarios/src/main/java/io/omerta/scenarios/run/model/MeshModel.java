@@ -2,22 +2,15 @@ package io.omerta.scenarios.run.model;
 
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.MeshNetwork;
-import io.omerta.sim.agents.node.Agents;
-import io.omerta.sim.agents.search.WorstChoices;
+import io.omerta.scenarios.workload.Capabilities;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
-import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.FaultInjector;
-import io.omerta.sim.network.fault.ProcessFault;
 import io.omerta.sim.network.observe.FaultHits;
 import io.omerta.sim.network.observe.NetworkFindings;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.overlay.WatchedOverlay;
-import io.omerta.sim.network.payment.PaymentsSpec;
-import io.omerta.sim.network.session.SessionWorkload;
-import io.omerta.sim.network.session.owner.OwnerChoice;
 import io.omerta.sim.network.workload.ModelledWorkload;
-import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Highlights;
@@ -39,8 +32,6 @@ public final class MeshModel implements ReplicationModel {
     private final Network network;
     private final ReplicationModel workload;
     private final NetworkFindings findings;
-    private final @Nullable Agents agents;
-    private final @Nullable DailyTwin twin;
     private final FaultInjector faults;
     private final NetworkUse use;
     private final @Nullable FaultHits hits;
@@ -53,35 +44,16 @@ public final class MeshModel implements ReplicationModel {
         this.network = MeshNetwork.build(mesh.network(), kernel, streams);
         WatchedOverlay overlay = new WatchedOverlay(Overlay.build(mesh.network().overlay(), network.nodes(), streams));
         this.use = new NetworkUse(mesh, network, overlay);
-        this.agents = mesh.workload() instanceof SessionsSpec sessions
-                        && !mesh.agents().isEmpty()
-                ? new Agents(mesh.agents(), sessions, network, streams, services.conversations(), services.log())
-                : null;
-        this.workload = workload(mesh, network, overlay, streams, agents == null ? OwnerChoice.BUILT_IN : agents);
-        this.twin = workload instanceof SessionWorkload sessions
-                        && mesh.workload() instanceof SessionsSpec spec
-                        && spec.daily().compared()
-                ? new DailyTwin(spec, sessions.economy(), kernel, streams)
-                : null;
+        WorkloadContext context = new WorkloadContext(network, overlay, streams, mesh.faults(), mesh.recovery());
+        this.workload = Capabilities.of(mesh.workload(), AgentWorkload.class)
+                .map(own -> own.model(context, mesh.agents(), services))
+                .orElseGet(() -> ((ModelledWorkload) mesh.workload()).model(context));
         this.findings = new NetworkFindings(network);
         this.faults = MeshNetwork.strike(network, mesh.faults(), streams);
         this.hits = isAttack && !mesh.faults().isEmpty() ? new FaultHits(faults.scheduled()) : null;
         if (hits != null) {
             network.addObserver(hits);
         }
-    }
-
-    private static ReplicationModel workload(
-            Subject.Mesh mesh, Network network, Overlay overlay, RandomStreams streams, OwnerChoice owners) {
-        if (mesh.workload() instanceof SessionsSpec sessions) {
-            boolean nodesMayRestart = mesh.faults().stream()
-                    .anyMatch(fault -> fault instanceof Fault.Crash || fault instanceof ProcessFault);
-            return new SessionWorkload(sessions, mesh.recovery(), network, overlay, streams, owners, nodesMayRestart);
-        }
-        WorkloadContext context = new WorkloadContext(network, overlay, streams, mesh.faults());
-        return mesh.workload() instanceof PaymentsSpec payments
-                ? payments.model(context, WorstChoices::of)
-                : ((ModelledWorkload) mesh.workload()).model(context);
     }
 
     public Network network() {
@@ -100,9 +72,6 @@ public final class MeshModel implements ReplicationModel {
     @Override
     public void start() {
         workload.start();
-        if (twin != null) {
-            twin.start();
-        }
     }
 
     @Override
@@ -119,20 +88,14 @@ public final class MeshModel implements ReplicationModel {
     public void warmUpEnded() {
         findings.begin();
         workload.warmUpEnded();
-        if (workload instanceof SessionWorkload sessions) {
-            sessions.restartTrafficCharts();
+        if (workload instanceof TrafficCharts own) {
+            own.restartTrafficCharts();
         }
     }
 
     @Override
     public List<Observation> observations() {
         List<Observation> all = new ArrayList<>(workload.observations());
-        if (agents != null) {
-            all.addAll(agents.observations());
-        }
-        if (twin != null) {
-            all.addAll(twin.observations());
-        }
         all.addAll(findings.observations());
         if (hits != null) {
             all.addAll(hits.observations(network.kernel().now()));
@@ -143,12 +106,7 @@ public final class MeshModel implements ReplicationModel {
     @Override
     public List<Panel> panels() {
         List<Panel> all = new ArrayList<>(workload.panels());
-        if (twin != null) {
-            all.addAll(twin.panels());
-        }
-        findings.panels()
-                .forEach(panel ->
-                        all.add(workload instanceof SessionWorkload sessions ? sessions.byKind(panel) : panel));
+        findings.panels().forEach(panel -> all.add(workload instanceof TrafficCharts own ? own.refine(panel) : panel));
         return all;
     }
 
@@ -164,23 +122,9 @@ public final class MeshModel implements ReplicationModel {
         return workload.coverage().plus(new Coverage(own));
     }
 
-    private boolean noneBegan() {
-        return workload.observations().stream()
-                .anyMatch(observation -> observation.name().equals("sessions.begun") && observation.value() == 0);
-    }
-
     @Override
     public List<ReplicationFindings.Check> checks() {
         List<ReplicationFindings.Check> all = new ArrayList<>(workload.checks());
-        if (workload instanceof SessionWorkload && noneBegan()) {
-            all.replaceAll(check -> check.idle("no session began"));
-        }
-        if (agents != null) {
-            all.addAll(agents.checks());
-        }
-        if (twin != null) {
-            all.addAll(twin.checks());
-        }
         all.addAll(findings.checks());
         return all;
     }
@@ -193,9 +137,6 @@ public final class MeshModel implements ReplicationModel {
     @Override
     public List<Notice> notices() {
         List<Notice> all = new ArrayList<>(workload.notices());
-        if (agents != null) {
-            all.addAll(agents.notices());
-        }
         all.addAll(use.notices(findings.observations()));
         return all;
     }

@@ -3,6 +3,8 @@ package io.omerta.scenarios.run.model;
 import io.omerta.scenarios.model.NetworkModel;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.workload.Capabilities;
+import io.omerta.scenarios.workload.Reportable;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Contention;
 import io.omerta.sim.network.fault.Fault;
@@ -62,7 +64,7 @@ public final class RunSetup {
                         "satellite_geo adds the prototype's 600 ms each way, about the round trip of a real link; the connection geostationary adds 300 ms");
             }
             lines.put("Faults", faults(mesh.faults()));
-            MoneyLines.add(mesh.workload(), lines);
+            Capabilities.of(scenario, Reportable.class).ifPresent(workload -> lines.putAll(workload.setup()));
             if (scenario.swarm() != null) {
                 lines.put("Swarm testing", "each replication draws further faults or other values");
             }

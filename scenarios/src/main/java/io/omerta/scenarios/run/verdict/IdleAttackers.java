@@ -15,9 +15,8 @@ import java.util.stream.Stream;
 public final class IdleAttackers {
     private static final String ID = "attack.acted";
 
-    /** A warning from before the run, which replaces the notice. */
-    private static final Pattern CANNOT_ACT =
-            Pattern.compile("workload\\.faulty\\[\\d+]\\.behaviour \\S+ has no effect");
+    /** A workload's warning from before the run about any key {@code behaviour}, which replaces the notice. */
+    private static final Pattern CANNOT_ACT = Pattern.compile("\\.behaviour \\S+ has no effect");
 
     private IdleAttackers() {}
 

@@ -1,16 +1,13 @@
 package io.omerta.scenarios.run.verdict;
 
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Subject;
-import io.omerta.sim.network.club.ClubSpec;
-import io.omerta.sim.network.session.ledger.LedgerAudit;
-import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.scenarios.workload.Capabilities;
+import io.omerta.scenarios.workload.Reportable;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.study.ReplicationFindings;
 import io.omerta.sim.study.ReplicationFindings.Check;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.LongFunction;
 
@@ -21,17 +18,13 @@ public final class ReplicationVerdicts {
     /** The verdict on a property, which is inconclusive if the scenario requires it and any replication could not judge it. */
     public static Verdict required(
             Verdict verdict, Scenario scenario, List<ReplicationFindings> findings, LongFunction<String> replay) {
-        if (verdict.outcome() != Outcome.HELD
-                || !(scenario.subject() instanceof Subject.Mesh mesh)
-                || !(mesh.workload() instanceof SessionsSpec sessions)
-                || !sessions.metered().requiredProperties().contains(verdict.id())) {
+        Reportable workload = Capabilities.of(scenario, Reportable.class).orElse(null);
+        if (verdict.outcome() != Outcome.HELD || workload == null) {
             return verdict;
         }
         for (ReplicationFindings found : findings) {
             for (Check check : found.checks()) {
-                if (check.id().equals(verdict.id())
-                        && !check.exercised()
-                        && !check.measured().endsWith(LedgerAudit.ALL_DISPUTED)) {
+                if (check.id().equals(verdict.id()) && !check.exercised() && workload.isRequired(check)) {
                     long seed = found.trace().seed();
                     return new Verdict(
                             verdict.id(),
@@ -47,28 +40,11 @@ public final class ReplicationVerdicts {
         return verdict;
     }
 
-    /** A table with a replay command for each bad club; none for other workloads, or if all clubs are good. */
-    public static List<Table> badClubs(
+    /** The workload's own tables over all replications. */
+    public static List<Table> tables(
             String variant, Scenario scenario, List<ReplicationFindings> findings, LongFunction<String> replay) {
-        if (!(scenario.subject() instanceof Subject.Mesh mesh) || !(mesh.workload() instanceof ClubSpec)) {
-            return List.of();
-        }
-        List<List<String>> rows = new ArrayList<>();
-        for (ReplicationFindings found : findings) {
-            found.checks().stream()
-                    .filter(check -> !check.held())
-                    .findFirst()
-                    .ifPresent(check -> rows.add(
-                            List.of(check.id(), replay.apply(found.trace().seed()))));
-        }
-        return rows.isEmpty()
-                ? List.of()
-                : List.of(new Table(
-                        variant.isEmpty() ? "bad-clubs" : "bad-clubs-" + variant,
-                        "Bad clubs: " + rows.size() + " of " + findings.size()
-                                + (variant.isEmpty() ? "" : " (" + variant + ")"),
-                        "The first property that each violates, and the command that runs it alone.",
-                        List.of("violates", "replay"),
-                        rows));
+        return Capabilities.of(scenario, Reportable.class)
+                .map(workload -> workload.tables(variant, findings, replay))
+                .orElse(List.of());
     }
 }

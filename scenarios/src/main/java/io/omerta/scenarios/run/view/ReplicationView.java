@@ -1,7 +1,5 @@
 package io.omerta.scenarios.run.view;
 
-import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.reports.view.Recording;
 import io.omerta.reports.view.Stretch;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -11,25 +9,18 @@ import io.omerta.scenarios.run.model.AgentServices;
 import io.omerta.scenarios.run.model.FaultTimes;
 import io.omerta.scenarios.run.model.MeshModel;
 import io.omerta.scenarios.run.model.ScenarioModel;
+import io.omerta.scenarios.workload.Capabilities;
+import io.omerta.scenarios.workload.Playable;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.SimulationFailure;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.observe.NodeSteps;
-import io.omerta.sim.network.protocol.NumberedSessions;
 import io.omerta.sim.network.region.Region;
-import io.omerta.sim.network.session.SessionListener;
-import io.omerta.sim.network.session.SessionWorkload;
-import io.omerta.sim.network.session.WatchedSessions;
-import io.omerta.sim.network.workload.SessionsSpec;
-import io.omerta.sim.study.ReplicationModel;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
-import java.util.OptionalInt;
 import java.util.OptionalLong;
-import java.util.function.Function;
 import java.util.function.LongConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 
 /**
@@ -44,6 +35,9 @@ public final class ReplicationView {
 
     /** Built-in models without state machines get a sequence diagram up to this size; plug-ins always do. */
     private static final int DIAGRAM_NODES_MAX = 30;
+
+    /** The classes of models that come with the program. A user's program counts as a plug-in. */
+    private static final Pattern BUILT_IN = Pattern.compile("io\\.omerta\\.(sim|scenarios\\.builtin)\\.");
 
     private ReplicationView() {}
 
@@ -98,24 +92,16 @@ public final class ReplicationView {
                         FaultTimes.label(fault) + " from " + VirtualTime.format(fault.at()),
                         fault.at(),
                         FaultTimes.end(fault))));
-        Function<Hash, String> names = sessionNames(watched.workload());
-        SeenViolations violations = new SeenViolations(names);
         network.addLifecycle(new SeenStatus(network, recording));
-        boolean hasMachines =
-                watched.workload() instanceof SessionWorkload || watched.workload() instanceof WatchedSessions;
+        Playable own = Capabilities.of(drawn, Playable.class).orElse(null);
         boolean isPlugin =
-                !hasMachines && !watched.workload().getClass().getName().startsWith("io.omerta.sim.");
-        NodeSteps steps = isPlugin || (!hasMachines && network.nodes() <= DIAGRAM_NODES_MAX)
+                !BUILT_IN.matcher(watched.workload().getClass().getName()).lookingAt();
+        NodeSteps steps = own == null && (isPlugin || network.nodes() <= DIAGRAM_NODES_MAX)
                 ? NodeSteps.observe(network, new SeenNodes(network, recording))
                 : null;
         network.addObserver(new SeenMessages(network, recording));
-        if (watched.workload() instanceof SessionWorkload sessions && mesh.workload() instanceof SessionsSpec spec) {
-            sessions.listen(
-                    both(new SeenSteps(spec.protocol().known(), peers(sessions), recording, names), violations));
-        }
-        if (watched.workload() instanceof WatchedSessions own) {
-            own.listen(both(new SeenSteps(own.transactions(), peers(own), recording, names), violations));
-        }
+        SeenViolations violations = new SeenViolations(
+                own == null ? Playable.Playback.PLAIN : own.playback(watched.workload(), new RecordedSteps(recording)));
         model.kernel().trace().atMarks(progress);
         OptionalLong cause;
         try {
@@ -144,58 +130,5 @@ public final class ReplicationView {
             steps.flush();
         }
         return new Seen(recording, model.kernel().trace().sha256(), cause);
-    }
-
-    private static Function<Hash, String> sessionNames(ReplicationModel workload) {
-        if (workload instanceof NumberedSessions numbered) {
-            Map<Hash, String> known = new HashMap<>();
-            return session -> known.computeIfAbsent(session, id -> Integer.toString(numbered.numberOf(id)));
-        }
-        return new SessionNames()::of;
-    }
-
-    private static SessionListener both(SeenSteps steps, SeenViolations violations) {
-        return (nanos, node, session, input, outcome) -> {
-            steps.stepped(nanos, node, session, input, outcome);
-            violations.stepped(session.session(), nanos);
-        };
-    }
-
-    private static SeenSteps.Peers peers(WatchedSessions sessions) {
-        return new SeenSteps.Peers() {
-            @Override
-            public PeerId peer(int node) {
-                return sessions.peer(node);
-            }
-
-            @Override
-            public OptionalInt node(PeerId peer) {
-                return sessions.address(peer);
-            }
-
-            @Override
-            public long clockMillis(long timeNanos) {
-                return sessions.clockMillis(timeNanos);
-            }
-        };
-    }
-
-    private static SeenSteps.Peers peers(SessionWorkload sessions) {
-        return new SeenSteps.Peers() {
-            @Override
-            public PeerId peer(int node) {
-                return sessions.peer(node);
-            }
-
-            @Override
-            public OptionalInt node(PeerId peer) {
-                return sessions.address(peer);
-            }
-
-            @Override
-            public long clockMillis(long timeNanos) {
-                return SessionWorkload.clockMillis(timeNanos);
-            }
-        };
     }
 }

@@ -1,12 +1,10 @@
 package io.omerta.scenarios.run.view;
 
-import io.omerta.protocol.wire.Hash;
 import io.omerta.reports.view.Recording;
+import io.omerta.scenarios.workload.Playable;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.study.ReplicationFindings;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Function;
 import java.util.regex.Matcher;
@@ -17,19 +15,10 @@ final class SeenViolations {
     /** How checks say when a property was first violated, to the millisecond. */
     private static final Pattern FIRST = Pattern.compile("first at (\\d+\\.\\d+) s: (.*)", Pattern.DOTALL);
 
-    private static final Pattern SESSION = Pattern.compile("hash:([0-9a-f]{64})");
+    private final Playable.Playback playback;
 
-    private final Map<Hash, Long> lastSteps = new HashMap<>();
-
-    private final Function<Hash, String> names;
-
-    /** @param names of sessions on the page */
-    SeenViolations(Function<Hash, String> names) {
-        this.names = names;
-    }
-
-    void stepped(Hash session, long nanos) {
-        lastSteps.put(session, nanos);
+    SeenViolations(Playable.Playback playback) {
+        this.playback = playback;
     }
 
     /**
@@ -56,34 +45,15 @@ final class SeenViolations {
                     : search.apply(check.id());
             long at = known.orElse(endNanos);
             String what = timed ? first.group(2) : check.measured();
-            recording.mark(
-                    new Recording.Mark("violation", "Violated: " + check.statement() + ". " + shortened(what), at, at));
+            recording.mark(new Recording.Mark(
+                    "violation", "Violated: " + check.statement() + ". " + playback.readable(what), at, at));
             if (known.isPresent() && at < earliest) {
                 earliest = at;
-                cause = OptionalLong.of(Math.min(at + VirtualTime.MILLISECOND, lastStep(what)));
+                cause = OptionalLong.of(Math.min(
+                        at + VirtualTime.MILLISECOND,
+                        playback.lastStepNanos(what).orElse(Long.MAX_VALUE)));
             }
         }
         return cause;
-    }
-
-    private String shortened(String text) {
-        return SESSION.matcher(text)
-                .replaceAll(named -> {
-                    Hash hash = Hash.ofHex(named.group(1));
-                    return lastSteps.containsKey(hash)
-                            ? "session " + names.apply(hash)
-                            : named.group(1).substring(0, 8);
-                })
-                .replace("session session", "session");
-    }
-
-    /** Of the session that a text names: one that is stuck is found out only when the run ends. */
-    private long lastStep(String text) {
-        return SESSION.matcher(text)
-                .results()
-                .map(named -> Hash.ofHex(named.group(1)))
-                .mapToLong(session -> lastSteps.getOrDefault(session, Long.MAX_VALUE))
-                .min()
-                .orElse(Long.MAX_VALUE);
     }
 }

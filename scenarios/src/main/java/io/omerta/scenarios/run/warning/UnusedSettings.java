@@ -7,15 +7,14 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.MeshNetwork;
 import io.omerta.scenarios.run.model.MeshModel;
 import io.omerta.scenarios.run.model.UnmeasuredMetric;
+import io.omerta.scenarios.workload.Capabilities;
+import io.omerta.scenarios.workload.SettingsCheck;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.Link;
 import io.omerta.sim.network.fault.NodeSelection;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.fault.RecordedChurn;
-import io.omerta.sim.network.payment.AttackSpec;
-import io.omerta.sim.network.payment.PaymentsSpec;
 import io.omerta.sim.network.region.NodePopulation;
-import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.WarningId;
@@ -25,7 +24,6 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 
 /**
  * What a scenario sets and its run cannot use. Variants may share such keys with others that use them, so they are not refused; but what
@@ -60,15 +58,8 @@ public final class UnusedSettings {
         }
         if (scenario.subject() instanceof Subject.Mesh mesh) {
             addFaults(scenario, mesh, idle);
-            if (mesh.workload() instanceof SessionsSpec spec) {
-                UnusedSessionKeys.add(scenario, spec, idle);
-            } else if (mesh.workload() instanceof PaymentsSpec payments) {
-                if (scenario.schemaVersion() == 3) {
-                    idle.add(Warning.unused("schema_version 3", "payments runs protocol v2; sessions and club run v3"));
-                }
-                addLateMoves(payments, idle);
-                addLocksWithoutStamp(payments, idle);
-            }
+            Capabilities.of(scenario, SettingsCheck.class)
+                    .ifPresent(workload -> idle.addAll(workload.warnings(scenario)));
         } else if (scenario.subject() instanceof Subject.Economy economy) {
             addUnused(economy.study().idleSettings(), idle);
         }
@@ -96,51 +87,7 @@ public final class UnusedSettings {
         sentences.forEach(sentence -> idle.add(new Warning(WarningId.UNUSED_SETTING, sentence)));
     }
 
-    private static void addLateMoves(PaymentsSpec spec, List<Warning> idle) {
-        long late = spec.attack().moves().stream()
-                .filter(move -> move.atSeconds() >= spec.auditSeconds())
-                .count();
-        if (late > 0) {
-            idle.add(new Warning(
-                    WarningId.UNUSED_SETTING,
-                    late + " of workload.attack.moves " + (late == 1 ? "comes" : "come")
-                            + " too late: the ledgers are audited after " + TimeUnit.SECONDS.toDays(spec.auditSeconds())
-                            + " d; raise workload.days"));
-        }
-    }
-
-    /** Who means a lock to be uncovered makes it so by more than a stamp. */
-    private static void addLocksWithoutStamp(PaymentsSpec spec, List<Warning> idle) {
-        Map<String, Long> most = new LinkedHashMap<>();
-        spec.attack().accounts().forEach(account -> most.put(account.name(), account.moneyMicros()));
-        List<AttackSpec.Lock> locks = spec.attack().moves().stream()
-                .filter(AttackSpec.Lock.class::isInstance)
-                .map(AttackSpec.Lock.class::cast)
-                .toList();
-        locks.forEach(lock -> lock.to().forEach(provider -> most.merge(provider, lock.amountMicros(), Long::sum)));
-        List<String> labels = locks.stream()
-                .filter(lock -> {
-                    long left = most.getOrDefault(lock.by(), 0L) - lock.amountMicros();
-                    return left >= 0 && left < spec.stampMicros();
-                })
-                .map(AttackSpec.Lock::label)
-                .toList();
-        if (!labels.isEmpty()) {
-            idle.add(new Warning(
-                    WarningId.CONFLICTING_SETTINGS,
-                    "the lock " + labels.get(0) + (labels.size() == 1 ? "" : " and " + (labels.size() - 1) + " more")
-                            + " of workload.attack.moves cannot be confirmed in full: nothing is left for the deposit;"
-                            + " lock less than the account has, or set workload.stamp to 0 cr"));
-        }
-    }
-
     private static void addFaults(Scenario scenario, Subject.Mesh mesh, List<Warning> idle) {
-        if (mesh.workload() instanceof PaymentsSpec && !mesh.faults().isEmpty()) {
-            idle.add(new Warning(
-                    WarningId.UNUSED_SETTING,
-                    "faults have no effect: the payments workload does not use the network; see workload.news"
-                            + " and workload.dozing"));
-        }
         for (int i = 0; i < mesh.faults().size(); i++) {
             Fault fault = mesh.faults().get(i);
             addIfNobody("faults[" + i + "]", fault.nodes(), scenario, idle);
@@ -163,7 +110,7 @@ public final class UnusedSettings {
     }
 
     /** Of a fraction that is rounded to no node, though one of 0 is meant so, and of a place where nobody is. */
-    static void addIfNobody(String key, NodeSelector selector, Scenario scenario, List<Warning> idle) {
+    public static void addIfNobody(String key, NodeSelector selector, Scenario scenario, List<Warning> idle) {
         int nodes = scenario.mesh().network().nodes().count();
         if (selector instanceof NodeSelector.Fraction part && part.fraction() > 0 && part.of(nodes) == 0) {
             idle.add(new Warning(

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.protocol.wire.Hash;
 import io.omerta.reports.view.Recording;
+import io.omerta.scenarios.workload.Playable;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.study.ReplicationFindings.Check;
@@ -23,9 +24,12 @@ class SeenViolationsTest {
 
     /** In a run in which a session takes its last step after an hour. */
     private static OptionalLong cause(Check... checks) {
-        SeenViolations violations = new SeenViolations(new SessionNames()::of);
-        violations.stepped(SESSION, VirtualTime.SECOND);
-        violations.stepped(SESSION, VirtualTime.HOUR);
+        SeenViolations violations = new SeenViolations(new Playable.Playback() {
+            @Override
+            public OptionalLong lastStepNanos(String measured) {
+                return measured.contains(SESSION.toString()) ? OptionalLong.of(VirtualTime.HOUR) : OptionalLong.empty();
+            }
+        });
         Recording recording = new Recording(new Recording.Stage("", "", List.of(), List.of(), new int[0], List.of()));
         return violations.mark(List.of(checks), END, check -> OptionalLong.empty(), recording);
     }

@@ -24,7 +24,7 @@ import java.util.Map;
  * @param lies who does not keep to the protocol
  * @param counts what is counted
  */
-record ProtocolSpec(
+public record ProtocolSpec(
         Program program,
         Map<String, Seats> roles,
         int sessions,
@@ -40,7 +40,7 @@ record ProtocolSpec(
     /** Whole numbers, both ends included. */
     record Range(long from, long to) {}
 
-    ProtocolSpec {
+    public ProtocolSpec {
         roles = Collections.unmodifiableMap(new LinkedHashMap<>(roles));
         calls = List.copyOf(calls);
         restartCalls = List.copyOf(restartCalls);

@@ -71,6 +71,11 @@ public record SessionsSpec(
         }
     }
 
+    @Override
+    public boolean hasRecoveryPhase() {
+        return true;
+    }
+
     /** Of protocol v1 or v2. */
     public SessionsSpec(
             Roles roles,

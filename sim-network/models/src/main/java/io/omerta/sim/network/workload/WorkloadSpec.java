@@ -18,6 +18,11 @@ public sealed interface WorkloadSpec permits ModelledWorkload, SessionsSpec {
         return false;
     }
 
+    /** Whether its models act on {@link WorkloadContext#recovery()}, so that a scenario may have the key {@code then}. */
+    default boolean hasRecoveryPhase() {
+        return false;
+    }
+
     /** Whom a node sends to. */
     enum Targets {
         /** Its neighbours in the overlay. */

@@ -1,4 +1,4 @@
-package io.omerta.scenarios.run.view;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.protocol.language.model.EventModel;
 import io.omerta.protocol.language.model.TransitionModel;
@@ -13,7 +13,7 @@ import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
-import io.omerta.reports.view.Recording;
+import io.omerta.scenarios.workload.StepLog;
 import io.omerta.sim.network.session.SessionListener;
 import java.util.ArrayList;
 import java.util.List;
@@ -21,44 +21,42 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.LongUnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Notes every step of every machine: what it heard, which guards let it on or kept it back, what it sent. */
 public final class SeenSteps implements SessionListener {
     private final Peers peers;
-    private final Recording recording;
+    private final StepLog log;
     private final Map<String, Reasons> reasons = new TreeMap<>();
     private final Function<Hash, String> names;
     private @Nullable Struct lastBody;
     private String lastContent = "";
 
-    /** Which node is which peer. */
-    public interface Peers {
-        PeerId peer(int node);
-
-        /** Empty for somebody who is none of the nodes. */
-        OptionalInt node(PeerId peer);
-
-        /** What the clocks of nodes show at a time of the run. */
-        long clockMillis(long timeNanos);
-    }
+    /**
+     * Which node is which peer.
+     *
+     * @param node empty for somebody who is none of the nodes
+     * @param clockMillis what the clocks of nodes show at a time of the run
+     */
+    public record Peers(IntFunction<PeerId> peer, Function<PeerId, OptionalInt> node, LongUnaryOperator clockMillis) {}
 
     /** @param known the transactions that nodes take part in */
-    public SeenSteps(List<TransactionSpec> known, Peers peers, Recording recording) {
-        this(known, peers, recording, new SessionNames()::of);
+    public SeenSteps(List<TransactionSpec> known, Peers peers, StepLog log) {
+        this(known, peers, log, new SessionNames()::of);
     }
 
-    SeenSteps(List<TransactionSpec> known, Peers peers, Recording recording, Function<Hash, String> names) {
+    SeenSteps(List<TransactionSpec> known, Peers peers, StepLog log, Function<Hash, String> names) {
         this.names = names;
         this.peers = peers;
-        this.recording = recording;
+        this.log = log;
         known.forEach(transaction -> reasons.put(transaction.model().id(), new Reasons(transaction)));
     }
 
     @Override
     public void stepped(long timeNanos, int node, SessionKey session, MachineInput input, Outcome outcome) {
-        if (!recording.keeps(timeNanos)) {
-            recording.leaveStepOut(timeNanos);
+        if (!log.admits(timeNanos)) {
             return;
         }
         MachineInput.Received message = input instanceof MachineInput.Received received ? received : null;
@@ -69,23 +67,32 @@ public final class SeenSteps implements SessionListener {
             boolean refused = outcome.effects().stream()
                     .anyMatch(effect ->
                             effect instanceof MachineEffect.Dropped dropped && dropped.reason() == Drop.GUARD_FALSE);
-            why.of(after, input, refused, peers.peer(node), peers.clockMillis(timeNanos))
+            why.of(
+                            after,
+                            input,
+                            refused,
+                            peers.peer().apply(node),
+                            peers.clockMillis().applyAsLong(timeNanos))
                     .forEach(held -> told.addAll(held.lines()));
         }
-        int step = recording.step(
+        log.add(new StepLog.Step(
                 timeNanos,
                 node,
                 names.apply(session.session()),
                 session.transaction() + " " + session.role(),
                 cause(input, outcome),
-                message == null ? -1 : peers.node(message.sender()).orElse(-1),
+                message == null
+                        ? StepLog.NOBODY
+                        : peers.node().apply(message.sender()).orElse(StepLog.NOBODY),
                 message == null ? "" : content(message.body()),
                 after.state().name(),
-                String.join("\n", told));
+                String.join("\n", told)));
         for (MachineEffect effect : outcome.effects()) {
             if (effect instanceof MachineEffect.Send send) {
-                recording.sent(
-                        step, peers.node(send.to()).orElse(-1), send.message().name(), content(send.body()));
+                log.sent(
+                        peers.node().apply(send.to()).orElse(StepLog.NOBODY),
+                        send.message().name(),
+                        content(send.body()));
             }
         }
     }
@@ -95,7 +102,7 @@ public final class SeenSteps implements SessionListener {
     private String content(Struct body) {
         if (body != lastBody) {
             lastBody = body;
-            lastContent = recording.keepsContents() ? body.toString() : "";
+            lastContent = log.keepsContents() ? body.toString() : "";
         }
         return lastContent;
     }

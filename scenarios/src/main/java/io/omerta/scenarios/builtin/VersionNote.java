@@ -1,8 +1,9 @@
-package io.omerta.scenarios.run.warning;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.network.workload.SessionsSpec;
 import java.util.Collections;
 import java.util.LinkedHashMap;

@@ -1,4 +1,4 @@
-package io.omerta.scenarios.run.view;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.protocol.wire.Hash;
 import java.util.HashMap;

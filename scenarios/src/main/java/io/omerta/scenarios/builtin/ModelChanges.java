@@ -1,4 +1,4 @@
-package io.omerta.scenarios.run.compare;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;

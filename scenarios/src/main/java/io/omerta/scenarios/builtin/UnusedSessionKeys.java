@@ -1,10 +1,11 @@
-package io.omerta.scenarios.run.warning;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.scenarios.load.session.MeteredSchema;
 import io.omerta.scenarios.load.session.SessionsSchema;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;

@@ -1,21 +1,22 @@
-package io.omerta.scenarios.run.model;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.sim.network.club.ClubSpec;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.MembersSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
-import io.omerta.sim.network.workload.WorkloadSpec;
+import java.util.LinkedHashMap;
 import java.util.Map;
 
-/** The lines of {@link RunSetup} on the rules of the ledger whose defaults decide most about a run. */
+/** The lines of a run's setup on the rules of the ledger whose defaults decide most about a run. */
 final class MoneyLines {
     private MoneyLines() {}
 
-    static void add(WorkloadSpec workload, Map<String, String> lines) {
-        if (workload instanceof SessionsSpec sessions && sessions.ledger() != null) {
+    static Map<String, String> of(SessionsSpec sessions) {
+        Map<String, String> lines = new LinkedHashMap<>();
+        if (sessions.ledger() != null) {
             add(sessions, sessions.ledger(), lines);
-        } else if (workload instanceof SessionsSpec sessions && sessions.isMetered()) {
+        } else if (sessions.isMetered()) {
             MembersSpec members = sessions.metered().members();
             NodeSelector listed = members.listed();
             add(
@@ -25,10 +26,15 @@ final class MoneyLines {
                             : "for the locks of " + nodes(members.withWitnesses()),
                     listed == null ? "all but strangers and faulty nodes" : nodes(listed),
                     lines);
-        } else if (workload instanceof ClubSpec club) {
-            String witnesses = club.isVersion3() ? "1, 4 or 7 members with a grant, the steward first" : "off";
-            add(club.graceDays(), witnesses, club.hasMemberList() ? "signed by the first founder" : "none", lines);
         }
+        return lines;
+    }
+
+    static Map<String, String> of(ClubSpec club) {
+        Map<String, String> lines = new LinkedHashMap<>();
+        String witnesses = club.isVersion3() ? "1, 4 or 7 members with a grant, the steward first" : "off";
+        add(club.graceDays(), witnesses, club.hasMemberList() ? "signed by the first founder" : "none", lines);
+        return lines;
     }
 
     private static void add(SessionsSpec sessions, LedgerSpec ledger, Map<String, String> lines) {

@@ -1,5 +1,6 @@
-package io.omerta.scenarios.load;
+package io.omerta.scenarios.builtin;
 
+import io.omerta.scenarios.load.ScenarioSchema;
 import io.omerta.scenarios.load.session.MeteredSchema;
 import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.agents.node.AgentsSpec;

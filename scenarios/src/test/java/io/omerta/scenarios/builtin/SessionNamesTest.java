@@ -1,4 +1,4 @@
-package io.omerta.scenarios.run.view;
+package io.omerta.scenarios.builtin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 

@@ -1,4 +1,4 @@
-package io.omerta.scenarios.hunt;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.sim.network.payment.AttackSpec;

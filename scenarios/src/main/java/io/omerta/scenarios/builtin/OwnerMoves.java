@@ -1,4 +1,4 @@
-package io.omerta.scenarios.hunt;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.NativeModel;

@@ -1,4 +1,4 @@
-package io.omerta.scenarios.hunt;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.protocol.language.model.FieldModel;
 import io.omerta.protocol.language.model.MessageModel;
@@ -13,6 +13,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 
 /** All that a node can do to its messages, as the compiled transactions declare them; each as YAML of a departure. */
 final class MessageLies {
@@ -33,6 +34,17 @@ final class MessageLies {
     private final Set<String> ofLists = new LinkedHashSet<>();
 
     private MessageLies() {}
+
+    /** Each message with the names of its fields. */
+    static List<String> signatures(List<TransactionSpec> transactions) {
+        return transactions.stream()
+                .flatMap(each -> each.model().messages().stream())
+                .map(message -> message.name()
+                        + message.body().fields().stream()
+                                .map(FieldModel::name)
+                                .collect(Collectors.joining(", ", "(", ")")))
+                .toList();
+    }
 
     /** Some are there several times. */
     static List<String> in(List<TransactionSpec> transactions) {

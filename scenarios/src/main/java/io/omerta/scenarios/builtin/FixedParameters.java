@@ -1,4 +1,4 @@
-package io.omerta.scenarios.run.warning;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Value;

@@ -1,4 +1,4 @@
-package io.omerta.scenarios.run.warning;
+package io.omerta.scenarios.builtin;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;

@@ -1,4 +1,4 @@
-package io.omerta.scenarios.run.model;
+package io.omerta.scenarios.builtin;
 
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Value;

@@ -1,0 +1,278 @@
+package io.omerta.scenarios.builtin;
+
+import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.scenarios.builtin.OwnerMoves.FalseAnswer;
+import io.omerta.scenarios.workload.Moves;
+import io.omerta.scenarios.workload.ScenarioChange;
+import io.omerta.sim.network.session.behaviour.Behaviour;
+import io.omerta.sim.network.workload.SessionProtocol;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.random.RandomStream;
+import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.schema.ChoiceSchema;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+
+/** What the fuzzer tries in {@code sessions}: what the owner of the attacker's node does, what that node says, and which sessions begin. */
+final class SessionMoves implements Moves {
+    private static final int LOCKS = 2;
+    private static final int LIES = 6;
+    private static final int CARRIED = 3;
+    private static final int MOVES = 2;
+    private static final int DRAWN = 200;
+
+    /** Lies about money take no rare transitions, so that what is rare alone would lead away from them. */
+    private static final int FRESH_OF_METERED = 3;
+
+    private static final List<String> AMOUNTS = List.of("1 cr", "30 cr", "60 cr", "90 cr", "200 cr");
+
+    /** Of version 2, where several locks of one account have to be covered, and each to pay for more than an hour. */
+    private static final List<String> METERED_AMOUNTS = List.of("1 cr", "15 cr", "15 cr", "25 cr", "60 cr");
+
+    /** Minutes of sessions. An hour's price may be lost by the rules: what takes more has to go on for longer. */
+    private static final List<Long> LENGTHS = List.of(80L, 140L);
+
+    /** Minutes that a lock lasts beyond its session, and from then until what was paid counts everywhere. */
+    private static final long LOCK_MINUTES = 10;
+
+    private static final long COUNTED_MINUTES = 110;
+
+    /** Between locks that begin together. */
+    private static final String AND = " and ";
+
+    private static final String ABSENCE = "workload.metered.away";
+
+    /** What a choice of a length sets, in its order. */
+    private static final List<String> TIMES =
+            List.of("workload.session_duration", "workload.metered.lock_duration", "duration");
+
+    private static final String HIS = "HIS_NODE";
+
+    /** What is done with one choice of a setting. */
+    private enum Kind {
+        NODE,
+        BEHAVIOUR,
+        ANSWER,
+        LIE,
+        MOVE,
+        LOCK,
+        LENGTH,
+        AWAY
+    }
+
+    /** @param choices as YAML; "" for nothing */
+    private record Setting(Kind kind, List<String> choices) {}
+
+    private final boolean isMetered;
+    private final List<String> liars;
+
+    /** What volleys are about: nothing in version 2, whose few messages are lied in often enough without them. */
+    private final List<TransactionSpec> lyingAbout = new ArrayList<>();
+
+    private final List<FalseAnswer> answers;
+    private final List<String> usual;
+    private final List<Setting> settings = new ArrayList<>();
+
+    /** @param busyNanos until when sessions begin by themselves */
+    SessionMoves(SessionsSpec sessions, Context context, long busyNanos) {
+        this.isMetered = sessions.isMetered();
+        this.liars = context.controlled();
+        List<String> nodes = context.nodes();
+        RandomStreams streams = context.streams();
+        boolean plansOnly = context.plansOnly();
+        SessionProtocol protocol = sessions.protocol();
+        // In version 2 an owner has no say in what is paid: what his node sends is all that he can lie with.
+        this.answers = isMetered || plansOnly ? List.of() : OwnerMoves.answers(protocol);
+        this.usual = isMetered ? List.of() : OwnerMoves.usual(protocol);
+        if (!liars.isEmpty()) {
+            settings.add(new Setting(Kind.NODE, liars));
+            if (!isMetered) {
+                lyingAbout.addAll(protocol.transactions());
+            }
+            add(
+                    Kind.BEHAVIOUR,
+                    Behaviour.ofVersion(protocol.version()).stream()
+                            .map(ChoiceSchema::word)
+                            .toList(),
+                    isMetered ? 1 : 2);
+            if (!answers.isEmpty()) {
+                add(Kind.ANSWER, answers.stream().map(FalseAnswer::step).toList(), 1);
+            }
+            for (int i = 0; i < LIES; i++) {
+                add(Kind.LIE, MessageLies.in(protocol.transactions()), isMetered ? 2 : 0.5);
+            }
+            if (isMetered) {
+                add(Kind.LIE, MessageLies.boasts(protocol.transactions()), 1);
+                for (int i = 0; i < CARRIED; i++) {
+                    add(Kind.LIE, MessageLies.carried(protocol.transactions()), 0.5);
+                }
+            }
+            List<String> moves = isMetered || plansOnly ? List.of() : OwnerMoves.in(protocol);
+            for (int i = 0; i < (moves.isEmpty() ? 0 : MOVES); i++) {
+                add(Kind.MOVE, moves, 2);
+            }
+        }
+        RandomStream times = streams.stream("hunt.locks");
+        for (int i = 0; i < LOCKS && !(plansOnly && liars.isEmpty()); i++) {
+            List<String> locks = new ArrayList<>();
+            for (int drawn = 0; drawn < DRAWN; drawn++) {
+                String some = locks(nodes, busyNanos, liars.isEmpty(), isMetered, times);
+                locks.add(plansOnly ? some.replaceAll("consumer: [^,]+", "consumer: " + HIS) : some);
+            }
+            Collections.sort(locks);
+            add(Kind.LOCK, locks, isMetered ? 0.5 : 1);
+        }
+        if (isMetered && !plansOnly) {
+            addLengths(sessions, busyNanos, context.wholeNanos());
+            addAbsences(sessions, nodes, streams.stream("hunt.meters"));
+        }
+    }
+
+    private void addLengths(SessionsSpec sessions, long busyNanos, long wholeNanos) {
+        List<String> lengths = new ArrayList<>();
+        for (long minutes : LENGTHS) {
+            long whole = TimeUnit.NANOSECONDS.toMinutes(busyNanos) + 1 + minutes + LOCK_MINUTES + COUNTED_MINUTES;
+            if (TimeUnit.MINUTES.toNanos(minutes) > sessions.sessionNanos()) {
+                lengths.add(String.join(
+                        AND,
+                        minutes + " min",
+                        (minutes + LOCK_MINUTES) + " min",
+                        Math.max(whole, TimeUnit.NANOSECONDS.toMinutes(wholeNanos) + 1) + " min"));
+            }
+        }
+        if (!lengths.isEmpty()) {
+            add(Kind.LENGTH, lengths, 0.5);
+        }
+    }
+
+    /** Consumers leave their sessions to five meters, unless the scenario says when they do. */
+    private void addAbsences(SessionsSpec sessions, List<String> nodes, RandomStream stream) {
+        if (nodes.size() < MoneyLock.CABAL || sessions.metered().absence() != null) {
+            return;
+        }
+        List<String> absences = new ArrayList<>();
+        for (int drawn = 0; drawn < DRAWN; drawn++) {
+            Set<String> meters = new TreeSet<>();
+            while (meters.size() < MoneyLock.CABAL) {
+                meters.add(nodes.get(stream.nextInt(nodes.size())));
+            }
+            absences.add("{meters: " + meters + ", after: " + (1 + stream.nextInt(10)) + " min, limit: "
+                    + METERED_AMOUNTS.get(stream.nextInt(METERED_AMOUNTS.size())) + "}");
+        }
+        add(Kind.AWAY, absences, 2);
+    }
+
+    private void add(Kind kind, List<String> choices, double nothing) {
+        settings.add(new Setting(kind, Moves.optional(choices, nothing)));
+    }
+
+    /** One to three sessions of one consumer at once: funds that are promised twice are promised at the same time. */
+    private static String locks(
+            List<String> nodes, long busyNanos, boolean hasLiars, boolean isMetered, RandomStream stream) {
+        String consumer = hasLiars || stream.nextBoolean() ? nodes.get(stream.nextInt(nodes.size())) : HIS;
+        List<String> amounts = isMetered ? METERED_AMOUNTS : AMOUNTS;
+        String amount = amounts.get(stream.nextInt(amounts.size()));
+        long atSeconds = (long) (stream.nextDouble() * TimeUnit.NANOSECONDS.toSeconds(busyNanos));
+        List<String> locks = new ArrayList<>();
+        // What one provider may lose is bounded for all of its sessions together.
+        boolean isOneProvider = isMetered && stream.nextBoolean();
+        String provider = "";
+        for (int count = 1 + stream.nextInt(3); count > 0; count--) {
+            if (provider.isEmpty() || !isOneProvider) {
+                boolean isHis = !hasLiars && !consumer.equals(HIS) && stream.nextBoolean();
+                provider = isHis ? HIS : nodes.get(stream.nextInt(nodes.size()));
+            }
+            locks.add("{at: " + atSeconds + " s, consumer: " + consumer + ", provider: " + provider + ", amount: "
+                    + amount + "}");
+        }
+        return String.join(AND, locks);
+    }
+
+    @Override
+    public List<List<String>> choices() {
+        return settings.stream().map(Setting::choices).toList();
+    }
+
+    @Override
+    public int freshRuns() {
+        return isMetered ? FRESH_OF_METERED : 0;
+    }
+
+    @Override
+    public List<ScenarioChange> changes(List<String> chosen) {
+        List<ScenarioChange> changes = new ArrayList<>();
+        String node = "";
+        String behaviour = "";
+        List<String> lies = new ArrayList<>();
+        List<String> steps = new ArrayList<>();
+        List<String> answered = new ArrayList<>();
+        for (int i = 0; i < settings.size(); i++) {
+            String choice = chosen.get(i);
+            if (choice.isEmpty()) {
+                continue;
+            }
+            switch (settings.get(i).kind()) {
+                case NODE -> node = choice;
+                case BEHAVIOUR -> behaviour = choice;
+                case LIE -> lies.add(choice);
+                case MOVE -> steps.add(choice);
+                case ANSWER -> {
+                    steps.add(choice);
+                    answers.stream()
+                            .filter(answer -> answer.step().equals(choice))
+                            .forEach(answer -> answered.add(answer.question()));
+                }
+                case AWAY -> changes.add(ScenarioChange.set(ABSENCE, choice));
+                case LENGTH -> {
+                    String[] times = choice.split(AND);
+                    for (int time = 0; time < times.length; time++) {
+                        changes.add(ScenarioChange.set(TIMES.get(time), times[time]));
+                    }
+                }
+                case LOCK -> Stream.of(choice.replace(HIS, node).split(AND))
+                        .filter(SessionMoves::hasTwoNodes)
+                        .forEach(lock -> changes.add(ScenarioChange.add(SessionAttacker.LOCKS, lock)));
+            }
+        }
+        if (!behaviour.isEmpty()) {
+            changes.add(ScenarioChange.add(
+                    SessionAttacker.FAULTY, "{nodes: [" + node + "], behaviour: " + behaviour + "}"));
+        } else if (!lies.isEmpty() || !steps.isEmpty()) {
+            changes.add(ScenarioChange.add(SessionAttacker.MEMBERS, agent(node, lies, steps, answered)));
+        }
+        return changes;
+    }
+
+    /** One node that lies about one transaction, and nothing else that could keep a session from it. */
+    @Override
+    public List<ScenarioChange> volley(RandomStream stream) {
+        if (lyingAbout.isEmpty()) {
+            return List.of();
+        }
+        String node = liars.get(stream.nextInt(liars.size()));
+        return List.of(ScenarioChange.add(
+                SessionAttacker.MEMBERS, agent(node, MessageLies.volley(lyingAbout, stream), List.of(), List.of())));
+    }
+
+    private static boolean hasTwoNodes(String lock) {
+        return !lock.matches(".*consumer: ([^,]+), provider: \\1,.*");
+    }
+
+    private String agent(String node, List<String> lies, List<String> steps, List<String> answered) {
+        String mind = "{type: honest, sessions: 0}";
+        if (!steps.isEmpty()) {
+            List<String> all = new ArrayList<>(steps);
+            all.addAll(usual);
+            mind = "{type: scripted, steps: [" + String.join(", ", all) + "]}";
+        }
+        return "{name: adversary, nodes: [" + node + "], decides: " + mind + ", may: {answers: ["
+                + String.join(", ", answered) + "]}, turns: {count: 0}, fallback: wait, departures: ["
+                + String.join(", ", lies) + "]}";
+    }
+}

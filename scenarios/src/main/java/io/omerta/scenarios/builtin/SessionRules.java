@@ -1,0 +1,54 @@
+package io.omerta.scenarios.builtin;
+
+import io.omerta.scenarios.load.ChallengeSchema;
+import io.omerta.scenarios.load.ScenarioRules;
+import io.omerta.scenarios.load.ScenarioSchema;
+import io.omerta.sim.agents.node.AgentsSpec;
+import io.omerta.sim.network.workload.SessionsSpec;
+import io.omerta.sim.network.workload.WorkloadSpec;
+import io.omerta.sim.schema.Fields;
+import io.omerta.sim.schema.NamedFile;
+import io.omerta.sim.schema.text.YamlNode;
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** What Omerta's workloads add to the scenario language. */
+public final class SessionRules implements ScenarioRules {
+    @Override
+    public YamlNode withDefaults(YamlNode scenario) {
+        return ProtocolDefaults.written(scenario);
+    }
+
+    @Override
+    public void check(Fields fields) {
+        WorkloadSpec workload = fields.find(ScenarioSchema.WORKLOAD);
+        AgentsSpec agents = fields.find(ScenarioSchema.AGENTS);
+        if (workload == null) {
+            return;
+        }
+        boolean agentsAct = fields.isGiven(ScenarioSchema.AGENTS) && (agents == null || !agents.isEmpty());
+        if (!(workload instanceof SessionsSpec sessions)) {
+            if (agentsAct && agents != null) { // what could not be read may be a search, which every workload can have
+                fields.problem(
+                        ScenarioSchema.AGENTS,
+                        "agents own nodes that run sessions, and the workload is \"" + workload.type() + "\"",
+                        "remove them; to attack this workload, with or without a language model, use \"omerta redteam\"");
+            }
+        } else if (!sessions.beginsByItself() && !agentsAct) {
+            fields.problem(
+                    ScenarioSchema.WORKLOAD,
+                    "no session ever begins",
+                    "add \"sessions: 100\", locks or agents, for example");
+        }
+    }
+
+    @Override
+    public @Nullable YamlNode revised(YamlNode scenario, Fields read) {
+        return ProtocolDefaults.asRecorded(scenario, read);
+    }
+
+    @Override
+    public List<NamedFile<?>> files() {
+        return List.of(ChallengeSchema.FILE);
+    }
+}
