@@ -7,5 +7,6 @@ from omerta.sim._node import Node, Timer
 from omerta.sim._result import Result
 from omerta.sim._run import SimulationError, run, sweep
 from omerta.sim._serve import serve
+from omerta.sim._storage import TORN, Storage
 
-__all__ = ["Node", "Result", "SimulationError", "Timer", "run", "serve", "sweep"]
+__all__ = ["TORN", "Node", "Result", "SimulationError", "Storage", "Timer", "run", "serve", "sweep"]

@@ -1,24 +1,27 @@
 """The base class of a model's nodes. Its methods collect the effects that answer the present event."""
 
 import itertools
-import json
 from collections.abc import Callable, Iterator, Mapping, Sequence
-from functools import cached_property, lru_cache
+from functools import cached_property
 from random import Random
-from typing import Any, ClassVar, Self, TypeVarTuple
+from typing import Any, ClassVar, Generic, Self, TypeVar
 
-Arguments = TypeVarTuple("Arguments")
+from omerta.sim._json import encode, encode_name
+from omerta.sim._storage import Arguments, Storage
+
+Value = TypeVar("Value")
 Callbacks = dict[int, tuple[Callable[..., object], tuple[Any, ...]]]
 
 
-def _plain(value: Any) -> Any:
-    if hasattr(value, "tolist"):  # NumPy's numbers and arrays
-        return value.tolist()
-    raise TypeError(f"{type(value).__name__} is not JSON; use dict, list, str, numbers, bool or None")
+class derived(Generic[Value]):  # noqa: N801 - a decorator, like property
+    """A property that gives way to a model's own attribute of the same name."""
 
+    def __init__(self, getter: Callable[[Any], Value]) -> None:
+        self._getter = getter
+        self.__doc__ = getter.__doc__
 
-encode = json.JSONEncoder(separators=(",", ":"), allow_nan=False, check_circular=False, default=_plain).encode
-_encode_name = lru_cache(maxsize=4096)(encode)
+    def __get__(self, node: object, owner: object = None) -> Value:
+        return self if node is None else self._getter(node)  # type: ignore[return-value]
 
 
 class Replication:
@@ -28,6 +31,7 @@ class Replication:
         self.effects: list[str] = []
         self.timer_ids: Iterator[int] = itertools.count()
         self.acting: Node | None = None
+        self.event: dict[str, Any] = {}
 
 
 class Timer:
@@ -46,7 +50,7 @@ class Timer:
 
 
 class Node:
-    """One simulated node. Override `start` and `receive`. A restart creates a new object; only `disk` survives."""
+    """One simulated node. Override `start` and `receive`. A restart creates a new object; only `storage` and `disk` survive."""
 
     messages: ClassVar[Sequence[str]] = ()
     """The types of message that it sends."""
@@ -62,15 +66,18 @@ class Node:
     random: Random
     """Seeded by the replication and the node."""
     disk: dict[Any, Any]
-    """Survives a crash, unless the disk is lost."""
+    """Survives a crash with all changes, unless the disk is lost. `storage` is closer to a real disk."""
     now_ns: int
-    """Its own clock in nanoseconds."""
+    """Its wall clock in nanoseconds."""
 
     _sim: Replication
     _sim_id: int
     _sim_up: bool
     _sim_nodes: Sequence[Self]
     _sim_timers: Callbacks
+    _sim_storage: Storage
+    _sim_liar: bool
+    _sim_event: dict[str, Any]
 
     def start(self) -> None:
         """Called at time 0 and after each crash."""
@@ -78,6 +85,9 @@ class Node:
     def receive(self, sender: int, type: str, body: Any, /) -> None:
         """Called for each message that arrives."""
         raise NotImplementedError(f"{self.__class__.__name__} needs a method receive(self, sender, type, body)")
+
+    def disconnected(self, peer: int, reason: str, /) -> None:
+        """Called when a connection of the reliable transport has failed: "reset", "refused", "timed_out" or "overflow"."""
 
     def end(self) -> None:
         """Called for every node, crashed or not, when the run ends. It may `sample` and `check`."""
@@ -99,8 +109,40 @@ class Node:
 
     @property
     def now(self) -> float:
-        """Its own clock in seconds."""
+        """Its wall clock in seconds. It may jump, also to below 0."""
         return self.now_ns / 1e9
+
+    @derived
+    def monotonic_ns(self) -> int:
+        """Nanoseconds since its last start, by a clock that drifts but never jumps."""
+        event = self._sim_event
+        return int(event.get("monotonic", event["now"]) + self.now_ns - event["now"])
+
+    @derived
+    def monotonic(self) -> float:
+        """The same in seconds."""
+        return self.monotonic_ns / 1e9
+
+    @derived
+    def true_time_ns(self) -> int:
+        """The simulator's time of the present event. Read it in checks and metrics; no real node knows it."""
+        event = self._sim.event
+        return int(event.get("true_time", event["now"]))
+
+    @derived
+    def true_time(self) -> float:
+        """The same in seconds."""
+        return self.true_time_ns / 1e9
+
+    @derived
+    def storage(self) -> Storage:
+        """Its disk, with writes and flushes."""
+        return self._sim_storage
+
+    @derived
+    def liar(self) -> bool:
+        """Whether `workload.liars` tampers with its messages. Read it in checks."""
+        return self._sim_liar
 
     @cached_property
     def neighbours(self) -> list[int]:
@@ -114,12 +156,13 @@ class Node:
         """
         receiver = to if to.__class__ is int else encode(to)
         size = "" if bytes is None else f',"bytes":{bytes}'
-        self._sim_act(f'{{"do":"send","to":{receiver},"type":{_encode_name(type)},"body":{encode(body)}{size}}}')
+        self._sim_act(f'{{"do":"send","to":{receiver},"type":{encode_name(type)},"body":{encode(body)}{size}}}')
 
     def after(self, seconds: float, callback: Callable[[*Arguments], object], *arguments: *Arguments) -> Timer:
         """Calls `callback(*arguments)` later. Any number of timers may run; a crash cancels them."""
         timer = next(self._sim.timer_ids)
-        self._sim_act(f'{{"do":"wake","after":{round(seconds * 1e9)},"id":{timer}}}')
+        name = encode_name(getattr(getattr(callback, "func", callback), "__name__", "wake"))  # also of a partial
+        self._sim_act(f'{{"do":"wake","after":{round(seconds * 1e9)},"id":{timer},"name":{name}}}')
         self._sim_timers[timer] = (callback, arguments)
         return Timer(self, timer)
 
@@ -131,19 +174,24 @@ class Node:
 
     def state(self, name: str, detail: object = "") -> None:
         """Reports one of a few states. `omerta view` shows it, and `omerta hunt` aims faults at its changes."""
-        self._sim_act(f'{{"do":"state","name":{_encode_name(name)},"detail":{encode(str(detail))}}}')
+        self._sim_act(f'{{"do":"state","name":{encode_name(name)},"detail":{encode(str(detail))}}}')
 
     def sample(self, name: str, value: float) -> None:
         """Adds a finite value to the metric `program.NAME`."""
         number = float(value)
         if number - number != 0:
             raise ValueError(f"a sample of {name} must be finite; this is {number}")
-        self._sim.effects.append(f'{{"do":"sample","name":{_encode_name(name)},"value":{number}}}')
+        self._sim.effects.append(f'{{"do":"sample","name":{encode_name(name)},"value":{number}}}')
 
     def check(self, id: str, ok: object, detail: object = "") -> None:
         """Violates the property `id` unless `ok` is true. The run goes on."""
         outcome = "true" if ok else f'false,"detail":{encode(str(detail))}'
-        self._sim.effects.append(f'{{"do":"check","id":{_encode_name(id)},"ok":{outcome}}}')
+        self._sim.effects.append(f'{{"do":"check","id":{encode_name(id)},"ok":{outcome}}}')
+
+    def _sim_flush(self, callback: Callable[..., object], arguments: tuple[Any, ...]) -> None:
+        flush = next(self._sim.timer_ids)
+        self._sim_act(f'{{"do":"flush","id":{flush}}}')
+        self._sim_timers[flush] = (callback, arguments)
 
     def _sim_act(self, effect: str) -> None:
         if self._sim.acting is not self:

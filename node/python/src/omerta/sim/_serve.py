@@ -1,5 +1,6 @@
 """The program's side of the protocol in scenarios/docs/programs.md."""
 
+import io
 import json
 import os
 import random
@@ -8,10 +9,15 @@ import sys
 from collections.abc import Callable, Coroutine, Generator, Iterator, Mapping
 from typing import Any
 
+from omerta.sim._disk import Disk
 from omerta.sim._inputs import INPUTS
-from omerta.sim._node import Node, Replication, encode
+from omerta.sim._json import encode
+from omerta.sim._node import Node, Replication
+from omerta.sim._storage import Storage
 
 VERSION = 1
+WARNINGS_MAX = 5
+STEPS = frozenset({"message", "wake", "flushed", "disconnect"})
 
 
 class Settings(Mapping[str, Any]):
@@ -56,17 +62,23 @@ class Host:
         self.replication = Replication()
         self.settings = Settings({})
         self.nodes: list[Node] = []
+        self.warned: set[str] = set()
 
     def answer(self, event: dict[str, Any]) -> str:
         kind = event["event"]
-        if kind == "message" or kind == "wake":
+        self.replication.event = event
+        if kind in STEPS:
             node = self.replication.acting = self.nodes[event["node"]]
-            node.now_ns = event["now"]
+            node._sim_event, node.now_ns = event, event["now"]
             if kind == "message":
                 result: object = node.receive(event["from"], event["type"], event["body"])
-            else:
+            elif kind == "disconnect":
+                result = node.disconnected(event["peer"], event["reason"])
+            elif event["id"] in node._sim_timers:
                 callback, arguments = node._sim_timers.pop(event["id"])
                 result = callback(*arguments)
+            else:
+                sys.exit(f"node {node.id} has no timer {event['id']}; if the model has changed, save its events again")
             if result is not None:
                 require_finished(result)
         else:
@@ -84,9 +96,12 @@ class Host:
         self.replication = Replication()
         self.settings = Settings(event["settings"])
         self.nodes = []
-        self.nodes.extend(self.create(id, random.Random(f"{seed} {id}"), {}) for id in range(event["nodes"]))
+        self.warned.clear()
+        self.nodes.extend(self.create(id, random.Random(f"{seed} {id}"), Disk()) for id in range(event["nodes"]))
         cls = self.node_class
-        self.emit(do="declare", messages=list(cls.messages), metrics=cls.metrics, checks=cls.checks)
+        listens = cls.disconnected is not Node.disconnected and callable(cls.disconnected)
+        uses = ["storage", "clocks", *(["disconnect"] if listens else [])]
+        self.emit(do="declare", messages=list(cls.messages), metrics=cls.metrics, checks=cls.checks, uses=uses)
 
     def create(self, id: int, stream: random.Random, disk: dict[Any, Any]) -> Node:
         """`__init__` runs at the start, so that it can use all attributes and methods."""
@@ -94,13 +109,21 @@ class Host:
         node._sim_id, node.random, node.disk, node._sim_up = id, stream, disk, True
         node._sim_nodes, node.settings = self.nodes, self.settings
         node._sim, node._sim_timers = self.replication, {}
+        node._sim_storage, node._sim_liar = Storage(node._sim_act, node._sim_flush), False
         return node
 
     def start(self, event: dict[str, Any]) -> None:
         node = self.nodes[event["node"]]
         if not node._sim_up:
+            for key in node.disk.changed_in_place() if isinstance(node.disk, Disk) else ():
+                self.warn_once(
+                    f"disk[{key!r}] was changed in place and not assigned again, yet the change survived a crash; a real"
+                    " disk would have lost it. Assign it after each change, or use self.storage"
+                )
             node = self.nodes[event["node"]] = self.create(event["node"], node.random, node.disk)
         node.name, node.now_ns = event["name"], event["now"]
+        node._sim_event, node._sim_liar = event, "liar" in event
+        node._sim_storage._recover(event.get("storage", {}))
         if "neighbours" in event:
             node.neighbours = event["neighbours"]
         self.replication.acting = node
@@ -111,13 +134,14 @@ class Host:
         node = self.nodes[event["node"]]
         node._sim_up = False
         node._sim_timers.clear()
+        node._sim_storage._recover(event.get("storage", {}))
         if event["disk_lost"]:
-            node.disk = {}
+            node.disk = Disk()
 
     def end(self, event: dict[str, Any]) -> None:
         self.replication.acting = None
         for node in self.nodes:
-            node.now_ns = event["now"]
+            node._sim_event, node.now_ns = event, event["now"]
             call(node.end)
         for name in sorted(self.settings.unread):
             self.emit(do="warn", text=f"workload.settings.{name} has no effect: no node read it", unanimous=True)
@@ -126,21 +150,68 @@ class Host:
                 do="warn", text=f"replays and sweeps miss a file that the model reads; add {name} to workload.files"
             )
 
+    def warn_once(self, text: str) -> None:
+        if text not in self.warned and len(self.warned) < WARNINGS_MAX:
+            self.warned.add(text)
+            self.emit(do="warn", text=text)
+
     def emit(self, **effect: object) -> None:
         self.replication.effects.append(encode(effect))
 
 
+class Unattended(io.StringIO):
+    """Standard input while Omerta runs the model. A debugger that asks is told to go on, and the user how to get one."""
+
+    def __init__(self, host: Host) -> None:
+        super().__init__()
+        self._host = host
+
+    def readline(self, size: int | None = -1, /) -> str:  # type: ignore[override]
+        self.skip_breakpoint()
+        return "continue\n"
+
+    def skip_breakpoint(self, *arguments: object, **named: object) -> None:
+        self._host.warn_once(
+            'a breakpoint was skipped, since a run has no terminal; "omerta events SCENARIO" saves the events and'
+            " shows how to feed them to the model under a debugger"
+        )
+
+
+def debug(host: Host, path: str) -> None:
+    """Feeds saved events to the nodes, and leaves the terminal to a debugger."""
+    if sys.flags.hash_randomization:
+        print("set PYTHONHASHSEED=0, or sets may have another order than in the run", file=sys.stderr)
+    if not os.path.isfile(path):
+        sys.exit(f"OMERTA_EVENTS names {path}, which is not a file; write one with: omerta events SCENARIO")
+    with open(path, encoding="utf-8") as events:
+        for line in events:
+            for effect in json.loads(host.answer(json.loads(line))):
+                if effect["do"] == "check" and not effect["ok"]:
+                    print(f"violated {effect['id']}: {effect['detail']}", file=sys.stderr)
+
+
 def serve(node_class: type[Node]) -> None:
-    """Answers Omerta's events until it closes standard input. From here on, `print` goes to standard error."""
+    """Answers Omerta's events until it closes standard input, or those in the file `OMERTA_EVENTS`. `print` goes to standard error."""
+    sys.set_int_max_str_digits(0)
+    host = Host(node_class)
+    if INPUTS is None and "OMERTA_EVENTS" in os.environ:
+        return debug(host, os.environ["OMERTA_EVENTS"])
     if sys.stdin.isatty():
         sys.exit("this is a model; name it in a scenario's workload.command, then: omerta run SCENARIO")
     signal.signal(signal.SIGINT, signal.SIG_DFL)
-    answer = Host(node_class).answer
+    answer = host.answer
     decode = json.JSONDecoder().raw_decode
+    events, errors = sys.stdin, sys.stderr
+    sys.stdin = unattended = Unattended(host)
+    sys.breakpointhook = unattended.skip_breakpoint
     with open(os.dup(1), "wb") as answers:
         os.dup2(2, 1)  # also for native libraries and child processes
         sys.stdout.flush()
-        sys.stdout = sys.stderr
-        for line in sys.stdin.buffer:
-            answers.write(answer(decode(line.decode())[0]).encode())
+        sys.stdout = errors
+        if INPUTS is not None:
+            answers.write(b"\n")  # ends a line that was printed before
+        for line in events.buffer:
+            effects = answer(decode(line.decode())[0])
+            errors.flush()  # a line without an end belongs to this step too
+            answers.write(effects.encode())
             answers.flush()

@@ -4,6 +4,7 @@ import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.lie.Liars;
 import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.network.workload.WorkloadSpec;
 import io.omerta.sim.schema.AnySchema;
@@ -54,7 +55,7 @@ public final class ProgramKinds implements WorkloadKinds {
         return List.of(UnionSchema.Kind.of(
                 ProgramSpec.TYPE,
                 "Your own nodes in a child process, in any language, on virtual time.",
-                List.of(COMMAND, FILES, DIRECTORY, SETTINGS, TIMEOUT),
+                List.of(COMMAND, FILES, DIRECTORY, SETTINGS, TIMEOUT, Liars.KEY),
                 ProgramKinds::bind));
     }
 
@@ -67,7 +68,12 @@ public final class ProgramKinds implements WorkloadKinds {
         ProgramFiles files = new ProgramFiles(fields);
         Confinement.againstPrograms()
                 .ifPresentOrElse(remedy -> fields.problem(COMMAND, "the program is not run", remedy), files::record);
-        return new ProgramSpec(files.launch(), fields.get(SETTINGS), fields.get(TIMEOUT), fields.find(FILES) != null);
+        return new ProgramSpec(
+                files.launch(),
+                fields.get(SETTINGS),
+                fields.get(TIMEOUT),
+                fields.find(FILES) != null,
+                fields.get(Liars.KEY));
     }
 
     private static String json(YamlNode node, Reading reading) {

@@ -15,14 +15,24 @@ import java.util.regex.Pattern;
  *
  * @param metrics name to unit
  * @param checks id to statement
+ * @param uses the parts of the protocol that it asks for; a program that knows none of them never meets them
  */
-record Declaration(SortedSet<String> messages, SortedMap<String, String> metrics, SortedMap<String, String> checks) {
+record Declaration(
+        SortedSet<String> messages,
+        SortedMap<String, String> metrics,
+        SortedMap<String, String> checks,
+        SortedSet<String> uses) {
+    static final String STORAGE = "storage";
+    static final String CLOCKS = "clocks";
+    static final String DISCONNECT = "disconnect";
+    private static final List<String> USES = List.of(STORAGE, CLOCKS, DISCONNECT);
+
     static final Declaration EMPTY = of(List.of());
     private static final int NAMES_MAX = 1_000;
 
     /** Reads the answer to a reset. */
     static Declaration of(List<Effect> effects) {
-        Declaration all = new Declaration(new TreeSet<>(), new TreeMap<>(), new TreeMap<>());
+        Declaration all = new Declaration(new TreeSet<>(), new TreeMap<>(), new TreeMap<>(), new TreeSet<>());
         for (Effect effect : effects) {
             if (effect.kind() != Effect.Kind.DECLARE) {
                 throw new InvalidAnswer(
@@ -31,6 +41,13 @@ record Declaration(SortedSet<String> messages, SortedMap<String, String> metrics
             all.messages.addAll(effect.texts("messages"));
             all.metrics.putAll(effect.textsByName("metrics"));
             all.checks.putAll(effect.textsByName("checks"));
+            all.uses.addAll(effect.texts("uses"));
+        }
+        for (String use : all.uses) {
+            if (!USES.contains(use)) {
+                throw new InvalidAnswer(
+                        "\"uses\" cannot hold \"" + Excerpt.of(use) + "\"; allowed: " + String.join(", ", USES));
+            }
         }
         require(all.messages, "message type", "\\P{Cntrl}{1,64}", "1 to 64 printable characters");
         require(

@@ -35,6 +35,7 @@ final class Dialogue implements AutoCloseable {
         event = ("{\"event\":\"reset\",\"version\":" + VERSION + ",\"seed\":" + seed + ",\"nodes\":" + nodes
                         + ",\"settings\":" + spec.settingsJson() + "}\n")
                 .getBytes(StandardCharsets.UTF_8);
+        supervision.events().accept(event);
         try {
             byte[] answer = answerToReset();
             Declaration declaration = Declaration.of(Effect.parse(answer));
@@ -56,9 +57,11 @@ final class Dialogue implements AutoCloseable {
 
     private byte[] answerToReset() throws NoAnswer {
         boolean isReused = process.hasAnswered();
-        process.errors.restart(supervision.showsErrors());
+        process.errors.restart();
         try {
-            return process.ask(event, spec.timeoutNanos());
+            byte[] answer = process.ask(event, spec.timeoutNanos());
+            process.errors.afterReset(!isReused, supervision.showsErrors());
+            return answer;
         } catch (NoAnswer failure) {
             if (!isReused) {
                 throw failure;
@@ -74,6 +77,7 @@ final class Dialogue implements AutoCloseable {
     /** Sends one line and returns the effects. */
     List<Effect> ask(byte[] line) throws NoAnswer {
         event = line;
+        supervision.events().accept(line);
         byte[] answer;
         try {
             answer = process.ask(line, spec.timeoutNanos());
@@ -85,6 +89,15 @@ final class Dialogue implements AutoCloseable {
         process.requireOneLine();
         compare(answer);
         return effects;
+    }
+
+    /** What the program has printed during the last event. */
+    String printed() {
+        return process.errors.take();
+    }
+
+    boolean showsErrors() {
+        return supervision.showsErrors();
     }
 
     /** @param answer empty if there was none */
@@ -144,9 +157,9 @@ final class Dialogue implements AutoCloseable {
 
     @Override
     public void close() {
-        process.errors.settle();
         ProcessPool.SHARED.release(process);
         if (second != null) {
+            second.errors.take(); // or its next replication would show these lines
             ProcessPool.SHARED.release(second);
         }
     }

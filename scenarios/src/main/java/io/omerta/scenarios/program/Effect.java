@@ -4,6 +4,8 @@ import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.core.JsonToken;
+import com.fasterxml.jackson.core.StreamReadConstraints;
+import com.fasterxml.jackson.core.exc.StreamConstraintsException;
 import io.omerta.sim.kernel.EventKernel;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -20,15 +22,32 @@ import java.util.stream.Stream;
 /** One element of a program's answer. A field that is null counts as absent. The accessors throw {@link InvalidAnswer}. */
 final class Effect {
     static final int PER_ANSWER_MAX = 100_000;
-    private static final JsonFactory JSON = new JsonFactory();
+    private static final int DEPTH_MAX = 1_000;
+
+    /** Of a number that is read as one, which takes quadratic time. Those in a body are only passed on. */
+    private static final int DIGITS_MAX = 1_000;
+
+    /** The length of a line bounds numbers and names. */
+    static final JsonFactory JSON = JsonFactory.builder()
+            .streamReadConstraints(StreamReadConstraints.builder()
+                    .maxNumberLength(Integer.MAX_VALUE)
+                    .maxNameLength(Integer.MAX_VALUE)
+                    .maxNestingDepth(DEPTH_MAX)
+                    .build())
+            .build();
 
     /** The values of the field {@code do}, with their other fields. */
     enum Kind {
-        DECLARE("messages", "metrics", "checks"),
+        DECLARE("messages", "metrics", "checks", "uses"),
         SEND("to", "type", "body", "bytes"),
-        WAKE("after", "id"),
+        WAKE("after", "id", "name"),
         CANCEL("id"),
         BUSY("for"),
+        WRITE("key", "body", "atomic"),
+        APPEND("key", "body"),
+        TRUNCATE("key", "length"),
+        DELETE("key"),
+        FLUSH("id"),
         STATE("name", "detail"),
         SAMPLE("name", "value"),
         CHECK("id", "ok", "detail"),
@@ -94,6 +113,9 @@ final class Effect {
                 throw notEffects("");
             }
             return effects;
+        } catch (StreamConstraintsException e) {
+            throw new InvalidAnswer(
+                    "it nests arrays and objects more than 1,000 deep, the limit; send a flat list instead");
         } catch (IOException e) {
             throw notEffects(
                     e instanceof JsonProcessingException json && line[0] == '['
@@ -142,7 +164,12 @@ final class Effect {
     private static Object value(JsonParser parser) throws IOException {
         return switch (parser.currentToken()) {
             case VALUE_STRING -> parser.getText();
-            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> parser.getNumberValue();
+            case VALUE_NUMBER_INT, VALUE_NUMBER_FLOAT -> {
+                if (parser.getTextLength() > DIGITS_MAX) {
+                    throw new InvalidAnswer("a number outside \"body\" has more than 1,000 digits, the limit");
+                }
+                yield parser.getNumberValue();
+            }
             case VALUE_TRUE, VALUE_FALSE -> parser.getBooleanValue();
             case START_ARRAY -> {
                 List<Object> items = new ArrayList<>();

@@ -9,7 +9,11 @@ final class Excerpt {
     private Excerpt() {}
 
     static String of(String text) {
-        String start = text.length() > LENGTH_MAX ? text.substring(0, LENGTH_MAX) + "..." : text;
+        return of(text, LENGTH_MAX);
+    }
+
+    static String of(String text, int lengthMax) {
+        String start = text.length() > lengthMax ? text.substring(0, lengthMax) + "..." : text;
         return start.replaceAll("\\e\\[[0-9;]*m", "")
                 .replaceAll("[\\p{Cc}\\p{Cs}\\p{Cn}]", " ")
                 .stripTrailing();

@@ -1,12 +1,16 @@
 package io.omerta.scenarios.program;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
+import io.omerta.scenarios.model.InvalidInputException;
+import io.omerta.sim.network.DisconnectHandler;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
+import io.omerta.sim.network.lie.Liars;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.workload.Invariant;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.record.Highlights;
+import io.omerta.sim.schema.text.NearestMatch;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
@@ -38,7 +42,6 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     public static final String REPEATS = "plugins-repeat";
 
     private static final int NO_NODE = -1;
-    private static final int PENDING_MAX = 5_000_000;
     private static final int WARNINGS_MAX = 20;
     private static final byte[] NO_BODY = {};
 
@@ -48,6 +51,11 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     private final Network network;
     private final ProgramTimers timers;
     private final AfterWork work;
+    private final ProgramStorage storage;
+    private final ProgramClocks clocks;
+    private final ProgramLog log;
+    private final Backlog backlog;
+    private final Liars liars;
     private final Map<String, Integer> messageKinds = new LinkedHashMap<>();
     private final Map<String, Samples> metrics = new LinkedHashMap<>();
     private final Map<String, Invariant> invariants = new LinkedHashMap<>();
@@ -62,17 +70,25 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         this.context = context;
         this.network = context.network();
         this.work = new AfterWork(network);
-        this.timers = new ProgramTimers(network, this::onWake);
+        this.timers = new ProgramTimers(network, (node, id) -> onEvent("wake", node, id));
+        this.storage = new ProgramStorage(network.disks());
+        this.clocks = new ProgramClocks(network, declaration.uses().contains(Declaration.CLOCKS));
+        this.log = new ProgramLog(network);
+        this.backlog = new Backlog(network);
+        this.liars = new Liars(network, context.streams(), spec.lies(), JsonAlteration::of, this::transmit);
         for (String type : declaration.messages()) {
             String fields = ",\"type\":" + quoted(type) + ",\"body\":";
-            messageKinds.put(type, network.messageKind(type, (to, from, hash, bytes, body) -> {
+            messageKinds.put(type, network.messageKind(type, backlog.counting((to, from, hash, bytes, body) -> {
                 begin("message", to).append(",\"from\":").append(from).append(fields);
                 step(to, ((Body) Objects.requireNonNull(body)).json);
-            }));
+            })));
         }
         declaration.metrics().forEach((name, unit) -> metrics.put(name, new Samples(name, unit)));
         declaration.checks().forEach((id, statement) -> invariants.put(id, new Invariant(network, id, statement)));
         network.addLifecycle(this);
+        if (declaration.uses().contains(Declaration.DISCONNECT)) {
+            network.onDisconnect(this::onDisconnect);
+        }
     }
 
     /** Holds a process from {@code reset} to {@code end}, while {@code simulation} starts this model and executes its events. */
@@ -85,10 +101,23 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                         new InvalidAnswer(
                                 "the declaration differs from that of an earlier reset; it may depend only on \"nodes\" and \"settings\""));
             }
-            simulation.run();
+            requireKnownLies();
+            Backlog.sharing(simulation);
             event.setLength(0);
             event.append("{\"event\":\"end\",\"now\":").append(network.kernel().now());
             step(NO_NODE, NO_BODY);
+        }
+    }
+
+    private void requireKnownLies() {
+        for (int i = 0; i < spec.lies().size(); i++) {
+            for (String type : spec.lies().get(i).messages()) {
+                if (!messageKinds.containsKey(type)) {
+                    throw new InvalidInputException(
+                            "workload.liars[" + i + "].messages: the program declares no message \"" + type + "\"; "
+                                    + NearestMatch.hint(type, messageKinds.keySet()));
+                }
+            }
         }
     }
 
@@ -101,7 +130,9 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     public void onRestart(int node) {
         begin("start", node)
                 .append(",\"name\":")
-                .append(quoted(network.population().id(node)));
+                .append(quoted(network.population().id(node)))
+                .append(liars.isLiar(node) ? ",\"liar\":true" : "")
+                .append(storage.field(node));
         Overlay overlay = context.overlay();
         int degree = overlay.degree(node);
         if (!overlay.isComplete()) {
@@ -115,12 +146,21 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     @Override
     public void onCrash(int node, boolean durableStateLost) {
         timers.forget(node);
-        begin("crash", node).append(",\"disk_lost\":").append(durableStateLost);
+        begin("crash", node).append(",\"disk_lost\":").append(durableStateLost).append(storage.field(node));
         step(node, NO_BODY);
     }
 
-    private void onWake(int node, long id) {
-        begin("wake", node);
+    private void onDisconnect(int node, int peer, DisconnectHandler.Reason reason) {
+        begin("disconnect", node)
+                .append(",\"peer\":")
+                .append(peer)
+                .append(",\"reason\":")
+                .append(quoted(reason.name().toLowerCase(Locale.ROOT)));
+        step(node, NO_BODY);
+    }
+
+    private void onEvent(String name, int node, long id) {
+        begin(name, node);
         if (id != ProgramTimers.NO_ID) {
             event.append(",\"id\":").append(id);
         }
@@ -129,12 +169,9 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     private StringBuilder begin(String name, int node) {
         event.setLength(0);
-        return event.append("{\"event\":\"")
-                .append(name)
-                .append("\",\"node\":")
-                .append(node)
-                .append(",\"now\":")
-                .append(network.clockNanos(node));
+        event.append("{\"event\":\"").append(name).append("\",\"node\":").append(node);
+        clocks.append(event, node);
+        return event;
     }
 
     /** Text as a JSON string. */
@@ -155,16 +192,18 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         line[line.length - 1] = '\n';
         Dialogue program = Objects.requireNonNull(dialogue, "a program runs only within host()");
         try {
-            for (Effect effect : program.ask(line)) {
+            List<Effect> effects = program.ask(line);
+            log.add(node, program.printed(), program.showsErrors());
+            for (Effect effect : effects) {
                 apply(node, effect);
             }
-            if (network.kernel().pending() > PENDING_MAX) {
-                throw new InvalidAnswer(
-                        "more than 5,000,000 messages and timers are pending, the limit; look for a message that every receiver forwards again");
+            if (node != NO_NODE) {
+                backlog.requireRoom(node);
             }
         } catch (InvalidAnswer wrong) {
             throw program.refusal(wrong);
         } catch (NoAnswer ended) {
+            log.add(node, program.printed(), program.showsErrors());
             failure = String.format(
                     Locale.ROOT, "first at %.6f s: %s", network.kernel().now() / 1e9, ended.getMessage());
             metrics.values().forEach(Samples::clear); // a part of a run would bias the means
@@ -179,6 +218,11 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
             case WAKE -> timers.start(running(node, effect), effect);
             case CANCEL -> timers.cancel(running(node, effect), effect);
             case BUSY -> work.busy(running(node, effect), effect.nanos("for"));
+            case WRITE, APPEND, TRUNCATE, DELETE -> storage.change(storing(node, effect), effect);
+            case FLUSH -> {
+                long id = ProgramTimers.id(effect);
+                network.disks().flush(storing(node, effect), () -> onEvent("flushed", node, id));
+            }
             case STATE -> {
                 String detail = effect.detail();
                 String name = effect.text("name");
@@ -218,13 +262,27 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         return node;
     }
 
+    private int storing(int node, Effect effect) {
+        if (!declaration.uses().contains(Declaration.STORAGE)) {
+            throw new InvalidAnswer(
+                    "\"" + effect.kind() + "\" needs \"uses\":[\"storage\"] in the answer to the reset");
+        }
+        return running(node, effect);
+    }
+
     private void send(int from, Effect send) {
         int to = (int) send.integer("to", "a node", network.nodes() - 1L);
         int kind = Declaration.find(messageKinds, send.text("type"), "messages");
         Body body = send.body();
         int bytes =
                 send.has("bytes") ? (int) send.integer("bytes", "a whole number", Integer.MAX_VALUE) : body.json.length;
-        network.send(from, to, kind, bytes, body.hash(), body);
+        liars.send(from, to, kind, bytes, body.hash(), body);
+    }
+
+    private void transmit(Liars.Message message) {
+        Body body = (Body) Objects.requireNonNull(message.body());
+        backlog.onSend(message.payload(), body);
+        network.send(message.from(), message.to(), message.kind(), message.sizeBytes(), message.payload(), body);
     }
 
     private void warn(String text, boolean unanimous) {
@@ -248,8 +306,9 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public List<Observation> observations() {
-        return metrics.values().stream()
-                .flatMap(samples -> samples.observations(failure.isEmpty()).stream())
+        return Stream.concat(
+                        metrics.values().stream().flatMap(samples -> samples.observations(failure.isEmpty()).stream()),
+                        liars.observations().stream())
                 .toList();
     }
 
@@ -260,7 +319,8 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public List<Records> records() {
-        return metrics.values().stream().map(Samples::records).toList();
+        return Stream.concat(metrics.values().stream().map(Samples::records), log.records())
+                .toList();
     }
 
     @Override
@@ -288,7 +348,13 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public List<Notice> notices() {
-        return Stream.concat(warnings.stream(), metrics.values().stream().flatMap(Samples::notice))
+        return Stream.of(
+                        warnings.stream(),
+                        metrics.values().stream().flatMap(Samples::notice),
+                        clocks.notice(),
+                        log.notice(),
+                        liars.notices().stream())
+                .flatMap(notices -> notices)
                 .toList();
     }
 }

@@ -5,12 +5,14 @@ import io.omerta.sim.schema.Dimension;
 import java.io.EOFException;
 import java.io.IOException;
 import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.regex.Pattern;
 
 /**
  * A running program and its pipes. The replication's own thread blocks on them, since handing lines between threads would double
@@ -18,6 +20,11 @@ import java.util.concurrent.atomic.AtomicLong;
  */
 final class ProgramProcess {
     private static final int LINE_BYTES_MAX = 16 << 20;
+
+    private static final int BANNER_BYTES_MAX = 64 << 10;
+
+    /** The start of a line that is meant as an answer, right or wrong. */
+    private static final Pattern ANSWER = Pattern.compile("\\s*(\\[\\s*([\\]{]|$)|\\{\\s*[\"}])");
 
     /** Extra time for the first answer, which includes imports or compilation. */
     private static final long START_NANOS = 20 * VirtualTime.SECOND;
@@ -35,6 +42,9 @@ final class ProgramProcess {
     private int lineEnd;
     private boolean hasAnswered;
 
+    /** The first line that was skipped, while no answer has followed. */
+    private String banner = "";
+
     /** Counted down by the watchdog, not read from a clock, so that suspending the computer is no timeout. */
     private final AtomicLong leftNanos = new AtomicLong(Long.MAX_VALUE);
 
@@ -45,7 +55,7 @@ final class ProgramProcess {
         this.launch = launch;
         this.process = launch.start();
         this.tree = new ProcessTree(process.toHandle());
-        this.errors = new ErrorTail(process.getErrorStream());
+        this.errors = new ErrorTail(process);
     }
 
     /**
@@ -60,6 +70,9 @@ final class ProgramProcess {
         try {
             write(event);
             readLine();
+            if (!hasAnswered) {
+                skipBanner();
+            }
         } catch (IOException closed) {
             throw noAnswer(allowedNanos);
         } finally {
@@ -80,6 +93,25 @@ final class ProgramProcess {
             readLine(); // what it printed before it exited belongs in the message
             throw closed;
         }
+    }
+
+    /** What a program prints before it can redirect its output, as an imported library may, counts as standard error. */
+    private void skipBanner() throws IOException {
+        int skipped = 0;
+        while (!ANSWER.matcher(new String(buffer, 0, Math.min(lineEnd, 200), StandardCharsets.ISO_8859_1))
+                .lookingAt()) {
+            banner = banner.isEmpty() ? line() : banner;
+            errors.add(buffer, lineEnd + 1);
+            skipped += lineEnd + 1;
+            if (skipped > BANNER_BYTES_MAX) {
+                throw new InvalidAnswer(
+                        "it has printed more than 64 KiB before its first answer, the limit; print to standard error instead");
+            }
+            filled -= lineEnd + 1;
+            System.arraycopy(buffer, lineEnd + 1, buffer, 0, filled);
+            readLine();
+        }
+        banner = "";
     }
 
     private void readLine() throws IOException {
@@ -119,7 +151,7 @@ final class ProgramProcess {
 
     /** The start of the last answer, complete or not. */
     String line() {
-        return Excerpt.of(Arrays.copyOf(buffer, Math.min(filled, lineEnd)), 0);
+        return banner.isEmpty() ? Excerpt.of(Arrays.copyOf(buffer, Math.min(filled, lineEnd)), 0) : banner;
     }
 
     boolean hasAnswered() {
@@ -141,7 +173,8 @@ final class ProgramProcess {
         }
         if (isTimedOut) {
             hungNanos = allowedNanos;
-            return new NoAnswer("the program did not answer within " + Dimension.DURATION.format(allowedNanos)
+            return new NoAnswer((banner.isEmpty() ? "" : "its output is not a JSON array of effects, so ")
+                    + "the program did not answer within " + Dimension.DURATION.format(allowedNanos)
                     + "; end each answer with a newline and flush it, or raise workload.timeout");
         }
         return new NoAnswer((hasExited

@@ -4,6 +4,11 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.workload.Attackable;
+import io.omerta.scenarios.workload.Attacker;
+import io.omerta.scenarios.workload.LyingNodes;
+import io.omerta.sim.network.lie.Liars;
+import io.omerta.sim.network.lie.Lie;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.study.ReplicationModel;
@@ -13,20 +18,22 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A program as a workload. Reading a scenario never starts it; {@link #declare} and running do. */
-public final class ProgramSpec implements ModelledWorkload {
+public final class ProgramSpec implements ModelledWorkload, Attackable {
     public static final String TYPE = "program";
 
     private final Launch launch;
     private final String settingsJson;
     private final long timeoutNanos;
     private final boolean listsFiles;
+    private final List<Lie> lies;
     private volatile @Nullable Declaration declaration;
 
     /**
      * @param timeoutNanos wall time allowed for one answer
      * @param listsFiles whether the scenario has the key {@code files}
      */
-    public ProgramSpec(Launch launch, String settingsJson, long timeoutNanos, boolean listsFiles) {
+    public ProgramSpec(Launch launch, String settingsJson, long timeoutNanos, boolean listsFiles, List<Lie> lies) {
+        this.lies = List.copyOf(lies);
         this.launch = launch;
         this.settingsJson = settingsJson;
         this.timeoutNanos = timeoutNanos;
@@ -102,8 +109,21 @@ public final class ProgramSpec implements ModelledWorkload {
         return settingsJson;
     }
 
+    List<Lie> lies() {
+        return lies;
+    }
+
     long timeoutNanos() {
         return timeoutNanos;
+    }
+
+    @Override
+    public Attacker attacker(Scenario scenario) {
+        return new LyingNodes(Liars.KEY.type(), () -> {
+            declare(scenario);
+            return List.copyOf(
+                    Objects.requireNonNullElse(declaration, Declaration.EMPTY).messages());
+        });
     }
 
     @Override
@@ -127,11 +147,12 @@ public final class ProgramSpec implements ModelledWorkload {
                 && launch.equals(spec.launch)
                 && settingsJson.equals(spec.settingsJson)
                 && timeoutNanos == spec.timeoutNanos
-                && listsFiles == spec.listsFiles;
+                && listsFiles == spec.listsFiles
+                && lies.equals(spec.lies);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(launch, settingsJson, timeoutNanos, listsFiles);
+        return Objects.hash(launch, settingsJson, timeoutNanos, listsFiles, lies);
     }
 }

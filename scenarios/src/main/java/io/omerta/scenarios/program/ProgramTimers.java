@@ -14,13 +14,21 @@ final class ProgramTimers {
     static final long NO_ID = -1;
 
     private static final long ID_MAX = (1L << 53) - 1;
+    private static final int NAME_LENGTH_MAX = 64;
+    private static final int NAMES_KEPT = 1_000;
 
     /** The serial tells a timer from an earlier one with its id that expired during a pause, and so could not be cancelled. */
     private record Running(long handle, long serial) {}
 
+    private record Started(long serial, String timerName) implements TimerHandler.Named {}
+
     private final Network network;
     private final int kind;
     private final List<Map<Long, Running>> byNode;
+
+    /** Printable names by those given, since making one costs more than the timer. */
+    private final Map<String, String> names = new HashMap<>();
+
     private long serial;
 
     /** @param onExpiry receives the node and the id */
@@ -31,7 +39,7 @@ final class ProgramTimers {
                 .toList();
         this.kind = network.timerKindWithBody("wake", (node, id, started) -> {
             Running running = byNode.get(node).get(id);
-            if (running != null && started instanceof Long own && own == running.serial()) {
+            if (running != null && started instanceof Started own && own.serial() == running.serial()) {
                 byNode.get(node).remove(id);
                 onExpiry.onTimer(node, id);
             }
@@ -40,9 +48,15 @@ final class ProgramTimers {
 
     void start(int node, Effect wake) {
         long id = id(wake);
-        serial++;
+        Started started = new Started(++serial, wake.has("name") ? name(wake.text("name")) : "wake");
         stop(byNode.get(node)
-                .put(id, new Running(network.startTimer(node, kind, wake.nanos("after"), id, serial), serial)));
+                .put(id, new Running(network.startTimer(node, kind, wake.nanos("after"), id, started), serial)));
+    }
+
+    private String name(String given) {
+        return names.size() < NAMES_KEPT
+                ? names.computeIfAbsent(given, any -> Excerpt.of(given, NAME_LENGTH_MAX))
+                : Excerpt.of(given, NAME_LENGTH_MAX);
     }
 
     void cancel(int node, Effect cancel) {
@@ -60,7 +74,7 @@ final class ProgramTimers {
         }
     }
 
-    private static long id(Effect effect) {
+    static long id(Effect effect) {
         return effect.has("id") ? effect.integer("id", "a whole number", ID_MAX) : NO_ID;
     }
 }

@@ -1,19 +1,25 @@
 package io.omerta.scenarios.program;
 
 import io.omerta.scenarios.model.Scenario;
+import java.util.function.Consumer;
 
 /**
  * How a replication's program is watched. It does not affect the trace.
  *
  * @param showsErrors whether its standard error is passed on to ours
  * @param comparedEvents how many events also go to a second, new process, which must answer alike
+ * @param events receives each line that the program is sent
  */
-public record Supervision(boolean showsErrors, long comparedEvents) {
+public record Supervision(boolean showsErrors, long comparedEvents, Consumer<byte[]> events) {
     public static final Supervision NONE = new Supervision(false, 0);
     public static final Supervision COMPARED = new Supervision(false, Long.MAX_VALUE);
 
     /** Comparing all of a single replication would double the cost of the run. */
     private static final long EVENTS_OF_ONLY_REPLICATION = 10_000;
+
+    public Supervision(boolean showsErrors, long comparedEvents) {
+        this(showsErrors, comparedEvents, line -> {});
+    }
 
     /** The last replication is compared: its process has served others, so state that survives a reset shows as well. */
     public static Supervision of(Scenario scenario, int replication) {

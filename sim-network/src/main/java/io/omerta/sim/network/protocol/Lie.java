@@ -7,6 +7,16 @@ import java.util.List;
 sealed interface Lie {
     Told told();
 
+    /** One of those that all workloads share. */
+    static Lie of(io.omerta.sim.network.lie.Lie lie) {
+        Told told = new Told(lie.nodes(), lie.messages(), lie.toHalf(), lie.probability());
+        return switch (lie.type()) {
+            case WITHHOLD -> new Withhold(told);
+            case ALTER -> new Alter(told);
+            case REPEAT -> new Repeat(told, lie.afterNanos());
+        };
+    }
+
     /**
      * Who lies, and in which messages.
      *

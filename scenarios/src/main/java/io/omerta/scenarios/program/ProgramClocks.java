@@ -1,0 +1,43 @@
+package io.omerta.scenarios.program;
+
+import io.omerta.sim.network.Network;
+import io.omerta.sim.study.Notice;
+import java.util.stream.Stream;
+
+/** The times in a node's events. A program that has not asked for clocks may read {@code now} as unsigned, so it never sees less than 0. */
+final class ProgramClocks {
+    private final Network network;
+    private final boolean isAsked;
+    private String stopped = "";
+
+    ProgramClocks(Network network, boolean isAsked) {
+        this.network = network;
+        this.isAsked = isAsked;
+    }
+
+    void append(StringBuilder event, int node) {
+        long wall = network.clockNanos(node);
+        event.append(",\"now\":").append(isAsked ? wall : Math.max(0, wall));
+        if (isAsked) {
+            appendUnlike(wall, event, ",\"monotonic\":", network.monotonicNanos(node));
+            appendUnlike(wall, event, ",\"true_time\":", network.kernel().now());
+        } else if (wall < 0 && stopped.isEmpty()) {
+            stopped = network.population().id(node);
+        }
+    }
+
+    private static void appendUnlike(long wall, StringBuilder event, String field, long nanos) {
+        if (nanos != wall) {
+            event.append(field).append(nanos);
+        }
+    }
+
+    Stream<Notice> notice() {
+        return stopped.isEmpty()
+                ? Stream.empty()
+                : Stream.of(Notice.warning(
+                        "clock",
+                        "the clock of " + stopped + " was set back to before the start, and stood still at 0; declare"
+                                + " \"uses\":[\"clocks\"] to let \"now\" be negative"));
+    }
+}

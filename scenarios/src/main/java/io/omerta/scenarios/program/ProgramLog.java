@@ -1,0 +1,75 @@
+package io.omerta.scenarios.program;
+
+import io.omerta.sim.network.Network;
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.study.Notice;
+import io.omerta.sim.study.Records;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Stream;
+
+/** Gives each line that a program prints its node and true time: for the console, for {@code view} and for the table {@code log}. */
+final class ProgramLog {
+    /** The lines of all replications stay in memory until the run is written. */
+    private static final int LINES_MAX = 100_000;
+
+    private static final int CHARACTERS_MAX = 4_000_000;
+    private static final int LINE_LENGTH_MAX = 2_000;
+
+    private final Network network;
+    private final List<double[]> rows = new ArrayList<>();
+    private final List<String> texts = new ArrayList<>();
+    private long characters;
+    private boolean isTruncated;
+
+    ProgramLog(Network network) {
+        this.network = network;
+    }
+
+    /** @param node negative at the end of the run */
+    void add(int node, String printed, boolean isShown) {
+        if (printed.isEmpty()) {
+            return;
+        }
+        double seconds = network.kernel().now() / 1e9;
+        printed.lines().forEach(line -> {
+            if (isShown) {
+                System.err.printf(
+                        Locale.ROOT,
+                        "[%.6f s %s] %s%n",
+                        seconds,
+                        node < 0 ? "end" : network.population().id(node),
+                        line);
+            }
+            String text = Excerpt.of(line, LINE_LENGTH_MAX);
+            if (node >= 0) {
+                network.log(node, () -> text);
+            }
+            characters += text.length();
+            isTruncated |= rows.size() == LINES_MAX || characters > CHARACTERS_MAX;
+            if (!isTruncated) {
+                rows.add(new double[] {seconds, node < 0 ? Double.NaN : node});
+                texts.add(text);
+            }
+        });
+    }
+
+    /** None if nothing was printed. */
+    Stream<Records> records() {
+        return rows.isEmpty()
+                ? Stream.empty()
+                : Stream.of(new Records("log", List.of("time_s", "node"), rows.toArray(double[][]::new))
+                        .withText("text", texts));
+    }
+
+    Stream<Notice> notice() {
+        return isTruncated
+                ? Stream.of(
+                        Notice.warning(
+                                WarningId.TABLE_TRUNCATED,
+                                "log",
+                                "log.csv.gz has only the first 100,000 lines, or 4 million characters, that a replication printed"))
+                : Stream.empty();
+    }
+}
