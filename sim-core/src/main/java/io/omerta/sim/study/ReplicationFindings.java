@@ -97,9 +97,16 @@ public record ReplicationFindings(
      * @param held whether it did
      * @param measured what was found, in words
      * @param exercised whether there was anything that could have violated it
+     * @param isUndecided whether the check gave up, so that the property may have been violated
      */
-    public record Check(String id, String statement, boolean held, String measured, boolean exercised)
+    public record Check(
+            String id, String statement, boolean held, String measured, boolean exercised, boolean isUndecided)
             implements Serializable {
+        /** Of a check that came to an end. */
+        public Check(String id, String statement, boolean held, String measured, boolean exercised) {
+            this(id, statement, held, measured, exercised, false);
+        }
+
         /** Of a property that every run exercises. */
         public Check(String id, String statement, boolean held, String measured) {
             this(id, statement, held, measured, true);
@@ -112,6 +119,11 @@ public record ReplicationFindings(
          */
         public Check idle(String reason) {
             return held ? new Check(id, statement, true, reason, false) : this;
+        }
+
+        /** The same, if the check gave up. One such replication makes the verdict inconclusive, unless another violates it. */
+        public Check undecided(String reason) {
+            return held ? new Check(id, statement, true, reason, false, true) : this;
         }
     }
 }

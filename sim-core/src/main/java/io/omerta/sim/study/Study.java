@@ -98,24 +98,31 @@ public final class Study {
     }
 
     /**
-     * One verdict for each check: violated if it failed in any replication, and inconclusive if there was nothing to check in
-     * any.
+     * One verdict for each check: violated if it failed in any replication, and else inconclusive if it gave up in any, or
+     * had nothing to check in all.
      *
      * @param replay command that reproduces the replication of a seed
      */
     public List<Verdict> verdicts(LongFunction<String> replay) {
         Map<String, Verdict> verdicts = new LinkedHashMap<>();
+        Map<String, Integer> ranks = new LinkedHashMap<>();
         for (ReplicationFindings replication : replications) {
             for (ReplicationFindings.Check check : replication.checks()) {
-                Verdict before = verdicts.get(check.id());
-                if (before == null
-                        || before.outcome() != Outcome.VIOLATED && !check.held()
-                        || before.outcome() == Outcome.INCONCLUSIVE && check.exercised()) {
+                if (rank(check) > ranks.getOrDefault(check.id(), -1)) {
+                    ranks.put(check.id(), rank(check));
                     verdicts.put(check.id(), verdict(check, replication, replay));
                 }
             }
         }
         return List.copyOf(verdicts.values());
+    }
+
+    /** The first replication with the highest rank gives the verdict. */
+    private static int rank(ReplicationFindings.Check check) {
+        if (!check.held()) {
+            return 3;
+        }
+        return check.isUndecided() ? 2 : check.exercised() ? 1 : 0;
     }
 
     private String held(ReplicationFindings.Check check) {
@@ -140,13 +147,14 @@ public final class Study {
             ReplicationFindings.Check check, ReplicationFindings replication, LongFunction<String> replay) {
         long seed = replication.trace().seed();
         int index = replication.trace().index();
+        boolean isOfAll = check.held() && !check.isUndecided();
         return new Verdict(
                 check.id(),
                 "always",
                 check.statement(),
                 !check.held() ? Outcome.VIOLATED : check.exercised() ? Outcome.HELD : Outcome.INCONCLUSIVE,
-                check.held() ? held(check) : check.measured(),
-                check.held() ? "" : "replication " + index + ", seed " + seed,
-                check.held() ? "" : replay.apply(seed));
+                isOfAll ? held(check) : check.measured(),
+                isOfAll ? "" : "replication " + index + ", seed " + seed,
+                isOfAll ? "" : replay.apply(seed));
     }
 }

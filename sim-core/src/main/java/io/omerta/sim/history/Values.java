@@ -1,0 +1,83 @@
+package io.omerta.sim.history;
+
+import java.math.BigInteger;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
+
+/** The keys, arguments and results of operations: what JSON can hold, or any immutable object with {@code equals}. */
+public final class Values {
+    private static final double EXACT_MAX = 0x1p53;
+    private static final int EXCERPT_MAX = 60;
+
+    private Values() {}
+
+    /** A copy in which whole numbers are {@link Long}, so that 1, 1L and 1.0 are equal, and collections are lists. */
+    public static @Nullable Object copyOf(@Nullable Object value) {
+        if (value instanceof Integer || value instanceof Short || value instanceof Byte) {
+            return ((Number) value).longValue();
+        }
+        if (value instanceof BigInteger big && big.bitLength() < Long.SIZE) {
+            return big.longValue();
+        }
+        if (value instanceof Double real && real == Math.rint(real) && Math.abs(real) <= EXACT_MAX) {
+            return real.longValue();
+        }
+        if (value instanceof Collection<?> items) {
+            ArrayList<@Nullable Object> copy = new ArrayList<>(items.size());
+            items.forEach(item -> copy.add(copyOf(item)));
+            return Collections.unmodifiableList(copy);
+        }
+        if (value instanceof Map<?, ?> members) {
+            Map<@Nullable Object, @Nullable Object> copy = new LinkedHashMap<>();
+            members.forEach((name, member) -> copy.put(copyOf(name), copyOf(member)));
+            return Collections.unmodifiableMap(copy);
+        }
+        return value;
+    }
+
+    /** As JSON; other objects become strings. */
+    public static String json(@Nullable Object value) {
+        if (value == null || value instanceof Number || value instanceof Boolean) {
+            return String.valueOf(value);
+        }
+        if (value instanceof Collection<?> items) {
+            return items.stream().map(Values::json).collect(Collectors.joining(",", "[", "]"));
+        }
+        if (value instanceof Map<?, ?> members) {
+            return members.entrySet().stream()
+                    .map(member -> quoted(String.valueOf(member.getKey())) + ":" + json(member.getValue()))
+                    .collect(Collectors.joining(",", "{", "}"));
+        }
+        return quoted(value.toString());
+    }
+
+    /** For messages. */
+    static String excerpt(@Nullable Object value) {
+        return shortened(json(value));
+    }
+
+    static String shortened(String json) {
+        return json.codePointCount(0, json.length()) <= EXCERPT_MAX
+                ? json
+                : json.substring(0, json.offsetByCodePoints(0, EXCERPT_MAX)) + "...";
+    }
+
+    private static String quoted(String text) {
+        StringBuilder quoted = new StringBuilder("\"");
+        for (int i = 0; i < text.length(); i++) {
+            char each = text.charAt(i);
+            if (Character.isISOControl(each)) {
+                quoted.append(String.format(Locale.ROOT, "\\u%04x", (int) each));
+            } else {
+                quoted.append(each == '"' || each == '\\' ? "\\" : "").append(each);
+            }
+        }
+        return quoted.append('"').toString();
+    }
+}
