@@ -4,7 +4,7 @@ import itertools
 from collections.abc import Callable, Iterator, Mapping, Sequence
 from functools import cached_property
 from random import Random
-from typing import Any, ClassVar, Generic, Self, TypeVar
+from typing import Any, ClassVar, Generic, Literal, Self, TypeVar
 
 from omerta.sim._json import encode, encode_name
 from omerta.sim._storage import Arguments, Storage
@@ -30,6 +30,7 @@ class Replication:
     def __init__(self) -> None:
         self.effects: list[str] = []
         self.timer_ids: Iterator[int] = itertools.count()
+        self.operation_ids: Iterator[int] = itertools.count(1)
         self.acting: Node | None = None
         self.event: dict[str, Any] = {}
 
@@ -192,6 +193,24 @@ class Node:
         flush = next(self._sim.timer_ids)
         self._sim_act(f'{{"do":"flush","id":{flush}}}')
         self._sim_timers[flush] = (callback, arguments)
+
+    def reply(self, request: Mapping[str, Any], value: Any = None) -> None:
+        """Tells a ready-made client that its request, the body of a message `request`, took effect with this result."""
+        self.send(request["client"], "reply", {"id": request["id"], "value": value})
+
+    def refuse(self, request: Mapping[str, Any]) -> None:
+        """Tells a ready-made client that its request took no effect, and never will."""
+        self.send(request["client"], "reply", {"id": request["id"], "outcome": "failed"})
+
+    def call(self, op: str, value: Any = None, *, key: Any = None, expected: Any = None, final: bool = False) -> int:
+        """Records that one of the model's own clients begins an operation. Returns the id for `result`."""
+        id = next(self._sim.operation_ids)
+        self._sim_act(encode({"do": "call", "id": id, "op": op, "key": key, "value": value, "expected": expected, "final": final}))
+        return id
+
+    def result(self, id: int, value: Any = None, *, outcome: Literal["ok", "failed", "unknown"] = "ok") -> None:
+        """Records how an operation ended. Without a result, its outcome is unknown."""
+        self._sim_act(encode({"do": "result", "id": id, "outcome": outcome, "value": value}))
 
     def _sim_act(self, effect: str) -> None:
         if self._sim.acting is not self:

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.load;
 
 import io.omerta.scenarios.load.yaml.Confinement;
+import io.omerta.scenarios.program.HistorySpec;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.sim.kernel.VirtualTime;
@@ -55,7 +56,7 @@ public final class ProgramKinds implements WorkloadKinds {
         return List.of(UnionSchema.Kind.of(
                 ProgramSpec.TYPE,
                 "Your own nodes in a child process, in any language, on virtual time.",
-                List.of(COMMAND, FILES, DIRECTORY, SETTINGS, TIMEOUT, Liars.KEY),
+                List.of(COMMAND, FILES, DIRECTORY, SETTINGS, TIMEOUT, Liars.KEY, HistorySpec.CLIENTS, HistorySpec.HISTORY),
                 ProgramKinds::bind));
     }
 
@@ -73,7 +74,7 @@ public final class ProgramKinds implements WorkloadKinds {
                 fields.get(SETTINGS),
                 fields.get(TIMEOUT),
                 fields.find(FILES) != null,
-                fields.get(Liars.KEY));
+                fields.get(Liars.KEY), HistorySpec.of(fields));
     }
 
     private static String json(YamlNode node, Reading reading) {

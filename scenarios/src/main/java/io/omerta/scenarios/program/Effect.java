@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** One element of a program's answer. A field that is null counts as absent. The accessors throw {@link InvalidAnswer}. */
 final class Effect {
@@ -51,6 +52,8 @@ final class Effect {
         STATE("name", "detail"),
         SAMPLE("name", "value"),
         CHECK("id", "ok", "detail"),
+        CALL("id", "op", "key", "value", "expected", "final"),
+        RESULT("id", "outcome", "value"),
         WARN("text", "unanimous");
 
         private static final Map<String, Kind> BY_NAME = Stream.of(values())
@@ -200,6 +203,34 @@ final class Effect {
 
     Body body() {
         return fields.get("body") instanceof Body body ? body : Body.NULL;
+    }
+
+    /** A field of any form as lists, maps and scalars; null if it is absent. */
+    @Nullable
+    Object json(String field) {
+        return plain(fields.get(field));
+    }
+
+    /** The same of a body. */
+    static @Nullable Object json(Body body) {
+        try (JsonParser parser = JSON.createParser(body.json)) {
+            parser.nextToken();
+            return plain(value(parser));
+        } catch (IOException e) {
+            throw new InvalidAnswer("the body cannot be read: " + Excerpt.of(String.valueOf(e.getMessage())));
+        }
+    }
+
+    private static @Nullable Object plain(@Nullable Object value) {
+        if (value instanceof List<?> items) {
+            return items.stream().map(Effect::plain).toList();
+        }
+        if (value instanceof Map<?, ?> members) {
+            Map<Object, @Nullable Object> plain = new LinkedHashMap<>();
+            members.forEach((name, member) -> plain.put(name, plain(member)));
+            return plain;
+        }
+        return Body.NULL.equals(value) ? null : value;
     }
 
     String text(String field) {

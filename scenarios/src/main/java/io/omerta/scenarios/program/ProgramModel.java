@@ -3,8 +3,10 @@ package io.omerta.scenarios.program;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.network.DisconnectHandler;
+import io.omerta.sim.history.JudgedHistory;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
+import io.omerta.sim.network.client.Request;
 import io.omerta.sim.network.lie.Liars;
 import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.workload.Invariant;
@@ -56,6 +58,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     private final ProgramLog log;
     private final Backlog backlog;
     private final Liars liars;
+    private final ProgramHistory history;
     private final Map<String, Integer> messageKinds = new LinkedHashMap<>();
     private final Map<String, Samples> metrics = new LinkedHashMap<>();
     private final Map<String, Invariant> invariants = new LinkedHashMap<>();
@@ -76,13 +79,16 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         this.log = new ProgramLog(network);
         this.backlog = new Backlog(network);
         this.liars = new Liars(network, context.streams(), spec.lies(), JsonAlteration::of, this::transmit);
-        for (String type : declaration.messages()) {
-            String fields = ",\"type\":" + quoted(type) + ",\"body\":";
-            messageKinds.put(type, network.messageKind(type, backlog.counting((to, from, hash, bytes, body) -> {
-                begin("message", to).append(",\"from\":").append(from).append(fields);
-                step(to, ((Body) Objects.requireNonNull(body)).json);
-            })));
+        Set<String> types = new LinkedHashSet<>(declaration.messages());
+        if (spec.clients() != null) {
+            types.addAll(List.of(ProgramClients.REQUEST, ProgramClients.REPLY));
         }
+        for (String type : types) {
+            String fields = ",\"type\":" + quoted(type) + ",\"body\":";
+            messageKinds.put(type, network.messageKind(type, backlog.counting((to, from, hash, bytes, body) ->
+                onMessage(to, from, fields, (Body) Objects.requireNonNull(body)))));
+        }
+        this.history = new ProgramHistory(spec.history(), context, this::sendRequest);
         declaration.metrics().forEach((name, unit) -> metrics.put(name, new Samples(name, unit)));
         declaration.checks().forEach((id, statement) -> invariants.put(id, new Invariant(network, id, statement)));
         network.addLifecycle(this);
@@ -96,12 +102,13 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         try (Dialogue opened = new Dialogue(spec, supervision)) {
             dialogue = opened;
             long seed = context.streams().stream("program").nextLong() >>> 11; // exact as a double
-            if (!opened.reset(seed, network.nodes()).equals(declaration)) {
+            if (!opened.reset(seed, history.servers()).equals(declaration)) {
                 throw opened.refusal(
                         new InvalidAnswer(
                                 "the declaration differs from that of an earlier reset; it may depend only on \"nodes\" and \"settings\""));
             }
             requireKnownLies();
+ history.requireOwnIds(declaration);
             Backlog.sharing(simulation);
             event.setLength(0);
             event.append("{\"event\":\"end\",\"now\":").append(network.kernel().now());
@@ -123,7 +130,8 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public void start() {
-        IntStream.range(0, network.nodes()).forEach(this::onRestart);
+        IntStream.range(0, history.servers()).forEach(this::onRestart);
+        history.start();
     }
 
     @Override
@@ -137,7 +145,9 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         int degree = overlay.degree(node);
         if (!overlay.isComplete()) {
             event.append(IntStream.range(0, degree)
-                    .mapToObj(i -> Integer.toString(overlay.neighbour(node, i)))
+                    .map(i -> overlay.neighbour(node, i))
+                    .filter(neighbour -> neighbour < history.servers())
+                    .mapToObj(Integer::toString)
                     .collect(Collectors.joining(",", ",\"neighbours\":[", "]")));
         }
         step(node, NO_BODY);
@@ -148,6 +158,15 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         timers.forget(node);
         begin("crash", node).append(",\"disk_lost\":").append(durableStateLost).append(storage.field(node));
         step(node, NO_BODY);
+    }
+
+    private void onMessage(int to, int from, String fields, Body body) {
+        if (to >= history.servers()) {
+            history.onReply(to, from, body);
+            return;
+        }
+        begin("message", to).append(",\"from\":").append(from).append(fields);
+        step(to, body.json);
     }
 
     private void onDisconnect(int node, int peer, DisconnectHandler.Reason reason) {
@@ -181,7 +200,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     /** Completes the event with a body, sends it and applies the answer. */
     private void step(int node, byte[] body) {
-        if (finished()) {
+        if (!failure.isEmpty() || node >= history.servers()) {
             return;
         }
         work.advance(node);
@@ -238,6 +257,8 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                 Declaration.find(invariants, effect.text("id"), "checks")
                         .require(effect.flag("ok"), () -> detail.isEmpty() ? place(node) : Excerpt.of(detail));
             }
+            case CALL -> work.then(node, history.call(running(node, effect), effect));
+            case RESULT -> work.then(node, history.result(running(node, effect), effect));
             case WARN -> warn(Excerpt.of(effect.text("text")), effect.has("unanimous") && effect.flag("unanimous"));
         }
     }
@@ -274,9 +295,19 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         int to = (int) send.integer("to", "a node", network.nodes() - 1L);
         int kind = Declaration.find(messageKinds, send.text("type"), "messages");
         Body body = send.body();
+        if (to >= history.servers()) {
+            history.requireReply(from, to, send.text("type"), body);
+        }
         int bytes =
                 send.has("bytes") ? (int) send.integer("bytes", "a whole number", Integer.MAX_VALUE) : body.json.length;
         liars.send(from, to, kind, bytes, body.hash(), body);
+    }
+
+    /** Ready-made clients never lie. */
+    private void sendRequest(Request request, Body body) {
+        int kind = Declaration.find(messageKinds, ProgramClients.REQUEST, "messages");
+        backlog.onSend(body.hash(), body);
+        network.send(request.client(), request.server(), kind, body.json.length, body.hash(), body);
     }
 
     private void transmit(Liars.Message message) {
@@ -293,7 +324,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public boolean finished() {
-        return !failure.isEmpty();
+        return !failure.isEmpty() || history.finished();
     }
 
     @Override
@@ -301,14 +332,15 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         // Without a warm-up this is called at time 0, after the nodes have started.
         if (network.kernel().now() > 0) {
             metrics.values().forEach(Samples::clear);
+            history.warmUpEnded();
         }
     }
 
     @Override
     public List<Observation> observations() {
-        return Stream.concat(
+        return Stream.of(
                         metrics.values().stream().flatMap(samples -> samples.observations(failure.isEmpty()).stream()),
-                        liars.observations().stream())
+                        history.observations(failure.isEmpty()), liars.observations().stream()).flatMap(each -> each)
                 .toList();
     }
 
@@ -319,13 +351,14 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public List<Records> records() {
-        return Stream.concat(metrics.values().stream().map(Samples::records), log.records())
+        return Stream.of(metrics.values().stream().map(Samples::records), history.judged().map(JudgedHistory::records).stream(), log.records()).flatMap(each -> each)
                 .toList();
     }
 
     @Override
     public List<ReplicationFindings.Check> checks() {
         List<ReplicationFindings.Check> checks = new ArrayList<>();
+        history.judged().map(JudgedHistory::check).ifPresent(checks::add);
         invariants.values().forEach(invariant -> checks.add(invariant.check()));
         checks.add(new ReplicationFindings.Check(
                 COMPLETES,
@@ -342,8 +375,9 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                 .limit(3)
                 .map(samples -> "mean " + samples.label() + " {" + samples.metric() + "}")
                 .collect(Collectors.joining("; "));
-        return new Highlights(
-                answer, metrics.values().stream().map(Samples::metric).toList(), List.of());
+        return metrics.isEmpty() && spec.history() != null
+                ? JudgedHistory.HIGHLIGHTS
+                : new Highlights(answer, metrics.values().stream().map(Samples::metric).toList(), List.of());
     }
 
     @Override
@@ -352,7 +386,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                         warnings.stream(),
                         metrics.values().stream().flatMap(Samples::notice),
                         clocks.notice(),
-                        log.notice(),
+                        log.notice(), history.notices(),
                         liars.notices().stream())
                 .flatMap(notices -> notices)
                 .toList();

@@ -9,6 +9,7 @@ import io.omerta.scenarios.workload.Attacker;
 import io.omerta.scenarios.workload.LyingNodes;
 import io.omerta.sim.network.lie.Liars;
 import io.omerta.sim.network.lie.Lie;
+import io.omerta.sim.network.client.ClientsSpec;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.study.ReplicationModel;
@@ -18,7 +19,7 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** A program as a workload. Reading a scenario never starts it; {@link #declare} and running do. */
-public final class ProgramSpec implements ModelledWorkload, Attackable {
+public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsSpec.Source {
     public static final String TYPE = "program";
 
     private final Launch launch;
@@ -26,18 +27,21 @@ public final class ProgramSpec implements ModelledWorkload, Attackable {
     private final long timeoutNanos;
     private final boolean listsFiles;
     private final List<Lie> lies;
+    private final @Nullable HistorySpec history;
     private volatile @Nullable Declaration declaration;
 
     /**
      * @param timeoutNanos wall time allowed for one answer
      * @param listsFiles whether the scenario has the key {@code files}
+     * @param history null if none is checked
      */
-    public ProgramSpec(Launch launch, String settingsJson, long timeoutNanos, boolean listsFiles, List<Lie> lies) {
+    public ProgramSpec(Launch launch, String settingsJson, long timeoutNanos, boolean listsFiles, List<Lie> lies, @Nullable HistorySpec history) {
         this.lies = List.copyOf(lies);
         this.launch = launch;
         this.settingsJson = settingsJson;
         this.timeoutNanos = timeoutNanos;
         this.listsFiles = listsFiles;
+        this.history = history;
     }
 
     /** The scenario's program, or null if it has another workload. */
@@ -63,8 +67,9 @@ public final class ProgramSpec implements ModelledWorkload, Attackable {
     /** Asks this program, once. */
     public synchronized void declare(int nodes) {
         if (declaration == null) {
+            ClientsSpec clients = clients();
             try (Dialogue dialogue = new Dialogue(this, Supervision.NONE)) {
-                declaration = dialogue.reset(1, nodes);
+                declaration = dialogue.reset(1, clients == null ? nodes : clients.servers(nodes));
             }
         }
     }
@@ -117,6 +122,21 @@ public final class ProgramSpec implements ModelledWorkload, Attackable {
         return timeoutNanos;
     }
 
+    @Nullable
+    HistorySpec history() {
+        return history;
+    }
+
+    @Override
+    public @Nullable ClientsSpec clients() {
+        return history == null ? null : history.clients();
+    }
+
+    @Override
+    public boolean isEndless() {
+        return clients() == null;
+    }
+
     @Override
     public Attacker attacker(Scenario scenario) {
         return new LyingNodes(Liars.KEY.type(), () -> {
@@ -148,11 +168,11 @@ public final class ProgramSpec implements ModelledWorkload, Attackable {
                 && settingsJson.equals(spec.settingsJson)
                 && timeoutNanos == spec.timeoutNanos
                 && listsFiles == spec.listsFiles
-                && lies.equals(spec.lies);
+                && lies.equals(spec.lies) && Objects.equals(history, spec.history);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(launch, settingsJson, timeoutNanos, listsFiles, lies);
+        return Objects.hash(launch, settingsJson, timeoutNanos, listsFiles, lies, history);
     }
 }

@@ -13,6 +13,9 @@ final class Counter {
     private final List<Operation> additions = new ArrayList<>();
     private final Steps steps;
 
+    /** A final read that began when every addition had been acknowledged or given up. */
+    private @Nullable Operation settled;
+
     private Counter(Steps steps) {
         this.steps = steps;
     }
@@ -37,7 +40,7 @@ final class Counter {
         BigInteger least = BigInteger.ZERO;
         BigInteger most = BigInteger.ZERO;
         int next = 0;
-        Operation lastFinal = null;
+        boolean hasFinal = false;
         for (Operation read : reads) {
             for (; next < additions.size() && additions.get(next).mayAffect(read); next++) {
                 least = least.add(delta(additions.get(next)).min(BigInteger.ZERO));
@@ -50,23 +53,23 @@ final class Counter {
                         read);
             }
             if (read.isFinal() && !steps.areSpent()) {
-                Judgement judgement = finalRead(read, lastFinal);
+                Judgement judgement = finalRead(read);
                 if (judgement.kind() == Judgement.Kind.VIOLATED) {
                     return judgement;
                 }
-                lastFinal = read;
+                hasFinal = true;
             }
         }
         if (steps.areSpent()) {
             return Judgement.outOfSteps();
         }
-        if (lastFinal == null) {
+        if (!hasFinal) {
             return Judgement.idle("no final read succeeded");
         }
         return additions.stream().anyMatch(Operation::isOk) ? Judgement.HOLDS : Judgement.idle("no addition succeeded");
     }
 
-    private Judgement finalRead(Operation read, @Nullable Operation earlier) {
+    private Judgement finalRead(Operation read) {
         BigInteger certain = BigInteger.ZERO;
         List<BigInteger> open = new ArrayList<>();
         for (Operation addition : additions) {
@@ -85,16 +88,13 @@ final class Counter {
                                     : ", and no choice among the " + open.size() + " of unknown outcome makes up the difference"),
                     read);
         }
-        if (earlier != null && !value.equals(whole(earlier.result())) && isQuiet(earlier, read)) {
-            return Judgement.violated("two final reads differ", earlier, read);
+        if (additions.stream().allMatch(addition -> addition.ended().order() < read.called().order())) {
+            if (settled != null && !value.equals(whole(settled.result()))) {
+                return Judgement.violated("two final reads differ", settled, read);
+            }
+            settled = read;
         }
         return Judgement.HOLDS;
-    }
-
-    /** Whether every addition had been acknowledged or given up before both reads. */
-    private boolean isQuiet(Operation one, Operation other) {
-        int first = Math.min(one.called().order(), other.called().order());
-        return additions.stream().allMatch(addition -> addition.ended().order() < first);
     }
 
     /** Subset sum. Only those sums are kept from which the remaining terms can still reach the target. */

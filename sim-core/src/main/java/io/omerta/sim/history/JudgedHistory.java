@@ -1,6 +1,7 @@
 package io.omerta.sim.history;
 
 import io.omerta.sim.history.Operation.Outcome;
+import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.EmpiricalDistribution;
 import io.omerta.sim.stats.Observation;
@@ -16,6 +17,12 @@ import java.util.stream.Collectors;
 
 /** A complete history with its judgement, in the forms that a {@link io.omerta.sim.study.ReplicationModel} returns. */
 public final class JudgedHistory {
+    /** For a model without metrics of its own. */
+    public static final Highlights HIGHLIGHTS = new Highlights(
+            "{operations.ok} operations succeeded; mean latency {operations.latency}",
+            List.of("operations.ok", "operations.unknown", "operations.latency"),
+            List.of());
+
     /** Of a witness's operations, in words. The table marks them all. */
     static final int SHOWN_MAX = 10;
 

@@ -6,6 +6,7 @@ import io.omerta.sim.history.Values;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.workload.WorkloadContext;
+import io.omerta.sim.record.Highlights;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Panel;
@@ -116,6 +117,11 @@ public abstract class ServiceModel implements ReplicationModel {
     @Override
     public List<Check> checks() {
         return List.of(judged().check());
+    }
+
+    @Override
+    public Highlights highlights() {
+        return JudgedHistory.HIGHLIGHTS;
     }
 
     @Override

@@ -1,0 +1,164 @@
+package io.omerta.cli.scenario;
+
+import static io.omerta.cli.scenario.Workspace.assertSays;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.node.machine.Guests;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.zip.GZIPInputStream;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Programs whose histories are checked. */
+class ClientsIT {
+    private static final String SCENARIO =
+            """
+            schema_version: 2
+            replications: 2
+            network: {preset: omerta, nodes: 6, loss: off}
+            workload:
+              type: program
+              command: [python3, model.py]
+              clients: {type: register, until: 4 s}
+            """;
+    private static final String FAULTS =
+            """
+            faults=[{type: crash, at: 2 s, duration: 300 ms, nodes: [node_0, node_4]}, \
+            {type: duplicate, at: 0 s, duration: 2 s, nodes: all, probability: 0.2}, \
+            {type: pause, at: 1 s, duration: 2 s, nodes: [node_3]}, \
+            {type: partition, at: 3 s, duration: 20 s, groups: [[node_1], others]}]""";
+
+    private final Workspace user;
+
+    ClientsIT(@TempDir Path folder) throws IOException {
+        user = new Workspace(folder);
+        user.write("s.yaml", SCENARIO);
+        user.write("model.py", Files.readString(Path.of("python/tests/sim/services.py")));
+    }
+
+    @BeforeAll
+    static void needsPython() {
+        Guests.require(Guests.succeeds("python3", "-c", "import tomllib"), "this needs Python 3.11");
+    }
+
+    private void model(String methods) throws IOException {
+        user.write("model.py", "from omerta import sim\nclass Node(sim.Node):\n" + methods.indent(1) + "sim.serve(Node)\n");
+    }
+
+    private List<String> history() throws IOException {
+        try (InputStream in = new GZIPInputStream(Files.newInputStream(user.folder().resolve("out/latest/history.csv.gz")))) {
+            return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+        }
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            textBlock =
+                    """
+            register, cas: true => null => the history is linearizable => first at
+            key-value, cas: true => null => the history is linearizable => (key
+            set => [] => the set loses and invents no element => a final read lacks
+            broadcast => [] => every server delivers each message once => a final read lacks
+            counter, decrements: true => 0 => the counter counts each addition once => the acknowledged additions sum to
+            unique-ids => 0 => no id is generated twice => was generated twice
+            """)
+    void eachServiceHoldsUnderFaultsUnlessItsServerForgets(String type, String initial, String property, String evidence) {
+        String clients = "workload.clients={until: 4 s, type: " + type + "}";
+        assertSays(
+                user.omerta(0, "run ~/s.yaml", FAULTS, clients, "workload.settings={initial: " + initial + "}"),
+                "held          " + property);
+        assertSays(
+                user.omerta(1, "run ~/s.yaml", FAULTS, clients, "workload.settings={bug: forgets, initial: " + initial + "}"),
+                evidence);
+    }
+
+    @Test
+    void theRunFolderHasTheHistoryWithItsWitnessAndReplays() throws IOException {
+        String output = user.omerta(1, "run ~/s.yaml --replications 1", "workload.settings={bug: stale}", "workload.clients.until=10 s");
+        System.out.println(output + String.join("\n", history().subList(0, 8)));
+        assertSays(output, "a read returned", "asks node_");
+        assertSays(history().get(0), "id,client,server,called_s,ended_s,final,conflicts,op,key,value,expected,outcome,result");
+        long conflicting = history().stream().filter(row -> row.matches(".*,1,(read|write),.*")).count();
+        assertTrue(conflicting >= 2 && conflicting <= 4, conflicting + " operations");
+        assertSays(user.omerta(1, "replay ~/out/latest"), "identical");
+    }
+
+    @Test
+    void serversThatNeverReplyAreInconclusive() throws IOException {
+        model("def receive(self, sender, type, body): assert len(self.nodes) == 3 and max(self.neighbours) < 3");
+        assertSays(user.omerta(2, "run ~/s.yaml"), "no operation succeeded");
+    }
+
+    @Test
+    void aSetWithoutALastPhaseIsInconclusiveAndSaysWhy() {
+        String[] set = {"workload.clients.type=set", "workload.settings={initial: []}", "duration=4 s"};
+        assertSays(user.omerta(2, "run ~/s.yaml", set), "no final read succeeded", "remove or raise its duration");
+        set[2] = "faults=[{type: crash, at: 1 s, duration: forever, nodes: [node_2]}]";
+        assertSays(user.omerta(2, "run ~/s.yaml", set), "a fault never ends");
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            self.send(sender, "reply", 7) => 3 => the body of a reply has the request's "id"
+            self.send(sender, "reply", {"id": body["id"], "vaule": 1}) => 3 => optionally "value"
+            self.send(sender, "reply", {"id": body["id"], "outcome": "no"}) => 3 => must be ok, failed or unknown
+            self.send(sender, "request", body) => 3 => the servers are the nodes 0 to 2
+            self.reply({**body, "id": 999}) => 2 => a reply with the id 999, which that client has not called
+            self.call("read") => 3 => the ready-made clients record the history
+            self.refuse(body) => 2 => no operation succeeded
+            """)
+    void aWrongReplyIsExplained(String action, int status, String message) throws IOException {
+        model("def receive(self, sender, type, body): " + action);
+        assertSays(user.omerta(status, "run ~/s.yaml"), message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            self.result(self.call("write", [2**80])); self.result(self.call("read"), [2**80]) => 0 => the history is linearizable
+            self.result(self.call("write", 1)); self.result(self.call("read")) => 1 => 1.000 to 1.000 s  node_1: read() = null
+            self.result(7) => 3 => node_1 recorded a result without a call
+            self.busy(0.1); self.result(7) => 3 => node_1 recorded a result without a call
+            id = self.call("read"); self.result(id); self.result(id) => 3 => node_1 recorded a second result
+            self.call("get") => 3 => knows only read, write, cas
+            """)
+    void aModelRecordsItsOwnHistoryInTrueTime(String action, int status, String message) throws IOException {
+        model("def start(self): self.id == 1 and self.after(1, self.act)\ndef act(self): " + action);
+        user.write("s.yaml", SCENARIO.replace("clients: {type: register, until: 4 s}", "history: {type: register}\nduration: 2 s"));
+        assertSays(
+                user.omerta(status, "run ~/s.yaml", "faults=[{type: clock, at: 0 s, duration: 5 s, nodes: all, offset: 20 s}]"),
+                message);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            textBlock =
+                    """
+            network.nodes=3 => for three servers, set it to 6
+            workload.clients={type: set} => such as until: 10 s
+            workload.clients.keys=5 => choose the type key-value
+            workload.history={type: set} => remove "history"
+            workload.clients.operations=[{id: 1, at: 0 s, client: 2, server: 0, op: read}] => the clients 3 to 5
+            workload.clients.operations=[{id: 1, at: 0 s, client: 3, server: 0, op: write}] => write needs a value
+            """)
+    void aWrongKeyIsExplained(String change, String message) {
+        assertSays(user.omerta(3, "validate ~/s.yaml", change), message);
+    }
+}
