@@ -205,7 +205,9 @@ class Node:
     def call(self, op: str, value: Any = None, *, key: Any = None, expected: Any = None, final: bool = False) -> int:
         """Records that one of the model's own clients begins an operation. Returns the id for `result`."""
         id = next(self._sim.operation_ids)
-        self._sim_act(encode({"do": "call", "id": id, "op": op, "key": key, "value": value, "expected": expected, "final": final}))
+        self._sim_act(
+            encode({"do": "call", "id": id, "op": op, "key": key, "value": value, "expected": expected, "final": final})
+        )
         return id
 
     def result(self, id: int, value: Any = None, *, outcome: Literal["ok", "failed", "unknown"] = "ok") -> None:

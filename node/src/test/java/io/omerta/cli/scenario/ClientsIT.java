@@ -1,6 +1,7 @@
 package io.omerta.cli.scenario;
 
 import static io.omerta.cli.scenario.Workspace.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.machine.Guests;
@@ -50,11 +51,14 @@ class ClientsIT {
     }
 
     private void model(String methods) throws IOException {
-        user.write("model.py", "from omerta import sim\nclass Node(sim.Node):\n" + methods.indent(1) + "sim.serve(Node)\n");
+        user.write(
+                "model.py",
+                "from omerta import sim\nclass Node(sim.Node):\n" + methods.indent(1) + "sim.serve(Node)\n");
     }
 
     private List<String> history() throws IOException {
-        try (InputStream in = new GZIPInputStream(Files.newInputStream(user.folder().resolve("out/latest/history.csv.gz")))) {
+        try (InputStream in =
+                new GZIPInputStream(Files.newInputStream(user.folder().resolve("out/latest/history.csv.gz")))) {
             return new String(in.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
         }
     }
@@ -71,25 +75,45 @@ class ClientsIT {
             counter, decrements: true => 0 => the counter counts each addition once => the acknowledged additions sum to
             unique-ids => 0 => no id is generated twice => was generated twice
             """)
-    void eachServiceHoldsUnderFaultsUnlessItsServerForgets(String type, String initial, String property, String evidence) {
+    void eachServiceHoldsUnderFaultsUnlessItsServerForgets(
+            String type, String initial, String property, String evidence) {
         String clients = "workload.clients={until: 4 s, type: " + type + "}";
         assertSays(
                 user.omerta(0, "run ~/s.yaml", FAULTS, clients, "workload.settings={initial: " + initial + "}"),
                 "held          " + property);
         assertSays(
-                user.omerta(1, "run ~/s.yaml", FAULTS, clients, "workload.settings={bug: forgets, initial: " + initial + "}"),
+                user.omerta(
+                        1,
+                        "run ~/s.yaml",
+                        FAULTS,
+                        clients,
+                        "workload.settings={bug: forgets, initial: " + initial + "}"),
                 evidence);
     }
 
     @Test
     void theRunFolderHasTheHistoryWithItsWitnessAndReplays() throws IOException {
-        String output = user.omerta(1, "run ~/s.yaml --replications 1", "workload.settings={bug: stale}", "workload.clients.until=10 s");
-        System.out.println(output + String.join("\n", history().subList(0, 8)));
-        assertSays(output, "a read returned", "asks node_");
-        assertSays(history().get(0), "id,client,server,called_s,ended_s,final,conflicts,op,key,value,expected,outcome,result");
-        long conflicting = history().stream().filter(row -> row.matches(".*,1,(read|write),.*")).count();
+        String output = user.omerta(
+                1, "run ~/s.yaml --replications 1", "workload.settings={bug: stale}", "workload.clients.until=10 s");
+        assertSays(output, "no order of these operations", "asks node_");
+        assertSays(
+                history().get(0),
+                "id,client,server,called_s,ended_s,final,conflicts,op,key,value,expected,outcome,result");
+        long conflicting = history().stream()
+                .filter(row -> row.matches(".*,1,(read|write),.*"))
+                .count();
         assertTrue(conflicting >= 2 && conflicting <= 4, conflicting + " operations");
-        assertSays(user.omerta(1, "replay ~/out/latest"), "identical");
+        assertSays(user.omerta(0, "replay ~/out/latest"), "identical");
+    }
+
+    @Test
+    void theKeyThenPostponesTheFinalReads() throws IOException {
+        user.omerta(0, "run ~/s.yaml --replications 1", "then={after: 30 s}");
+        assertEquals(
+                3,
+                history().stream()
+                        .filter(row -> row.matches(".*,30,30\\.\\d+,1,0,read,.*"))
+                        .count());
     }
 
     @Test
@@ -100,7 +124,7 @@ class ClientsIT {
 
     @Test
     void aSetWithoutALastPhaseIsInconclusiveAndSaysWhy() {
-        String[] set = {"workload.clients.type=set", "workload.settings={initial: []}", "duration=4 s"};
+        String[] set = {"workload.clients={type: set, until: 4 s}", "workload.settings={initial: []}", "duration=4 s"};
         assertSays(user.omerta(2, "run ~/s.yaml", set), "no final read succeeded", "remove or raise its duration");
         set[2] = "faults=[{type: crash, at: 1 s, duration: forever, nodes: [node_2]}]";
         assertSays(user.omerta(2, "run ~/s.yaml", set), "a fault never ends");
@@ -140,9 +164,14 @@ class ClientsIT {
             """)
     void aModelRecordsItsOwnHistoryInTrueTime(String action, int status, String message) throws IOException {
         model("def start(self): self.id == 1 and self.after(1, self.act)\ndef act(self): " + action);
-        user.write("s.yaml", SCENARIO.replace("clients: {type: register, until: 4 s}", "history: {type: register}\nduration: 2 s"));
+        user.write(
+                "s.yaml",
+                SCENARIO.replace("clients: {type: register, until: 4 s}", "history: {type: register}\nduration: 2 s"));
         assertSays(
-                user.omerta(status, "run ~/s.yaml", "faults=[{type: clock, at: 0 s, duration: 5 s, nodes: all, offset: 20 s}]"),
+                user.omerta(
+                        status,
+                        "run ~/s.yaml",
+                        "faults=[{type: clock, at: 0 s, duration: 5 s, nodes: all, offset: 20 s}]"),
                 message);
     }
 

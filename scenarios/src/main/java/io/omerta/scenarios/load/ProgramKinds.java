@@ -56,7 +56,15 @@ public final class ProgramKinds implements WorkloadKinds {
         return List.of(UnionSchema.Kind.of(
                 ProgramSpec.TYPE,
                 "Your own nodes in a child process, in any language, on virtual time.",
-                List.of(COMMAND, FILES, DIRECTORY, SETTINGS, TIMEOUT, Liars.KEY, HistorySpec.CLIENTS, HistorySpec.HISTORY),
+                List.of(
+                        COMMAND,
+                        FILES,
+                        DIRECTORY,
+                        SETTINGS,
+                        TIMEOUT,
+                        Liars.KEY,
+                        HistorySpec.CLIENTS,
+                        HistorySpec.HISTORY),
                 ProgramKinds::bind));
     }
 
@@ -74,7 +82,8 @@ public final class ProgramKinds implements WorkloadKinds {
                 fields.get(SETTINGS),
                 fields.get(TIMEOUT),
                 fields.find(FILES) != null,
-                fields.get(Liars.KEY), HistorySpec.of(fields));
+                fields.get(Liars.KEY),
+                HistorySpec.of(fields));
     }
 
     private static String json(YamlNode node, Reading reading) {

@@ -33,17 +33,19 @@ final class ProgramClients {
 
     private static Body body(Request request) {
         Call call = request.call();
-        String json = "{\"id\":" + request.id() + ",\"client\":" + request.client() + ",\"op\":" + Values.json(call.op())
-                + (call.key() == null ? "" : ",\"key\":" + Values.json(call.key()))
-                + (call.is(Call.CAS) ? ",\"expected\":" + Values.json(call.expected()) : "")
-                + (call.value() == null ? "" : ",\"value\":" + Values.json(call.value())) + "}";
+        String json =
+                "{\"id\":" + request.id() + ",\"client\":" + request.client() + ",\"op\":" + Values.json(call.op())
+                        + (call.key() == null ? "" : ",\"key\":" + Values.json(call.key()))
+                        + (call.is(Call.CAS) ? ",\"expected\":" + Values.json(call.expected()) : "")
+                        + (call.value() == null ? "" : ",\"value\":" + Values.json(call.value())) + "}";
         return new Body(json.getBytes(StandardCharsets.UTF_8));
     }
 
     void requireReply(int from, int client, String type, Body body) {
         try {
             if (!type.equals(REPLY)) {
-                throw new InvalidAnswer("clients take only \"reply\"; the servers are the nodes 0 to " + (clients.servers() - 1));
+                throw new InvalidAnswer(
+                        "clients take only \"reply\"; the servers are the nodes 0 to " + (clients.servers() - 1));
             }
             reply(body);
         } catch (InvalidAnswer wrong) {

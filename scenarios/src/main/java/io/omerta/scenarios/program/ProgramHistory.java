@@ -46,8 +46,9 @@ final class ProgramHistory {
 
     void requireOwnIds(Declaration declaration) {
         if (spec != null && declaration.checks().containsKey(spec.checker().id())) {
-            throw new InvalidInputException("the program declares the check \"" + spec.checker().id()
-                    + "\", which is the id of the check of its history; remove it, or choose another id");
+            throw new InvalidInputException(
+                    "the program declares the check \"" + spec.checker().id()
+                            + "\", which is the id of the check of its history; remove it, or choose another id");
         }
     }
 

@@ -2,8 +2,8 @@ package io.omerta.scenarios.program;
 
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.omerta.scenarios.model.InvalidInputException;
-import io.omerta.sim.network.DisconnectHandler;
 import io.omerta.sim.history.JudgedHistory;
+import io.omerta.sim.network.DisconnectHandler;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.client.Request;
@@ -85,8 +85,12 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         }
         for (String type : types) {
             String fields = ",\"type\":" + quoted(type) + ",\"body\":";
-            messageKinds.put(type, network.messageKind(type, backlog.counting((to, from, hash, bytes, body) ->
-                onMessage(to, from, fields, (Body) Objects.requireNonNull(body)))));
+            messageKinds.put(
+                    type,
+                    network.messageKind(
+                            type,
+                            backlog.counting((to, from, hash, bytes, body) ->
+                                    onMessage(to, from, fields, (Body) Objects.requireNonNull(body)))));
         }
         this.history = new ProgramHistory(spec.history(), context, this::sendRequest);
         declaration.metrics().forEach((name, unit) -> metrics.put(name, new Samples(name, unit)));
@@ -108,7 +112,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                                 "the declaration differs from that of an earlier reset; it may depend only on \"nodes\" and \"settings\""));
             }
             requireKnownLies();
- history.requireOwnIds(declaration);
+            history.requireOwnIds(declaration);
             Backlog.sharing(simulation);
             event.setLength(0);
             event.append("{\"event\":\"end\",\"now\":").append(network.kernel().now());
@@ -340,7 +344,9 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     public List<Observation> observations() {
         return Stream.of(
                         metrics.values().stream().flatMap(samples -> samples.observations(failure.isEmpty()).stream()),
-                        history.observations(failure.isEmpty()), liars.observations().stream()).flatMap(each -> each)
+                        history.observations(failure.isEmpty()),
+                        liars.observations().stream())
+                .flatMap(each -> each)
                 .toList();
     }
 
@@ -351,7 +357,11 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
 
     @Override
     public List<Records> records() {
-        return Stream.of(metrics.values().stream().map(Samples::records), history.judged().map(JudgedHistory::records).stream(), log.records()).flatMap(each -> each)
+        return Stream.of(
+                        metrics.values().stream().map(Samples::records),
+                        history.judged().map(JudgedHistory::records).stream(),
+                        log.records())
+                .flatMap(each -> each)
                 .toList();
     }
 
@@ -377,7 +387,8 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                 .collect(Collectors.joining("; "));
         return metrics.isEmpty() && spec.history() != null
                 ? JudgedHistory.HIGHLIGHTS
-                : new Highlights(answer, metrics.values().stream().map(Samples::metric).toList(), List.of());
+                : new Highlights(
+                        answer, metrics.values().stream().map(Samples::metric).toList(), List.of());
     }
 
     @Override
@@ -386,7 +397,8 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                         warnings.stream(),
                         metrics.values().stream().flatMap(Samples::notice),
                         clocks.notice(),
-                        log.notice(), history.notices(),
+                        log.notice(),
+                        history.notices(),
                         liars.notices().stream())
                 .flatMap(notices -> notices)
                 .toList();

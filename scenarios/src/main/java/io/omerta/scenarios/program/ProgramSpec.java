@@ -7,9 +7,9 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.workload.Attackable;
 import io.omerta.scenarios.workload.Attacker;
 import io.omerta.scenarios.workload.LyingNodes;
+import io.omerta.sim.network.client.ClientsSpec;
 import io.omerta.sim.network.lie.Liars;
 import io.omerta.sim.network.lie.Lie;
-import io.omerta.sim.network.client.ClientsSpec;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.study.ReplicationModel;
@@ -35,7 +35,13 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
      * @param listsFiles whether the scenario has the key {@code files}
      * @param history null if none is checked
      */
-    public ProgramSpec(Launch launch, String settingsJson, long timeoutNanos, boolean listsFiles, List<Lie> lies, @Nullable HistorySpec history) {
+    public ProgramSpec(
+            Launch launch,
+            String settingsJson,
+            long timeoutNanos,
+            boolean listsFiles,
+            List<Lie> lies,
+            @Nullable HistorySpec history) {
         this.lies = List.copyOf(lies);
         this.launch = launch;
         this.settingsJson = settingsJson;
@@ -133,6 +139,11 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
     }
 
     @Override
+    public boolean hasRecoveryPhase() {
+        return clients() != null;
+    }
+
+    @Override
     public boolean isEndless() {
         return clients() == null;
     }
@@ -168,7 +179,8 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
                 && settingsJson.equals(spec.settingsJson)
                 && timeoutNanos == spec.timeoutNanos
                 && listsFiles == spec.listsFiles
-                && lies.equals(spec.lies) && Objects.equals(history, spec.history);
+                && lies.equals(spec.lies)
+                && Objects.equals(history, spec.history);
     }
 
     @Override

@@ -24,7 +24,9 @@ final class Counter {
         Counter counter = new Counter(new Steps(steps, history.size()));
         for (Operation operation : history) {
             boolean isRead = operation.call().is(Call.READ);
-            if (isRead ? operation.isOk() && !isWhole(operation.result()) : !isWhole(operation.call().value())) {
+            if (isRead
+                    ? operation.isOk() && !isWhole(operation.result())
+                    : !isWhole(operation.call().value())) {
                 return Judgement.violated("a counter has only whole numbers", operation);
             }
             if (!isRead && operation.outcome() != Operation.Outcome.FAILED) {
@@ -49,7 +51,8 @@ final class Counter {
             BigInteger value = whole(read.result());
             if (value.compareTo(least) < 0 || value.compareTo(most) > 0) {
                 return Judgement.violated(
-                        "a read returned " + value + ", but the additions until then allow only " + least + " to " + most,
+                        "a read returned " + value + ", but the additions until then allow only " + least + " to "
+                                + most,
                         read);
             }
             if (read.isFinal() && !steps.areSpent()) {
@@ -85,10 +88,12 @@ final class Counter {
                     "a final read returned " + value + ", but the acknowledged additions sum to " + certain
                             + (open.isEmpty()
                                     ? ""
-                                    : ", and no choice among the " + open.size() + " of unknown outcome makes up the difference"),
+                                    : ", and no choice among the " + open.size()
+                                            + " of unknown outcome makes up the difference"),
                     read);
         }
-        if (additions.stream().allMatch(addition -> addition.ended().order() < read.called().order())) {
+        if (additions.stream()
+                .allMatch(addition -> addition.ended().order() < read.called().order())) {
             if (settled != null && !value.equals(whole(settled.result()))) {
                 return Judgement.violated("two final reads differ", settled, read);
             }

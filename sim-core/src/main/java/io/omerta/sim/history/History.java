@@ -55,10 +55,12 @@ public final class History {
                     + ", which an earlier one has; ids must differ across all nodes and restarts");
         }
         if (operations.size() == OPERATIONS_MAX) {
-            throw new BeyondLimit(names.apply(client)
-                    + " called more operations than a history can hold, which is 1,000,000; use more and shorter replications");
+            throw new BeyondLimit(
+                    names.apply(client)
+                            + " called more operations than a history can hold, which is 1,000,000; use more and shorter replications");
         }
-        operations.put(id, new Operation(id, client, server, call, isFinal, now(), Moment.NEVER, Outcome.UNKNOWN, null));
+        operations.put(
+                id, new Operation(id, client, server, call, isFinal, now(), Moment.NEVER, Outcome.UNKNOWN, null));
     }
 
     /**
@@ -71,8 +73,8 @@ public final class History {
     public void complete(long id, int node, Outcome outcome, @Nullable Object result) {
         Operation open = operations.get(id);
         if (open == null) {
-            throw new IllegalArgumentException(names.apply(node) + " recorded a result without a call: no operation has the id "
-                    + id + "; record the call first");
+            throw new IllegalArgumentException(names.apply(node)
+                    + " recorded a result without a call: no operation has the id " + id + "; record the call first");
         }
         if (!open.ended().equals(Moment.NEVER)) {
             throw new IllegalArgumentException(names.apply(node) + " recorded a second result for the operation " + id
@@ -81,7 +83,16 @@ public final class History {
         Object kept = outcome == Outcome.OK ? Values.copyOf(result) : null;
         operations.put(
                 id,
-                new Operation(id, open.client(), open.server(), open.call(), open.isFinal(), open.called(), now(), outcome, kept));
+                new Operation(
+                        id,
+                        open.client(),
+                        open.server(),
+                        open.call(),
+                        open.isFinal(),
+                        open.called(),
+                        now(),
+                        outcome,
+                        kept));
     }
 
     private Moment now() {

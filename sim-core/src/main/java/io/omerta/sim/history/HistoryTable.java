@@ -48,7 +48,8 @@ public final class HistoryTable {
             boolean conflicts) {
         static Row of(Operation operation, boolean conflicts) {
             Call call = operation.call();
-            String result = operation.isOk() && call.is(Call.READ) ? Values.json(operation.result()) : json(operation.result());
+            String result =
+                    operation.isOk() && call.is(Call.READ) ? Values.json(operation.result()) : json(operation.result());
             return new Row(
                     operation.id(),
                     operation.client(),
@@ -60,7 +61,9 @@ public final class HistoryTable {
                     json(call.value()),
                     call.is(Call.CAS) ? Values.json(call.expected()) : "",
                     operation.outcome().toString(),
-                    result.length() > RESULT_LENGTH_MAX && !conflicts && !operation.isFinal() ? Values.shortened(result) : result,
+                    result.length() > RESULT_LENGTH_MAX && !conflicts && !operation.isFinal()
+                            ? Values.shortened(result)
+                            : result,
                     operation.isFinal(),
                     conflicts);
         }
@@ -71,11 +74,12 @@ public final class HistoryTable {
                     .filter(argument -> !argument.isEmpty())
                     .map(Values::shortened)
                     .collect(Collectors.joining(", "));
-            String end = switch (outcome) {
-                case "ok" -> result.isEmpty() ? "" : " = " + Values.shortened(result);
-                case "failed" -> ", failed";
-                default -> ", outcome unknown";
-            };
+            String end =
+                    switch (outcome) {
+                        case "ok" -> result.isEmpty() ? "" : " = " + Values.shortened(result);
+                        case "failed" -> ", failed";
+                        default -> ", outcome unknown";
+                    };
             return (isFinal ? "final " : "") + op + "(" + arguments + ")" + end;
         }
 
@@ -95,7 +99,8 @@ public final class HistoryTable {
     private HistoryTable() {}
 
     static Records of(List<Operation> operations, List<Operation> witness) {
-        Set<Long> conflicting = witness.stream().map(Operation::id).collect(Collectors.toCollection(LinkedHashSet::new));
+        Set<Long> conflicting =
+                witness.stream().map(Operation::id).collect(Collectors.toCollection(LinkedHashSet::new));
         List<Row> rows = new ArrayList<>();
         for (Operation operation : operations) {
             boolean conflicts = conflicting.contains(operation.id());
@@ -103,10 +108,13 @@ public final class HistoryTable {
                 rows.add(Row.of(operation, conflicts));
             }
         }
-        Records table = new Records(NAME, NUMBERS, rows.stream().map(Row::numbers).toArray(double[][]::new));
-        List<Function<Row, String>> cells = List.of(Row::op, Row::key, Row::value, Row::expected, Row::outcome, Row::result);
+        Records table =
+                new Records(NAME, NUMBERS, rows.stream().map(Row::numbers).toArray(double[][]::new));
+        List<Function<Row, String>> cells =
+                List.of(Row::op, Row::key, Row::value, Row::expected, Row::outcome, Row::result);
         for (int column = 0; column < TEXTS.size(); column++) {
-            table = table.withText(TEXTS.get(column), rows.stream().map(cells.get(column)).toList());
+            table = table.withText(
+                    TEXTS.get(column), rows.stream().map(cells.get(column)).toList());
         }
         return table;
     }

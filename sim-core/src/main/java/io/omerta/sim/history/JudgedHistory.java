@@ -116,10 +116,11 @@ public final class JudgedHistory {
     public List<Notice> notices() {
         return operations.size() <= HistoryTable.ROWS_MAX
                 ? List.of()
-                : List.of(Notice.warning(
-                        WarningId.TABLE_TRUNCATED,
-                        HistoryTable.NAME,
-                        "history.csv.gz has only the first 100,000 operations of a replication, and those that conflict; the check uses all"));
+                : List.of(
+                        Notice.warning(
+                                WarningId.TABLE_TRUNCATED,
+                                HistoryTable.NAME,
+                                "history.csv.gz has only the first 100,000 operations of a replication, and those that conflict; the check uses all"));
     }
 
     private static long count(List<Operation> operations, Outcome outcome) {

@@ -84,7 +84,8 @@ final class Linearizability {
         for (Operation change : changes) {
             if (change.precedes(certain.get(0))) {
                 initial.add(change.call().value());
-            } else if (change.called().order() < end && !calls.contains(change.called().order())) {
+            } else if (change.called().order() < end
+                    && !calls.contains(change.called().order())) {
                 possible.add(change);
             }
         }

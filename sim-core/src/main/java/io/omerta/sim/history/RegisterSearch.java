@@ -78,7 +78,8 @@ final class RegisterSearch {
      */
     RegisterSearch(List<Operation> certainOnes, List<Operation> possibleOnes, Steps steps) {
         this.steps = steps;
-        for (Operation operation : Stream.concat(certainOnes.stream(), possibleOnes.stream()).toList()) {
+        for (Operation operation :
+                Stream.concat(certainOnes.stream(), possibleOnes.stream()).toList()) {
             if (!operation.call().is(Call.WRITE)) {
                 numbers.putIfAbsent(Linearizability.sought(operation), numbers.size() + 1);
             }
@@ -103,7 +104,8 @@ final class RegisterSearch {
         if (action.gives != NONE) {
             lastGiving[action.gives] = certain.size();
         }
-        certain.add(new Certain(action, operation.called().order(), operation.ended().order()));
+        certain.add(new Certain(
+                action, operation.called().order(), operation.ended().order()));
     }
 
     private void addPossible(List<Operation> operations) {

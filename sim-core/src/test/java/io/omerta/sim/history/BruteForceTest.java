@@ -36,7 +36,7 @@ class BruteForceTest {
             kinds[judgement.kind().ordinal()]++;
             assertNotEquals(Kind.UNDECIDED, judgement.kind());
             assertEquals(isValid.test(history), judgement.kind() != Kind.VIOLATED, history::toString);
-            if (checker == Checkers.LINEARIZABLE && judgement.kind() == Kind.VIOLATED) {
+            if (checker.equals(Checkers.LINEARIZABLE) && judgement.kind() == Kind.VIOLATED) {
                 assertFalse(hasOrder(history, judgement.witness()::contains, new HashMap<>()), history::toString);
             }
         }
@@ -62,7 +62,8 @@ class BruteForceTest {
                             0.15 * random.nextInt(4),
                             Long.MAX_VALUE,
                             id -> {
-                                String op = List.of(Call.READ, Call.WRITE, Call.CAS).get(random.nextInt(3));
+                                String op =
+                                        List.of(Call.READ, Call.WRITE, Call.CAS).get(random.nextInt(3));
                                 Object expected = op.equals(Call.CAS) ? any(named, random) : null;
                                 Long value = op.equals(Call.READ) ? null : (Long) (long) random.nextInt(values);
                                 named.add(value);
@@ -70,7 +71,8 @@ class BruteForceTest {
                             },
                             call -> {
                                 Object found = random.nextInt(3) == 0 ? any(named, random) : store.get(call.key());
-                                boolean sets = call.is(Call.WRITE) || (call.is(Call.CAS) && Objects.equals(found, call.expected()));
+                                boolean sets = call.is(Call.WRITE)
+                                        || (call.is(Call.CAS) && Objects.equals(found, call.expected()));
                                 if (sets) {
                                     store.put(call.key(), call.value());
                                 }
@@ -103,7 +105,12 @@ class BruteForceTest {
             }
             Map<Object, Object> after = new HashMap<>(store);
             after.put(call.key(), sets ? call.value() : found);
-            if (hasOrder(rest.stream().filter(other -> other != next && !other.precedes(next)).toList(), isBinding, after)) {
+            if (hasOrder(
+                    rest.stream()
+                            .filter(other -> !other.equals(next) && !other.precedes(next))
+                            .toList(),
+                    isBinding,
+                    after)) {
                 return true;
             }
         }
@@ -145,7 +152,8 @@ class BruteForceTest {
                             .allMatch(before -> before.call().is(Call.READ)
                                     ? elements.containsAll((List<?>) before.result())
                                     : elements.contains(before.call().value()));
-                    return someAdditions(history, read, false).stream().anyMatch(added -> new HashSet<>(added).equals(new HashSet<>(elements)))
+                    return someAdditions(history, read, false).stream()
+                                    .anyMatch(added -> new HashSet<>(added).equals(new HashSet<>(elements)))
                             && (isComplete || !read.isFinal())
                             && (op.equals(Call.ADD) || new HashSet<>(elements).size() == elements.size());
                 }));
@@ -164,7 +172,9 @@ class BruteForceTest {
                             1 + random.nextInt(3),
                             0.2,
                             5,
-                            id -> random.nextInt(12) < id ? Call.of(Call.READ) : Call.of(Call.ADD, random.nextInt(9) - 3),
+                            id -> random.nextInt(12) < id
+                                    ? Call.of(Call.READ)
+                                    : Call.of(Call.ADD, random.nextInt(9) - 3),
                             call -> call.is(Call.READ)
                                     ? sum[0] + (random.nextInt(5) == 0 ? random.nextInt(7) - 3 : 0)
                                     : (sum[0] += (Long) call.value()));
@@ -172,32 +182,50 @@ class BruteForceTest {
                 history -> reads(history).stream().allMatch(read -> {
                     long value = (Long) read.result();
                     List<Long> sums = someAdditions(history, read, read.isFinal()).stream()
-                            .map(added -> added.stream().mapToLong(Long::longValue).sum())
+                            .map(added ->
+                                    added.stream().mapToLong(Long::longValue).sum())
                             .toList();
                     return read.isFinal()
-                            ? sums.contains(value) && reads(history).stream().allMatch(other -> !isLate(read, history) || !isLate(other, history) || other.result().equals(value))
-                            : sums.stream().anyMatch(sum -> sum <= value) && sums.stream().anyMatch(sum -> sum >= value);
+                            ? sums.contains(value)
+                                    && reads(history).stream()
+                                            .allMatch(other -> !isLate(read, history)
+                                                    || !isLate(other, history)
+                                                    || other.result().equals(value))
+                            : sums.stream().anyMatch(sum -> sum <= value)
+                                    && sums.stream().anyMatch(sum -> sum >= value);
                 }));
     }
 
     private static boolean isLate(Operation read, List<Operation> history) {
-        return read.isFinal() && history.stream()
-                .filter(each -> each.call().is(Call.ADD) && each.outcome() != Outcome.FAILED)
-                .allMatch(addition -> addition.ended().order() < read.called().order());
+        return read.isFinal()
+                && history.stream()
+                        .filter(each -> each.call().is(Call.ADD) && each.outcome() != Outcome.FAILED)
+                        .allMatch(addition ->
+                                addition.ended().order() < read.called().order());
     }
 
     private static List<Operation> reads(List<Operation> history) {
-        return history.stream().filter(each -> each.isOk() && each.call().is(Call.READ)).toList();
+        return history.stream()
+                .filter(each -> each.isOk() && each.call().is(Call.READ))
+                .toList();
     }
 
     /** The values of every subset of the additions that a read could have seen. */
     private static List<List<Long>> someAdditions(List<Operation> history, Operation read, boolean withAcknowledged) {
-        List<Operation> all = history.stream().filter(each -> !each.call().is(Call.READ)).toList();
+        List<Operation> all =
+                history.stream().filter(each -> !each.call().is(Call.READ)).toList();
         return IntStream.range(0, 1 << all.size())
-                .mapToObj(mask -> IntStream.range(0, all.size()).filter(i -> (mask >> i & 1) == 1).mapToObj(all::get).toList())
-                .filter(some -> some.stream().allMatch(each -> each.outcome() != Outcome.FAILED && each.called().order() < read.ended().order()))
-                .filter(some -> !withAcknowledged || all.stream().allMatch(each -> some.contains(each) || !each.precedes(read)))
-                .map(some -> some.stream().map(each -> (Long) each.call().value()).toList())
+                .mapToObj(mask -> IntStream.range(0, all.size())
+                        .filter(i -> (mask >> i & 1) == 1)
+                        .mapToObj(all::get)
+                        .toList())
+                .filter(some -> some.stream()
+                        .allMatch(each -> each.outcome() != Outcome.FAILED
+                                && each.called().order() < read.ended().order()))
+                .filter(some ->
+                        !withAcknowledged || all.stream().allMatch(each -> some.contains(each) || !each.precedes(read)))
+                .map(some ->
+                        some.stream().map(each -> (Long) each.call().value()).toList())
                 .toList();
     }
 
@@ -215,6 +243,9 @@ class BruteForceTest {
                         id -> Call.of(Call.GENERATE),
                         call -> List.of("n", random.nextInt(15))),
                 history -> history.stream().noneMatch(one -> history.stream()
-                        .anyMatch(other -> one != other && one.isOk() && other.isOk() && one.result().equals(other.result()))));
+                        .anyMatch(other -> !one.equals(other)
+                                && one.isOk()
+                                && other.isOk()
+                                && one.result().equals(other.result()))));
     }
 }

@@ -65,16 +65,19 @@ class CheckersTest {
 
     @Test
     void numbersAreEqualWhateverTheirType() {
-        Histories register = new Histories(Checkers.LINEARIZABLE).ok(write(List.of(1)).at(2.0), null);
+        Histories register =
+                new Histories(Checkers.LINEARIZABLE).ok(write(List.of(1)).at(2.0), null);
         register.ok(READ.at(BigInteger.TWO), List.of(1.0));
         assertEquals(Kind.HOLDS, register.judged().judgement().kind());
     }
 
     @Test
     void aHistoryWithoutEvidenceIsInconclusive() {
-        for (Checker checker : List.of(Checkers.LINEARIZABLE, Checkers.SET, Checkers.COUNTER, Checkers.BROADCAST, Checkers.UNIQUE_IDS)) {
+        for (Checker checker : List.of(
+                Checkers.LINEARIZABLE, Checkers.SET, Checkers.COUNTER, Checkers.BROADCAST, Checkers.UNIQUE_IDS)) {
             Histories history = new Histories(checker);
-            Call change = Call.of(checker.operations().get(Math.min(1, checker.operations().size() - 1)), 1);
+            Call change = Call.of(
+                    checker.operations().get(Math.min(1, checker.operations().size() - 1)), 1);
             history.end(history.call(change), Outcome.UNKNOWN, null);
             assertEquals("no operation succeeded", history.judged().check().measured());
             assertFalse(history.judged().check().exercised());
@@ -87,7 +90,13 @@ class CheckersTest {
         Histories broadcast = new Histories(Checkers.BROADCAST).ok(Call.of(Call.BROADCAST, 1), null);
         broadcast.finalRead(0, Outcome.OK, List.of(1)).finalRead(1, Outcome.UNKNOWN, null);
         assertEquals(Kind.IDLE, broadcast.judged().judgement().kind());
-        assertEquals(Kind.HOLDS, broadcast.finalRead(1, Outcome.OK, List.of(1)).judged().judgement().kind());
+        assertEquals(
+                Kind.HOLDS,
+                broadcast
+                        .finalRead(1, Outcome.OK, List.of(1))
+                        .judged()
+                        .judgement()
+                        .kind());
     }
 
     @Test
@@ -114,7 +123,11 @@ class CheckersTest {
         for (int i = 0; i < 60; i++) {
             counter.call(Call.of(Call.ADD, 2 * (random.nextLong() >> 10)));
         }
-        assertTrue(counter.finalRead(0, Outcome.OK, 1).history.judge(10_000).check().isUndecided());
+        assertTrue(counter.finalRead(0, Outcome.OK, 1)
+                .history
+                .judge(10_000)
+                .check()
+                .isUndecided());
     }
 
     @ParameterizedTest
@@ -134,18 +147,22 @@ class CheckersTest {
                     Long.MAX_VALUE,
                     id -> random.nextBoolean()
                             ? READ
-                            : cas && random.nextBoolean() ? new Call(Call.CAS, null, id, values.get(values.size() - 1)) : write(id),
+                            : cas && random.nextBoolean()
+                                    ? new Call(Call.CAS, null, id, values.get(values.size() - 1))
+                                    : write(id),
                     call -> {
                         Object present = values.get(values.size() - 1);
                         if (call.is(Call.READ)) {
                             boolean isStale = hasBug && ++reads[0] > count / 4 && reads[0] % 10 == 0;
                             return isStale ? values.get(values.size() - 50) : present;
                         }
-                        return (call.is(Call.WRITE) || Objects.equals(present, call.expected())) && values.add(call.value());
+                        return (call.is(Call.WRITE) || Objects.equals(present, call.expected()))
+                                && values.add(call.value());
                     });
             Judgement judgement = Checkers.LINEARIZABLE.judge(history, Checker.STEPS_DEFAULT);
             assertEquals(hasBug ? Kind.VIOLATED : Kind.HOLDS, judgement.kind());
-            assertTrue(judgement.witness().size() <= 6, () -> judgement.witness().size() + " operations");
+            assertTrue(
+                    judgement.witness().size() <= 6, () -> judgement.witness().size() + " operations");
         }
     }
 

@@ -30,7 +30,7 @@ final class Histories {
     }
 
     Histories finalRead(int server, Outcome outcome, Object result) {
-        long id = history.operations().size() + 1;
+        long id = history.operations().size() + 1L;
         history.call(id, 0, server, Call.of(Call.READ), true);
         return end(id, outcome, result);
     }
@@ -62,7 +62,7 @@ final class Histories {
         for (int called = 0, open = 0; called < count || (open > 0 && random.nextInt(20) > 0); ) {
             int client = random.nextInt(clients);
             if (!late.isEmpty() && random.nextInt(10) == 0) {
-                service.apply(late.remove(random.nextInt(late.size())));
+                Object unused = service.apply(late.remove(random.nextInt(late.size())));
             }
             if (ids[client] == 0) {
                 if (called < count) {

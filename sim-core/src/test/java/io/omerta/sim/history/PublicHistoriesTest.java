@@ -44,11 +44,14 @@ class PublicHistoriesTest {
             String op = words[5];
             Long last = words[words.length - 1].matches("\\d+") ? Long.valueOf(words[words.length - 1]) : null;
             if (words[4].equals("invoke")) {
-                open.put(words[3], history.call(new Call(op, null, last, op.equals(Call.CAS) ? Long.valueOf(words[6]) : null)));
+                open.put(
+                        words[3],
+                        history.call(new Call(op, null, last, op.equals(Call.CAS) ? Long.valueOf(words[6]) : null)));
             } else if (line.contains("timed-out")) {
                 history.end(open.get(words[3]), Outcome.UNKNOWN, null);
             } else {
-                history.end(open.get(words[3]), Outcome.OK, op.equals(Call.CAS) ? (Object) words[4].equals("ok") : last);
+                history.end(
+                        open.get(words[3]), Outcome.OK, op.equals(Call.CAS) ? (Object) words[4].equals("ok") : last);
             }
         }
         return history;

@@ -32,7 +32,7 @@ public final class RecoverySchema {
             "sessions",
             new IntegerSchema(0, 1_000_000),
             "10",
-            "Extra sessions that start then, in addition to the workload's.");
+            "Extra sessions that start then, in addition to the workload's. Ready-made clients make their final reads instead.");
     private static final Key<Long> INTERVAL =
             Key.withDefault("interval", QuantitySchema.durationAtLeast(1), "5 s", "Time between their starts.");
 

@@ -40,6 +40,7 @@ public final class Clients {
     private final EventKernel kernel;
     private final RandomStreams streams;
     private final List<Fault> faults;
+    private final long recoveredNanos;
     private final Consumer<Request> send;
     private final History history;
     private final List<Client> clients;
@@ -60,7 +61,9 @@ public final class Clients {
         long drawn;
         int tries;
         long timeoutHandle;
-        @Nullable Request current;
+
+        @Nullable
+        Request current;
 
         Client(int node) {
             this.node = node;
@@ -74,14 +77,19 @@ public final class Clients {
         this.kernel = network.kernel();
         this.streams = context.streams();
         this.faults = context.faults();
+        this.recoveredNanos =
+                context.recovery() == null ? 0 : context.recovery().healedNanos();
         this.send = send;
         this.servers = spec.servers(network.nodes());
         if (servers < 1) {
-            throw new IllegalArgumentException(spec.count() + " clients leave no server among " + network.nodes() + " nodes");
+            throw new IllegalArgumentException(
+                    spec.count() + " clients leave no server among " + network.nodes() + " nodes");
         }
         this.history = new History(spec.service().checker(), kernel::now, network.population()::id);
-        this.clients = IntStream.range(servers, network.nodes()).mapToObj(Client::new).toList();
-        this.dueEvent = kernel.eventType("client: operation due", (node, source, id, b, c, body) -> onDue(client(node), id));
+        this.clients =
+                IntStream.range(servers, network.nodes()).mapToObj(Client::new).toList();
+        this.dueEvent =
+                kernel.eventType("client: operation due", (node, source, id, b, c, body) -> onDue(client(node), id));
         this.timeoutEvent = kernel.eventType(
                 "client: timeout", (node, source, id, b, c, body) -> end(client(node), Outcome.UNKNOWN, null));
         this.callTimer = network.timerKind("call", (node, id) -> call(client(node), id));
@@ -116,10 +124,12 @@ public final class Clients {
         Operation operation = history.find(id);
         if (operation == null || operation.client() != client) {
             if (notices.isEmpty()) {
-                notices.add(Notice.warning(
-                        "reply without a call",
-                        network.population().id(from) + " sent " + network.population().id(client) + " a reply with the id "
-                                + id + ", which that client has not called; it was ignored. Reply to a request's client, with its id"));
+                notices.add(
+                        Notice.warning(
+                                "reply without a call",
+                                network.population().id(from) + " sent "
+                                        + network.population().id(client) + " a reply with the id " + id
+                                        + ", which that client has not called; it was ignored. Reply to a request's client, with its id"));
             }
             return;
         }
@@ -134,12 +144,13 @@ public final class Clients {
     public List<Notice> notices() {
         List<Notice> all = new ArrayList<>(notices);
         if (spec.service().isEventuallyConsistent() && spec.finalReads() && (hasEndlessFault() || !isFinished)) {
-            all.add(Notice.warning(
-                    WarningId.NOT_CHECKED,
-                    "clients",
-                    hasEndlessFault()
-                            ? "the clients made no final reads, since a fault never ends; give it a duration"
-                            : "the run ended before the clients had made their final reads; remove or raise its duration"));
+            all.add(
+                    Notice.warning(
+                            WarningId.NOT_CHECKED,
+                            "clients",
+                            hasEndlessFault()
+                                    ? "the clients made no final reads, since a fault never ends; give it a duration"
+                                    : "the run ended before the clients had made their final reads; remove or raise its duration"));
         }
         return all;
     }
@@ -157,7 +168,11 @@ public final class Clients {
         Planned planned = spec.operations() == null && !isLastPhase ? draw(client) : client.queue.poll();
         client.current = planned == null ? null : planned.request();
         if (planned != null) {
-            schedule(Math.max(planned.atNanos(), kernel.now()), dueEvent, client, planned.request().id());
+            schedule(
+                    Math.max(planned.atNanos(), kernel.now()),
+                    dueEvent,
+                    client,
+                    planned.request().id());
         } else if (--active == 0) {
             endPhase();
         }
@@ -176,7 +191,8 @@ public final class Clients {
     }
 
     private long schedule(long nanos, int type, Client client, long id) {
-        return kernel.schedule(Math.min(nanos, EventKernel.MAX_TIME_NANOS), EventKernel.CONTROL, type, client.node, id, 0, 0, null);
+        return kernel.schedule(
+                Math.min(nanos, EventKernel.MAX_TIME_NANOS), EventKernel.CONTROL, type, client.node, id, 0, 0, null);
     }
 
     private void onDue(Client client, long id) {
@@ -204,7 +220,8 @@ public final class Clients {
             history.complete(request.id(), client.node, outcome, result);
             remember(client, history.find(request.id()));
         }
-        boolean isLacking = isLastPhase && outcome != Outcome.OK && spec.service().isEventuallyConsistent();
+        boolean isLacking =
+                isLastPhase && outcome != Outcome.OK && spec.service().isEventuallyConsistent();
         if (isLacking && ++client.tries < FINAL_READ_TRIES) {
             client.queue.addFirst(finalRead(client, request.server(), request.call(), spec.intervalNanos()));
         } else {
@@ -237,7 +254,8 @@ public final class Clients {
                 .mapToLong(Fault::healedAt)
                 .filter(nanos -> nanos != Fault.FOREVER)
                 .reduce(kernel.now(), Math::max);
-        long waitNanos = Math.min(quietNanos, EventKernel.MAX_TIME_NANOS) - kernel.now() + spec.settleNanos();
+        long waitNanos = Math.max(Math.min(quietNanos, EventKernel.MAX_TIME_NANOS) + spec.settleNanos(), recoveredNanos)
+                - kernel.now();
         List<Call> reads = history.operations().stream()
                 .map(operation -> Call.of(Call.READ).at(operation.call().key()))
                 .distinct()

@@ -75,7 +75,10 @@ public final class ClientsSchema {
             "Limits the checker's search for each key, in addition to 20 steps for each operation. Beyond it the verdict is inconclusive.");
 
     private static final Key<Long> COUNT = Key.withDefault(
-            "count", new IntegerSchema(1, 10_000), "3", "The last so many of network.nodes are clients, the others servers.");
+            "count",
+            new IntegerSchema(1, 10_000),
+            "3",
+            "The last so many of network.nodes are clients, the others servers.");
     private static final Key<Long> UNTIL = Key.optional(
             "until",
             QuantitySchema.durationAtLeast(1),
@@ -112,7 +115,19 @@ public final class ClientsSchema {
 
     public static final SchemaNode<ClientsSpec> SCHEMA = ObjectSchema.of(
             "clients",
-            List.of(TYPE, COUNT, UNTIL, INTERVAL, TIMEOUT, KEYS, CAS, DECREMENTS, SETTLE, FINAL_READS, CHECK_STEPS, OPERATIONS),
+            List.of(
+                    TYPE,
+                    COUNT,
+                    UNTIL,
+                    INTERVAL,
+                    TIMEOUT,
+                    KEYS,
+                    CAS,
+                    DECREMENTS,
+                    SETTLE,
+                    FINAL_READS,
+                    CHECK_STEPS,
+                    OPERATIONS),
             ClientsSchema::bind);
 
     private ClientsSchema() {}
@@ -138,7 +153,8 @@ public final class ClientsSchema {
     }
 
     private static String yaml(HistoryTable.Row row) {
-        return "{id: " + row.id() + ", at: " + Dimension.DURATION.format(row.calledNanos()) + ", client: " + row.client()
+        return "{id: " + row.id() + ", at: " + Dimension.DURATION.format(row.calledNanos()) + ", client: "
+                + row.client()
                 + ", server: " + row.server() + ", op: " + row.op() + entry(KEY, row.key()) + entry(VALUE, row.value())
                 + entry(EXPECTED, row.expected()) + "}";
     }
@@ -150,7 +166,10 @@ public final class ClientsSchema {
     private static Listed listed(Fields fields) {
         Call call = new Call(fields.get(OP), fields.find(KEY), fields.find(VALUE), fields.find(EXPECTED));
         Request request = new Request(
-                fields.get(ID), fields.get(CLIENT).intValue(), fields.get(SERVER).intValue(), call);
+                fields.get(ID),
+                fields.get(CLIENT).intValue(),
+                fields.get(SERVER).intValue(),
+                call);
         return new Listed(new Planned(fields.get(AT), request), fields.span());
     }
 
@@ -171,7 +190,8 @@ public final class ClientsSchema {
             checkListed(fields, listed, nodes < 0 ? -1 : nodes - count);
         }
         if (!fields.isGiven(UNTIL) && !fields.isGiven(OPERATIONS)) {
-            fields.problem(UNTIL, "clients need the key \"until\"", "say how long they call operations, such as until: 10 s");
+            fields.problem(
+                    UNTIL, "clients need the key \"until\"", "say how long they call operations, such as until: 10 s");
         }
         return new ClientsSpec(
                 new StandardService(type, fields.get(KEYS).intValue(), fields.get(CAS), fields.get(DECREMENTS)),
@@ -203,8 +223,10 @@ public final class ClientsSchema {
                     ? problem(request.call(), fields.get(TYPE))
                     : "an earlier operation has the id " + request.id();
             long lastClient = servers + fields.get(COUNT) - 1;
-            if (servers >= 0 && (request.server() >= servers || request.client() < servers || request.client() > lastClient)) {
-                problem = "the servers are the nodes 0 to " + (servers - 1) + ", and the clients " + servers + " to " + lastClient;
+            if (servers >= 0
+                    && (request.server() >= servers || request.client() < servers || request.client() > lastClient)) {
+                problem = "the servers are the nodes 0 to " + (servers - 1) + ", and the clients " + servers + " to "
+                        + lastClient;
             }
             if (problem != null) {
                 fields.reading().problem(each.span(), "this operation cannot be called", problem);

@@ -37,11 +37,8 @@ public abstract class ServiceModel implements ReplicationModel {
         this.network = context.network();
         int requestKind = network.messageKind(
                 "request", (to, from, id, bytes, body) -> onRequest(to, (Request) Objects.requireNonNull(body)));
-        this.clients = new Clients(
-                spec,
-                context,
-                request -> context.network()
-                        .send(request.client(), request.server(), requestKind, MESSAGE_BYTES, request.id(), request));
+        this.clients = new Clients(spec, context, request -> context.network()
+                .send(request.client(), request.server(), requestKind, MESSAGE_BYTES, request.id(), request));
         this.replyKind = network.messageKind("reply", (to, from, id, bytes, body) -> {
             Reply reply = (Reply) Objects.requireNonNull(body);
             clients.onReply(to, from, reply.id(), reply.outcome(), reply.value());
@@ -126,7 +123,8 @@ public abstract class ServiceModel implements ReplicationModel {
 
     @Override
     public List<Notice> notices() {
-        return Stream.concat(clients.notices().stream(), judged().notices().stream()).toList();
+        return Stream.concat(clients.notices().stream(), judged().notices().stream())
+                .toList();
     }
 
     private JudgedHistory judged() {
