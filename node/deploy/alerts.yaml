@@ -36,6 +36,15 @@ groups:
         expr: omerta_ledger_invariant_broken == 1
         labels: {severity: critical}
         annotations: {summary: "the ledger of {{ $labels.instance }} breaks the invariant {{ $labels.invariant }}; see omerta node status"}
+      - alert: OmertaWitnessSilent
+        expr: omerta_witness_silent == 1
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} has had no testimony of {{ $labels.witness }} for 14 days; see omerta node status"}
+      - alert: OmertaDebt
+        expr: omerta_in_debt == 1
+        for: 1h
+        labels: {severity: warning}
+        annotations: {summary: "{{ $labels.instance }} is in debt, and can neither pay nor rent; see omerta node status"}
       - alert: OmertaReserveAbuse
         expr: omerta_reserve_finding_credits{violation="true"} > 0
         labels: {severity: warning}

@@ -25,6 +25,8 @@ public final class NodeCommand extends CommandGroup {
             group.addSubcommand(NodeAskCommand.commandLine(question, terminal));
         }
         return group.addSubcommand(new NodePayCommand(terminal))
+                .addSubcommand(new NodeHistoryCommand(terminal))
+                .addSubcommand(new NodeWitnessesCommand(terminal))
                 .addSubcommand(new NodeSupplyCommand(terminal))
                 .addSubcommand(new NodeAdmitCommand(terminal))
                 .addSubcommand(new NodeExpelCommand(terminal))

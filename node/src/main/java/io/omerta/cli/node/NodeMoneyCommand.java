@@ -17,6 +17,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
@@ -107,11 +108,24 @@ final class NodeMoneyCommand implements Callable<Integer> {
         } else if (carriesOver) {
             list();
         } else if (given.size() == 1 && given.get(0).startsWith("omerta:")) {
-            take(invited(given.get(0)));
+            takeInvite(given.get(0));
         } else {
             give(named());
         }
         return CliExit.HELD.code();
+    }
+
+    private void takeInvite(String link) {
+        Optional<NetworkTerms.V3> own = node.folder().v3();
+        if (own.isPresent()
+                && own.get()
+                        .equals(AgreedTerms.of(InviteLink.parse(link, Instant.now()))
+                                .v3())) {
+            terminal.out()
+                    .println("note: nothing was changed; the node has these terms, and those of protocol v3 are final");
+        } else {
+            take(invited(link));
+        }
     }
 
     private void take(NetworkTerms.Metered theirs) {
@@ -146,9 +160,12 @@ final class NodeMoneyCommand implements Callable<Integer> {
                 .put("hours", hours)
                 .put("without_absent", withoutAbsent)
                 .put("without_open", withoutOpen);
-        long escrows = NodeAskCommand.answer(node.folder(), request)
-                .path("escrows_micros")
-                .asLong();
+        JsonNode answer = NodeAskCommand.answer(node.folder(), request);
+        if (answer.has("note")) {
+            terminal.out().println("note: " + answer.path("note").asText());
+            return;
+        }
+        long escrows = answer.path("escrows_micros").asLong();
         print(AgreedTerms.carried(node.folder()));
         if (escrows > 0) {
             terminal.out()

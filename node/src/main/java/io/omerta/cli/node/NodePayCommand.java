@@ -8,15 +8,23 @@ import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.process.EndHook;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.shell.ShellWord;
 import io.omerta.scenarios.model.InvalidInputException;
+import java.io.IOException;
+import java.util.UUID;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Gives a peer money. */
-@Command(name = "pay", description = "Pay a peer. It can spend the money an hour later.", sortOptions = false)
+@Command(
+        name = "pay",
+        description =
+                "Pay a peer, which may be offline. It can spend the money at once, or in protocol v2 an hour later.",
+        sortOptions = false)
 final class NodePayCommand implements Callable<Integer> {
     private static final JsonMapper JSON = new JsonMapper();
     private static final long POLL_MILLIS = 50;
@@ -36,13 +44,22 @@ final class NodePayCommand implements Callable<Integer> {
     @Parameters(index = "1", paramLabel = "AMOUNT", description = "Credits, such as 2 or 0.25.")
     private String amount = "";
 
-    @Option(names = "--from-reserve", description = "Pay from this node's reserve, such as to appoint another steward.")
+    @Option(
+            names = "--id",
+            paramLabel = "TEXT",
+            description =
+                    "A name for this payment, such as an invoice number. Commands with the same one pay only once.")
+    private @Nullable String id;
+
+    @Option(
+            names = "--from-reserve",
+            description = "Protocol v2: pay from this node's reserve, such as to appoint another steward.")
     private boolean fromReserve;
 
     @Option(
             names = "--covers-split",
             description =
-                    "Pay from the reserve to cover the peer's shortfall after a double spend. Audits show it as such.")
+                    "Protocol v2: pay from the reserve to cover the peer's shortfall after a double spend. Audits show it as such.")
     private boolean coversSplit;
 
     @Mixin
@@ -63,11 +80,62 @@ final class NodePayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws JsonProcessingException, InterruptedException {
-        JsonNode payment = ask(command("pay")
+        ObjectNode request = command("pay")
                 .put("peer", peer)
                 .put("amount", amount)
                 .put("from_reserve", fromReserve || coversSplit)
-                .put("covers_split", coversSplit));
+                .put("covers_split", coversSplit);
+        if (id != null) {
+            node.folder().requireV3("ids for payments");
+            if (id.isBlank()) {
+                throw new InvalidInputException("--id is empty; name the payment, or leave the option out");
+            }
+        }
+        return node.folder().v3().isPresent()
+                ? payOnce(request, id == null ? UUID.randomUUID().toString() : id)
+                : payInSession(request);
+    }
+
+    /** Protocol v3. Without an answer the payment may have been signed, and only its id makes asking again safe. */
+    private int payOnce(ObjectNode request, String name) throws JsonProcessingException {
+        String unknown =
+                "it is not known whether the node has paid; to pay at most once, repeat this command with --id "
+                        + ShellWord.quoted(name);
+        boolean wasRunning = node.folder().isInUse();
+        EndHook ended = EndHook.add(() -> terminal.err().println(unknown));
+        JsonNode payment;
+        try {
+            payment = ask(request.put("id", name));
+        } catch (InvalidInputException e) {
+            if (!wasRunning || !(e.getCause() instanceof IOException)) {
+                throw e;
+            }
+            payment = JSON.createObjectNode().put("state", "signing");
+        } finally {
+            ended.remove();
+        }
+        boolean isPaid = payment.path("state").asText().equals("paid");
+        if (!isPaid) {
+            terminal.err().println(unknown);
+        }
+        if (json) {
+            ObjectNode withId = payment.<ObjectNode>deepCopy().put("id", name);
+            terminal.out().println(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(withId));
+        } else if (payment.path("paid_before").asBoolean()) {
+            terminal.out().println("paid: this payment was made before, and is not made again");
+        } else if (isPaid) {
+            terminal.out()
+                    .println("paid: " + peer
+                            + (payment.path("payee_connected").asBoolean()
+                                    ? " can spend it now"
+                                    : " is not connected, and gets it from any member that has heard of it"));
+        }
+        return (isPaid ? CliExit.HELD : CliExit.INCONCLUSIVE).code();
+    }
+
+    /** Protocol v2, where the payee takes a lock. */
+    private int payInSession(ObjectNode request) throws JsonProcessingException, InterruptedException {
+        JsonNode payment = ask(request);
         String session = payment.path("session").asText();
         String doNotRepeat = "so do not pay again; \"omerta node tx " + session + "\" shows how far it is";
         EndHook ended = EndHook.add(() -> terminal.err().println("the node goes on with this payment, " + doNotRepeat));

@@ -17,7 +17,8 @@ import picocli.CommandLine.Option;
 /** Shows or changes the node's reserve, or audits another steward. */
 @Command(
         name = "supply",
-        description = "Manage this node's reserve, or audit a steward. The reserve is paid out to admitted members.",
+        description =
+                "Show or raise the members' grant, or audit a steward. In protocol v2, manage the reserve that pays the grants.",
         footer = {"", "Examples:", "  omerta node supply --reserve 900000", "  omerta node supply --audit founder"},
         sortOptions = false)
 final class NodeSupplyCommand implements Callable<Integer> {
@@ -34,7 +35,7 @@ final class NodeSupplyCommand implements Callable<Integer> {
             names = "--grant",
             paramLabel = "AMOUNT",
             description =
-                    "Pay each listed member this much once, 20 a day. Replaces --target and --portion for good; earlier portions count.")
+                    "Give each listed member this much once; what it has had counts. Protocol v2 pays 20 a day, and gives up --target and --portion for good.")
     private @Nullable String grant;
 
     @Option(
@@ -89,7 +90,9 @@ final class NodeSupplyCommand implements Callable<Integer> {
             throw new InvalidInputException(
                     "--audit only reads another node's chain; change this node's reserve in a separate command");
         }
-        terminal.err().println("fetching and verifying the chain of " + audited);
+        if (node.folder().v3().isEmpty()) {
+            terminal.err().println("fetching and verifying the chain of " + audited);
+        }
         JsonNode report = NodeAskCommand.answer(
                 node.folder(), request.put("command", "audit").put("peer", audited));
         NodeAskCommand.print(report, json, terminal);

@@ -33,7 +33,7 @@ import java.util.stream.Stream;
 final class LocalNetwork implements AutoCloseable {
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration STEP = Duration.ofSeconds(20);
-    private static final Duration PATIENCE = Duration.ofMinutes(3);
+    private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("omerta.patience.seconds", 180));
 
     /** What a command did. */
     record Result(int status, String out, String err) {
@@ -85,9 +85,19 @@ final class LocalNetwork implements AutoCloseable {
 
     /** Runs {@code omerta node WORDS} on a node's folder. */
     Result run(String name, String... words) {
-        List<String> line = new ArrayList<>(List.of("node"));
-        line.addAll(List.of(words));
-        line.addAll(List.of("--data", folder(name).root().toString()));
+        return run("node", name, List.of(words));
+    }
+
+    /** The same for {@code omerta machine}. */
+    Result machine(String name, String... words) {
+        return run("machine", name, List.of(words));
+    }
+
+    Result run(String group, String name, List<String> words) {
+        List<String> line = new ArrayList<>(List.of(group));
+        line.addAll(words);
+        int end = line.contains("--") ? line.indexOf("--") : line.size();
+        line.addAll(end, List.of("--data", folder(name).root().toString()));
         Transcript transcript = Transcript.ofFiles();
         int status = Omerta.run(transcript.terminal(), line.toArray(String[]::new));
         return new Result(status, transcript.out(), transcript.err());
@@ -101,6 +111,15 @@ final class LocalNetwork implements AutoCloseable {
         } catch (IOException notRunning) {
             return JSON.missingNode();
         }
+    }
+
+    /** The export of a node of protocol v3, once the Python checker has confirmed its ledgers. */
+    JsonNode checkedHistory(String name) throws Exception {
+        Path file = Files.writeString(
+                root.resolve(name + "-history.json"),
+                run(name, "history", "--json").succeeded());
+        ClientTools.run(root, "python3", ClientTools.PYTHON_SOURCE.resolve("src/omerta/ledger.py"), file);
+        return JSON.readTree(file.toFile());
     }
 
     String credits(String name, String field) {

@@ -5,7 +5,9 @@ import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.money.Invariant;
 import io.omerta.protocol.money.InvariantViolation;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV3;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -33,16 +35,23 @@ final class LedgerWatch {
     /** Checks now, between two inputs, and returns whether no invariant was ever broken. */
     boolean check(Peer peer) {
         try {
-            peer.money().ifPresent(money -> money.checkInvariants().forEach(this::report));
+            // The whole check of v3 would read its history.
+            ProtocolV3.ledger(peer)
+                    .map(ledger -> ledger.readings().checkSums())
+                    .or(() -> peer.money().map(PeerLedger::checkInvariants))
+                    .ifPresent(violations -> violations.forEach(violation -> report(violation, peer)));
         } catch (RuntimeException e) {
-            report(new InvariantViolation(Invariant.MONEY_ADDS_UP, "the ledger cannot be added up: " + e));
+            report(new InvariantViolation(Invariant.MONEY_ADDS_UP, "the ledger cannot be added up: " + e), peer);
         }
         return broken.isEmpty();
     }
 
-    private void report(InvariantViolation violation) {
+    private void report(InvariantViolation violation, Peer peer) {
         String warning = violation.message()
-                + "; the node goes on, but its balances may be wrong. Keep a copy of its journal, report this defect, and restart the node to rebuild the ledger";
+                + "; the node goes on, but its balances may be wrong. "
+                + (ProtocolV3.ledger(peer).isPresent()
+                        ? "Report this defect with the output of \"omerta node history --json\", and run \"omerta node doctor\""
+                        : "Keep a copy of its journal, report this defect, and restart the node to rebuild the ledger");
         if (broken.putIfAbsent(violation.invariant(), warning) == null) {
             log.log(ConfigKey.LogLevel.ERROR, warning);
         }

@@ -46,7 +46,9 @@ final class MarketStatus {
             addPrice(page);
         }
         addProviders(page);
-        addReserve(page, status);
+        if (node.peer().terms().v3() == null) {
+            addReserve(page, status);
+        }
     }
 
     private void addPrice(StatusPage page) {

@@ -117,6 +117,7 @@ final class NodeAdmin implements AdminSocket.Handler {
             node.connectivity().lines().forEach(connection::add);
         }
         V2Status.of(node).ifPresent(ledger -> answer.put("ledger", ledger.summary()));
+        StatusSources.addTo(answer, node);
         answer.put("chain_height", chain.height());
         answer.put("sessions_open", node.peer().book().open());
         answer.put("accusations_proved", node.peer().book().proofs());
@@ -268,6 +269,9 @@ final class NodeAdmin implements AdminSocket.Handler {
                         .put("ended", machine.state().terminal());
             }
         });
+        if (node.peer().terms().v3() != null) {
+            new V3Payments(node).addSession(session, sessions);
+        }
         return answer;
     }
 

@@ -496,4 +496,18 @@ public record NodeFolder(Path root) {
             throw new NodeRefusedException(root + ": the folder cannot be written by this user");
         }
     }
+
+    /** Empty unless the node runs the ledger of protocol v3. */
+    public Optional<NetworkTerms.V3> v3() {
+        requireNode();
+        return Optional.ofNullable(networkTerms().v3());
+    }
+
+    /** @throws NodeRefusedException naming what the node lacks, if it runs an earlier protocol */
+    public void requireV3(String feature) {
+        if (v3().isEmpty()) {
+            throw new NodeRefusedException("this network runs protocol v2, which has no " + feature
+                    + "; \"omerta node migrate\" on the steward moves it to v3");
+        }
+    }
 }

@@ -42,13 +42,9 @@ final class NodeHttp {
                 .paragraph("Network " + status.path("network").asText() + ", UDP port " + node.port() + ", up for "
                         + duration(status.path("uptime_seconds").asLong()) + ".")
                 .heading("Needs attention")
-                .alerts(attention, "Nothing.")
-                .heading("Credits")
-                .table(
-                        List.of("Earned", "Spent", "Free", "Locked", "Not yet confirmed"),
-                        credits(node),
-                        "This network has no money.")
-                .heading("VMs on this computer")
+                .alerts(attention, "Nothing.");
+        MoneySection.addTo(page, admin, status);
+        page.heading("VMs on this computer")
                 .paragraph("Offer: " + status.path("offer").asText() + ".")
                 .table(
                         List.of("VM", "Consumer", "State", "CPUs", "Memory", "Credits an hour", "Age"),
@@ -79,17 +75,6 @@ final class NodeHttp {
                                 .toList(),
                         "None. \"omerta node invite\" creates an invite.")
                 .html();
-    }
-
-    private static List<List<String>> credits(RunningNode node) {
-        try {
-            JsonNode wallet = new NodeMoney(node).wallet();
-            return List.of(Stream.of("earned", "spent", "free", "locked", "incoming")
-                    .map(kind -> wallet.path(kind + "_credits").asText())
-                    .toList());
-        } catch (NodeRefusedException noMoney) {
-            return List.of();
-        }
     }
 
     private static List<List<String>> hosted(RunningNode node) {

@@ -194,7 +194,7 @@ final class NodeMoney {
     }
 
     /** What this node has signed in the sessions that it remembers, by lock. */
-    private Map<Hash, Long> signed() {
+    Map<Hash, Long> signed() {
         TreeMap<Hash, Long> signed = new TreeMap<>();
         node.peer().book().machines().forEach((key, machine) -> {
             if (key.transaction().equals(ShippedTransactions.METERING.id())
@@ -213,10 +213,7 @@ final class NodeMoney {
      */
     ObjectNode pay(PeerId peer, String text, boolean fromReserve, boolean coversSplit) {
         terms();
-        long micros = amount(text);
-        if (micros == 0) {
-            throw new NodeRefusedException("nothing can be paid with 0 credits");
-        }
+        long micros = amountToPay(text);
         requireActing();
         node.look(own -> V2Warnings.wrongClock(own, node))
                 .filter(why -> WrongClock.isMeasured(node.clockOffsetNanos()))
@@ -269,6 +266,14 @@ final class NodeMoney {
                         ? "; another " + Amount.text(reserve) + " are its reserve, which --from-reserve pays from"
                         : ", since a lock costs " + Amount.text(wallet.lockMicros())
                                 + "; \"omerta node wallet\" shows what is locked or on its way"));
+    }
+
+    static long amountToPay(String text) {
+        long micros = amount(text);
+        if (micros == 0) {
+            throw new NodeRefusedException("nothing can be paid with 0 credits");
+        }
+        return micros;
     }
 
     private static long amount(String text) {

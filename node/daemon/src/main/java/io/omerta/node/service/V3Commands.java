@@ -12,6 +12,14 @@ final class V3Commands {
         return Optional.ofNullable(
                 switch (command) {
                     case "pay" -> new V3Payments(node).pay(request);
+                    case "payment" -> new V3Payments(node)
+                            .payment(request.path("session").asText());
+                    case "wallet" -> new V3Wallet(node).answer(request);
+                    case "witnesses" -> new V3Witnesses(node).answer(request);
+                    case "supply" -> new V3Supply(node).supply(request);
+                    case "audit" -> new V3Supply(node).audit(request);
+                    case "grace" -> new V3Supply(node).grace(request);
+                    case "carry" -> new V3Supply(node).carry();
                     default -> null;
                 });
     }

@@ -1,31 +1,152 @@
 package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.wallet.Amount;
+import io.omerta.node.wallet.TransferText;
+import io.omerta.node.wallet.WrongClock;
+import io.omerta.protocol.crypto.HashDomain;
+import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.peer.v3.AccountSummary;
+import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.peer.v3.Transfer;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.nio.charset.StandardCharsets;
+import java.util.Map;
+import java.util.Optional;
+import java.util.UUID;
 
-/** Pays under protocol v3. */
+/** Pays under protocol v3. All requests with one {@code id} pay once, so a caller that has lost the answer can ask again. */
 final class V3Payments {
-    private static final JsonMapper JSON = new JsonMapper();
+    private static final HashDomain REQUEST = HashDomain.of("omerta.pay.request");
+    private static final String SESSION = "[0-9a-f]{64}";
+    private static final String NOT_PAID = "nothing was paid: ";
 
     private final RunningNode node;
+    private final LiveLedger ledger;
 
     V3Payments(RunningNode node) {
         this.node = node;
+        this.ledger = node.v3().ledger();
     }
 
     ObjectNode pay(JsonNode request) {
-        PeerId payee = new PeerLookup(node).find(request.path("peer").asText());
-        try {
-            Hash payment = node.v3()
-                    .ledger()
-                    .pay(payee, Amount.micros(request.path("amount").asText()));
-            return JSON.createObjectNode().put("session", payment.toHex()).put("state", "paid");
-        } catch (IllegalArgumentException | IllegalStateException e) {
-            throw new NodeRefusedException("nothing was paid: " + e.getMessage(), e);
+        if (request.path("from_reserve").asBoolean()
+                || request.path("covers_split").asBoolean()) {
+            throw new NodeRefusedException(
+                    NOT_PAID
+                            + "protocol v3 has no reserve; leave out --from-reserve and --covers-split to pay from this node's own money");
         }
+        PeerId payee = new PeerLookup(node).find(request.path("peer").asText());
+        long micros = NodeMoney.amountToPay(request.path("amount").asText());
+        String id = request.path("id").asText(UUID.randomUUID().toString());
+        Hash session = new Sha256Hasher().hash(REQUEST, ByteString.of(id.getBytes(StandardCharsets.UTF_8)));
+        boolean isRepeated = find(session).isPresent();
+        if (!isRepeated) {
+            requireSafe(payee);
+            requireFunds(micros);
+        }
+        try {
+            var unused = ledger.pay(new LedgerCommand.Pay(payee, micros, session));
+        } catch (IllegalStateException e) {
+            return refusedOrUnknown(session, micros, e);
+        }
+        Transfer payment = find(session).orElseThrow();
+        if (!payment.payee().equals(payee) || payment.amountMicros() != micros) {
+            throw new NodeRefusedException(NOT_PAID + "the id \"" + id + "\" belongs to the payment of "
+                    + Amount.text(payment.amountMicros()) + " credits to "
+                    + node.names().text(payment.payee()) + " at " + TransferText.since(payment)
+                    + "; give each payment an id of its own");
+        }
+        return paid(session, payment).put("paid_before", isRepeated);
+    }
+
+    /** A node that stops may have signed, and its owner must not be told otherwise. */
+    private ObjectNode refusedOrUnknown(Hash session, long micros, IllegalStateException failure) {
+        try {
+            if (find(session).isEmpty()) {
+                requireFunds(micros);
+                throw new NodeRefusedException(NOT_PAID + failure.getMessage(), failure);
+            }
+        } catch (IllegalStateException stopped) {
+            failure.addSuppressed(stopped);
+        }
+        return answer(session, "signing");
+    }
+
+    private void requireSafe(PeerId payee) {
+        node.peer()
+                .book()
+                .conflict(payee)
+                .or(() -> node.wrongClock().filter(why -> WrongClock.isMeasured(node.clockOffsetNanos())))
+                .ifPresent(why -> {
+                    throw new NodeRefusedException(NOT_PAID + why);
+                });
+    }
+
+    private void requireFunds(long micros) {
+        AccountSummary account = ledger.read(own -> own.readings().account(0, Map.of()));
+        if (micros <= account.spendableMicros()) {
+            return;
+        }
+        String next;
+        if (account.debtMicros() > 0) {
+            next = ", since it is in debt by " + Amount.text(account.debtMicros())
+                    + "; \"omerta node status\" says more";
+        } else if (account.freeMicros() == 0
+                && !new NodeMembers(node).membership().isListed(node.peerId())) {
+            next = "; it gets its grant when the steward runs \"omerta node admit\"";
+        } else if (micros <= account.freeMicros()) {
+            next = ", since it keeps " + Amount.text(account.freeMicros() - account.spendableMicros()) + " for fees";
+        } else {
+            next = "; \"omerta node wallet\" shows what is locked or on its way";
+        }
+        throw new NodeRefusedException("this node can spend " + Amount.text(account.spendableMicros())
+                + " credits now, not " + Amount.text(micros) + next);
+    }
+
+    /** How a payment stands, by the {@code session} of its answer. */
+    ObjectNode payment(String text) {
+        if (!text.matches(SESSION)) {
+            throw new NodeRefusedException("a session has 64 hexadecimal digits, but was \"" + text + "\"");
+        }
+        Hash session = Hash.ofHex(text);
+        return find(session).map(payment -> paid(session, payment)).orElseGet(() -> answer(session, "failed")
+                .put("why", "this node has signed no such payment"));
+    }
+
+    /** A payment has no state machine, but {@code tx} finds it by the whole {@code session} of its answer. */
+    void addSession(String text, ArrayNode sessions) {
+        if (text.matches(SESSION) && find(Hash.ofHex(text)).isPresent()) {
+            sessions.addObject()
+                    .put("session", text)
+                    .put("transaction", "payment")
+                    .put("role", "Payer")
+                    .put("state", "PAID")
+                    .put("ended", true);
+        }
+    }
+
+    private Optional<Transfer> find(Hash session) {
+        return ledger.read(own -> own.readings().payment(session));
+    }
+
+    private ObjectNode paid(Hash session, Transfer payment) {
+        return answer(session, "paid")
+                .put("statement", payment.id().toHex())
+                .put("firm", payment.state() == Transfer.State.FIRM)
+                .put("payee_connected", node.isConnected(payment.payee()));
+    }
+
+    private static ObjectNode answer(Hash session, String state) {
+        return JsonNodeFactory.instance
+                .objectNode()
+                .put("session", session.toHex())
+                .put("state", state);
     }
 }

@@ -86,6 +86,8 @@ final class V3Services implements LedgerServices {
 
     @Override
     public void serve(RunningNode node, UdpMesh mesh, Consumer<AutoCloseable> opened) {
+        node.metrics().register(new V3Metrics(node));
+        opened.accept(node.invariants().watch(node.peer(), LedgerWatch.PERIOD));
         opened.accept(new Recurring("terms", Duration.ofSeconds(1), POLL, () -> node.neighbourTerms()
                 .poll(false)));
     }
@@ -113,6 +115,6 @@ final class V3Services implements LedgerServices {
 
     @Override
     public List<String> warnings(RunningNode node) {
-        return new V3Status(node).warnings();
+        return List.of();
     }
 }

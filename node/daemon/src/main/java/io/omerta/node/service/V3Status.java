@@ -1,22 +1,50 @@
 package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.peer.LiveLedger;
+import io.omerta.node.wallet.Amount;
+import io.omerta.node.wallet.LedgerReport;
+import io.omerta.node.wallet.LedgerText;
+import io.omerta.node.wallet.StatusLine;
+import io.omerta.protocol.members.Membership;
 import java.util.List;
 
 /** The ledger of protocol v3 in {@code status}. */
 final class V3Status {
-    private final LiveLedger ledger;
+    private final RunningNode node;
 
     V3Status(RunningNode node) {
-        this.ledger = node.v3().ledger();
+        this.node = node;
+    }
+
+    /** None for another ledger. */
+    static List<StatusLine> lines(RunningNode node) {
+        return node.peer().terms().v3() == null
+                ? List.of()
+                : new V3Status(node).text().lines();
+    }
+
+    LedgerText text() {
+        LedgerReport report = node.v3()
+                .ledger()
+                .read(ledger -> LedgerReport.of(ledger, node.peer().nowMillis()));
+        return new LedgerText(report, node.peerId(), node.names()::text);
     }
 
     void describe(ObjectNode status) {
+        Membership list = new NodeMembers(node).membership();
+        long ownMicros = new V3Supply(node).receivedMicros(node.peerId());
         status.put("protocol", "v3");
-    }
-
-    List<String> warnings() {
-        return ledger.read(own -> own.node().listWarning()).stream().toList();
+        if (list.number() > 0) {
+            status.put(
+                    "grant",
+                    Amount.text(list.grantMicros()) + " credits; "
+                            + (ownMicros > 0
+                                    ? "this node has received " + Amount.text(ownMicros)
+                                    : !list.isListed(node.peerId())
+                                            ? "this node is not admitted"
+                                            : list.mayHaveGrant(node.peerId())
+                                                    ? "this node has not received it yet"
+                                                    : "none is due to this node"));
+        }
     }
 }

@@ -14,7 +14,7 @@ import java.util.Locale;
 public final class WalletText {
 
     /** A lock starts so long before it is made, so that it has begun by every honest clock: CLOCK_SKEW of money.omt. */
-    private static final long BACKDATED_SECONDS = 60;
+    static final long BACKDATED_SECONDS = 60;
 
     private static final DateTimeFormatter CLOCK = DateTimeFormatter.ofPattern("HH:mm", Locale.ROOT);
 
@@ -62,7 +62,7 @@ public final class WalletText {
                 .longValue();
     }
 
-    private static String duration(long seconds) {
+    static String duration(long seconds) {
         if (seconds < 60) {
             return seconds + " s";
         }

@@ -3,8 +3,7 @@ package io.omerta.protocol.peer.v3;
 import java.util.List;
 
 /**
- * The owner's money. The grant and income, less spending, fees and what is locked, are the free money. Spending has the receipts of
- * open locks too, and income only what counts.
+ * The owner's money. Spending has the receipts of open locks too, and income only what counts.
  *
  * @param freeMicros the balance
  * @param spendableMicros the most that one payment may take
@@ -13,6 +12,7 @@ import java.util.List;
  * @param incomingMicros the receipts of open locks that name this node as the provider
  * @param waitingMicros income whose payers lack the money
  * @param debtMicros what the account lacks for all of its entries to count
+ * @param carriedMicros what the base of a migrated network and the steward's additions have given it
  * @param transfers the recent ones and older open or waiting ones, the newest first
  */
 public record AccountSummary(
@@ -24,11 +24,17 @@ public record AccountSummary(
         long waitingMicros,
         long debtMicros,
         long grantMicros,
+        long carriedMicros,
         Turnover income,
         Turnover spending,
         long feesMicros,
         List<Transfer> transfers) {
     public AccountSummary {
         transfers = List.copyOf(transfers);
+    }
+
+    boolean addsUp() {
+        long inMicros = grantMicros + carriedMicros + income.rentalMicros() + income.giftMicros();
+        return freeMicros == inMicros - spending.rentalMicros() - spending.giftMicros() - feesMicros - lockedMicros;
     }
 }

@@ -2,11 +2,19 @@ package io.omerta.protocol.peer.v3;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.protocol.money.Invariant;
+import io.omerta.protocol.money.InvariantViolation;
+import io.omerta.protocol.v3.ledger.Account;
+import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.Ledger;
 import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -18,6 +26,10 @@ public final class Readings {
     /** A signer floods with more statements than this in a day. A busy network has 5,000 sessions a day in all. */
     public static final int FLOOD_STATEMENTS = 10_000;
 
+    private static final String OWNER = "account.owner";
+
+    private final PeerId self;
+    private final Map<String, PeerId> owner;
     private final LedgerNode node;
     private final Deals deals;
     private final OwnAccount own;
@@ -26,6 +38,8 @@ public final class Readings {
     private final PayRequests requests;
 
     Readings(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Store store) {
+        this.self = self;
+        this.owner = ownerIn(store);
         this.node = node;
         this.deals = deals;
         this.own = new OwnAccount(self, node, deals, store);
@@ -36,7 +50,20 @@ public final class Readings {
         node.watch(repeats);
     }
 
+    /** Names the account, since a sealed identity cannot be read without its passphrase. */
+    private static Map<String, PeerId> ownerIn(Store store) {
+        return store.summary(OWNER, Codec.TEXT, Codec.PEER);
+    }
+
+    /** Empty if no node has acted on the store. */
+    static Optional<PeerId> owner(Store store) {
+        return Optional.ofNullable(ownerIn(store).get(OWNER));
+    }
+
     void advance() {
+        if (owner.isEmpty()) {
+            owner.put(OWNER, self);
+        }
         own.bookIfDue();
     }
 
@@ -59,6 +86,42 @@ public final class Readings {
     /** What the owner's account lacks for all of its entries to count. */
     public long debtMicros() {
         return wallets.debtMicros();
+    }
+
+    /** What a member has had of its grant, also under protocol v2. */
+    public long grantReceivedMicros(PeerId member) {
+        Base base = node.history().terms().base();
+        Base.Opening opening = base == null ? null : base.opening(member);
+        return node.history().ledger().account(member).grantMicros() + (opening == null ? 0 : opening.grantHadMicros());
+    }
+
+    /** The same for all that have had any. */
+    public SortedMap<PeerId, Long> grantsReceivedMicros() {
+        SortedMap<PeerId, Long> micros = new TreeMap<>();
+        node.history().ledger().accounts().keySet().forEach(member -> micros.put(member, grantReceivedMicros(member)));
+        micros.values().removeIf(received -> received == 0);
+        return micros;
+    }
+
+    /** What can be checked without reading the history: no ledger holds more than was created, and the own account adds up. */
+    public List<InvariantViolation> checkSums() {
+        List<String> faults = new ArrayList<>();
+        for (Ledger ledger : List.of(node.history().ledger(), node.history().firm())) {
+            long lockedMicros = 0;
+            for (Account account : ledger.accounts().values()) {
+                long feesMicros = account.counted() * node.history().terms().feeMicros();
+                lockedMicros += account.grantMicros() + account.carriedMicros() - account.balanceMicros() - feesMicros;
+            }
+            if (lockedMicros < 0 || ledger.accounts().values().stream().anyMatch(each -> each.balanceMicros() < 0)) {
+                faults.add("a balance is negative, or balances and fees exceed the grants");
+            }
+        }
+        if (!account(0, Collections.emptyMap()).addsUp()) {
+            faults.add("this node's balance is not the sum of its payments");
+        }
+        return faults.stream()
+                .map(fault -> new InvariantViolation(Invariant.MONEY_ADDS_UP, fault))
+                .toList();
     }
 
     /** @param origin a payment or lock that the node holds */

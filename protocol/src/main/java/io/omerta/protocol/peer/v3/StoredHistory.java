@@ -10,6 +10,7 @@ import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.PeerId;
+import java.util.Optional;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 
@@ -18,6 +19,7 @@ public final class StoredHistory {
     private final History history;
     private final Archive archive;
     private final Deals deals;
+    private final Optional<PeerId> owner;
 
     /** @param founder see {@link V3Setup} */
     public StoredHistory(Store store, Reader reader, PeerId founder) {
@@ -25,6 +27,12 @@ public final class StoredHistory {
         this.history = new History(
                 store, reader.network().ledger(), LedgerList.founding(founder).members(), History.Observer.NONE);
         this.deals = new Deals(store);
+        this.owner = Readings.owner(store);
+    }
+
+    /** Empty if no node has acted on the store. */
+    public Optional<PeerId> owner() {
+        return owner;
     }
 
     public History history() {

@@ -3,6 +3,7 @@ package io.omerta.protocol.peer.v3;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Ledger;
@@ -15,7 +16,7 @@ import java.math.RoundingMode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A payment, or a lock with its outcome and top-ups, as it stands now.
+ * A payment, or a lock with its outcome and top-ups, as it stands now. What an open lock of the base had paid before is left out.
  *
  * @param timeMillis by its payer's clock
  * @param amountMicros of a lock, the most that it can pay
@@ -60,9 +61,11 @@ public record Transfer(
         Ledger ledger = history.ledger();
         Hash id = origin.id();
         Statement statement = archive.statement(id);
-        long paid = ledger.paidMicros(id);
-        long firm = Math.min(paid, history.firm().paidMicros(id));
-        long waiting = ledger.promisedMicros(id) - paid;
+        Base.OpenLock carried = history.terms().openLock(id);
+        long before = carried == null ? 0 : carried.paidMicros();
+        long paid = ledger.paidMicros(id) - before;
+        long firm = Math.min(paid, history.firm().paidMicros(id) - before);
+        long waiting = ledger.promisedMicros(id) - before - paid;
         boolean isFirm = history.firm().counts(id) && firm == paid;
         boolean isOpen = false;
         Lease lease = null;
@@ -70,7 +73,10 @@ public record Transfer(
             Slot outcome = Slot.outcomeOf(lock);
             isOpen = ledger.counts(id) && history.slots().winner(outcome) == null;
             Deals.Deal deal = isOpen ? deals.of(id) : null;
-            lease = new Lease(statement.lock().rateMicros(), lock.dueSeconds(), deal == null ? 0 : deal.totalMicros());
+            lease = new Lease(
+                    statement.lock().rateMicros(),
+                    lock.dueSeconds(),
+                    deal == null ? 0 : Math.max(0, deal.totalMicros() - before));
             isFirm &= history.slots().decided(outcome) != null;
         }
         State state;
@@ -88,7 +94,9 @@ public record Transfer(
                 origin.account(),
                 payeeOf(origin),
                 statement.claimedMillis(),
-                origin instanceof Fact.Lock lock ? lock.amountMicros() : ((Fact.Payment) origin).amountMicros(),
+                origin instanceof Fact.Lock lock
+                        ? lock.amountMicros() - before
+                        : ((Fact.Payment) origin).amountMicros(),
                 lease,
                 state,
                 paid,

@@ -92,6 +92,11 @@ public final class V3Ledger implements PeerLedger {
         return readings;
     }
 
+    /** The listed neighbours, those seen most first. */
+    public List<PeerId> listedNeighbours() {
+        return lists.neighbours();
+    }
+
     /** Messages of the exchange since the start. */
     public long messagesSent() {
         return messagesSent;

@@ -45,6 +45,7 @@ record Wallets(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Own
                 sum(received, Transfer::waitingMicros),
                 debtMicros(),
                 account.grantMicros(),
+                account.carriedMicros(),
                 sums.income(),
                 spending,
                 charges().feesMicros(),

@@ -35,16 +35,7 @@ class ReadingsTest {
     }
 
     private static void assertAddsUp(AccountSummary account) {
-        assertEquals(
-                account.freeMicros(),
-                account.grantMicros()
-                        + account.income().rentalMicros()
-                        + account.income().giftMicros()
-                        - account.spending().rentalMicros()
-                        - account.spending().giftMicros()
-                        - account.feesMicros()
-                        - account.lockedMicros(),
-                account.toString());
+        assertTrue(account.addsUp(), account.toString());
     }
 
     @Test

@@ -1,0 +1,84 @@
+package io.omerta.node.service;
+
+import io.omerta.node.database.DiskStore;
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.wallet.AccountStatement;
+import io.omerta.node.wallet.HistoryJson;
+import io.omerta.protocol.crypto.Ed25519Verifier;
+import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.peer.v3.StoredHistory;
+import io.omerta.protocol.v3.statement.Reader;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.util.Locale;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The history in a node's folder at one moment. The node may run meanwhile, and is not held up. */
+public final class FolderHistory implements AutoCloseable {
+    private final DiskStore store;
+    private final StoredHistory stored;
+    private final PeerNames names;
+
+    private FolderHistory(DiskStore store, NetworkTerms terms, PeerNames names) {
+        Reader reader = new Reader(terms.network(), new Sha256Hasher(), new Ed25519Verifier(1));
+        this.store = store;
+        this.names = names;
+        this.stored = new StoredHistory(
+                store, reader, Objects.requireNonNull(terms.v3()).founder());
+    }
+
+    /** @throws NodeRefusedException if the folder has none */
+    public static FolderHistory read(NodeFolder folder) {
+        folder.requireV3("history of statements");
+        if (!DiskStore.existsIn(folder.root())) {
+            throw new NodeRefusedException(
+                    folder.root() + ": this node has no history yet; \"omerta node start\" fetches it");
+        }
+        DiskStore store = DiskStore.read(folder.root());
+        try {
+            return new FolderHistory(store, folder.networkTerms(), folder.names());
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    /** See {@link HistoryJson#write}. */
+    public void writeJson(OutputStream out, Runnable progress) throws IOException {
+        HistoryJson.write(stored, out, progress);
+    }
+
+    /**
+     * See {@link AccountStatement#print}.
+     *
+     * @param peer an id, long or short, or a name; null for the node's own account
+     */
+    public boolean printAccount(@Nullable String peer, Consumer<String> out, Runnable progress) {
+        PeerId account = peer == null
+                ? stored.owner()
+                        .orElseThrow(() -> new NodeRefusedException(
+                                "no node has run on this history yet; start it, or name an account"))
+                : find(peer);
+        return new AccountStatement(stored, account, names::text, out).print(progress);
+    }
+
+    private PeerId find(String text) {
+        String id = names.idOf(text).orElse(text).toLowerCase(Locale.ROOT);
+        return Stream.concat(stored.owner().stream(), stored.history().ledger().accounts().keySet().stream())
+                .filter(peer ->
+                        peer.toHex().equals(id) || ShortPeerId.of(peer).hex().equals(id))
+                .findFirst()
+                .orElseThrow(() -> new NodeRefusedException(
+                        "the history has no account of \"" + text + "\"; \"omerta node members\" lists the members"));
+    }
+
+    @Override
+    public void close() {
+        store.close();
+    }
+}

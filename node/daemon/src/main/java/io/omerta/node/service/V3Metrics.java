@@ -1,0 +1,102 @@
+package io.omerta.node.service;
+
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.wallet.LedgerReport;
+import io.omerta.protocol.peer.ProtocolV3;
+import io.omerta.protocol.peer.v3.Finality;
+import io.omerta.protocol.peer.v3.V3Ledger;
+import io.prometheus.metrics.model.registry.MultiCollector;
+import io.prometheus.metrics.model.snapshots.CounterSnapshot;
+import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
+import io.prometheus.metrics.model.snapshots.Labels;
+import io.prometheus.metrics.model.snapshots.MetricSnapshots;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import java.util.function.ToIntFunction;
+
+/** The metrics of a ledger of protocol v3, from one reading for each scrape. They hold no balance, since any local user can read them. */
+final class V3Metrics implements MultiCollector {
+    private static final long PATIENCE_SECONDS = 3;
+
+    private final RunningNode node;
+
+    V3Metrics(RunningNode node) {
+        this.node = node;
+    }
+
+    /** An overloaded node must still serve its other metrics. */
+    @Override
+    public MetricSnapshots collect() {
+        return node.peer()
+                .look(peer -> ProtocolV3.ledger(peer).map(this::read).orElseGet(MetricSnapshots::new))
+                .exceptionally(busy -> new MetricSnapshots())
+                .completeOnTimeout(new MetricSnapshots(), PATIENCE_SECONDS, TimeUnit.SECONDS)
+                .join();
+    }
+
+    private MetricSnapshots read(V3Ledger ledger) {
+        LedgerReport report = LedgerReport.of(ledger, node.peer().nowMillis());
+        Finality finality = report.finality();
+        return new MetricSnapshots(
+                gauge("omerta_slots_undecided", "Slots without a quorum of testimony or a seal", finality.undecided()),
+                gauge("omerta_slots_unsealed", "Slots without a seal", finality.unsealed()),
+                gauge(
+                        "omerta_slots_contested",
+                        "Unsealed slots with rivals",
+                        finality.contests().size()),
+                gauge(
+                        "omerta_finality_stalled",
+                        "1 if so many witnesses are silent that nothing becomes firm",
+                        finality.isStalled() ? 1 : 0),
+                gauge("omerta_in_debt", "1 if payments of this node wait for money", report.debtMicros() > 0 ? 1 : 0),
+                byWitness(
+                        "omerta_witness_slots_behind",
+                        "Unsealed slots in which a witness has not testified",
+                        finality,
+                        Finality.Witness::behind),
+                byWitness(
+                        "omerta_witness_silent",
+                        "1 if a witness has owed a testimony for 14 days",
+                        finality,
+                        witness -> witness.isSilent() ? 1 : 0),
+                refusals(ledger));
+    }
+
+    private static CounterSnapshot refusals(V3Ledger ledger) {
+        CounterSnapshot.Builder counter = CounterSnapshot.builder()
+                .name("omerta_statement_refusals")
+                .help("Statements that the ledger did not take");
+        ledger.node()
+                .refusals()
+                .forEach((reason, count) -> counter.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
+                        .labels(Labels.of("reason", reason.name().toLowerCase(Locale.ROOT)))
+                        .value((double) count)
+                        .build()));
+        return counter.build();
+    }
+
+    private static GaugeSnapshot gauge(String name, String help, int value) {
+        return GaugeSnapshot.builder()
+                .name(name)
+                .help(help)
+                .dataPoint(point(Labels.EMPTY, value))
+                .build();
+    }
+
+    private static GaugeSnapshot byWitness(
+            String name, String help, Finality finality, ToIntFunction<Finality.Witness> value) {
+        GaugeSnapshot.Builder gauge = GaugeSnapshot.builder().name(name).help(help);
+        for (Finality.Witness witness : finality.witnesses()) {
+            gauge.dataPoint(
+                    point(Labels.of("witness", ShortPeerId.of(witness.peer()).hex()), value.applyAsInt(witness)));
+        }
+        return gauge.build();
+    }
+
+    private static GaugeSnapshot.GaugeDataPointSnapshot point(Labels labels, int value) {
+        return GaugeSnapshot.GaugeDataPointSnapshot.builder()
+                .labels(labels)
+                .value(value)
+                .build();
+    }
+}

@@ -1,0 +1,105 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.wallet.AccountJson;
+import io.omerta.node.wallet.Amount;
+import io.omerta.node.wallet.WalletText;
+import io.omerta.protocol.money.Wallet;
+import io.omerta.protocol.peer.v3.AccountSummary;
+import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+
+/** The answer of {@code wallet} under protocol v3. */
+final class V3Wallet {
+    private static final int LISTED_MAX = 50;
+
+    /** One look, so that the figures fit together. */
+    private record Reading(AccountSummary account, long allowanceMicros, List<Limit> limits) {}
+
+    /** @param trusted with the trust that admission grants */
+    private record Limit(Wallet.Trusted trusted, boolean isByAdmission, boolean isByOwner) {}
+
+    private final RunningNode node;
+
+    V3Wallet(RunningNode node) {
+        this.node = node;
+    }
+
+    ObjectNode answer(JsonNode request) {
+        Map<Hash, Long> signed = new NodeMoney(node).signed();
+        List<PeerId> listed = new NodeMembers(node).membership().listed();
+        Reading reading = node.v3().ledger().read(ledger -> {
+            Wallet wallet = ledger.wallet();
+            return new Reading(
+                    ledger.readings().account(LISTED_MAX, signed),
+                    wallet.allowanceMicros(),
+                    limits(ledger, wallet.trusted(), listed));
+        });
+        AccountJson account = new AccountJson(reading.account(), node.peerId(), node.names()::text);
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        account.addSums(answer);
+        answer.put("risked_on_strangers_at_most", Amount.text(reading.allowanceMicros()));
+        if (request.path("spend_disputed").asBoolean()) {
+            answer.put(
+                    "note",
+                    "--spend-disputed has no meaning in protocol v3, where all income that counts can be spent");
+        }
+        account.addPayments(answer);
+        ArrayNode rows = answer.putArray("trust");
+        reading.limits().forEach(limit -> rows.addObject()
+                .put("peer", node.names().text(limit.trusted().peer()))
+                .put("trusted_for_credits", Amount.text(limit.trusted().believedMicros()))
+                .put("at_risk_credits", Amount.text(limit.trusted().atRiskMicros()))
+                .put("connected", node.isConnected(limit.trusted().peer()))
+                .put("why", why(limit)));
+        return answer;
+    }
+
+    private static String why(Limit limit) {
+        Wallet.Trusted trusted = limit.trusted();
+        if (trusted.isLiar() || trusted.lostMicros() > 0) {
+            return WalletText.why(trusted);
+        }
+        return limit.isByOwner()
+                ? "set by \"omerta node trust\""
+                : limit.isByAdmission() ? "admitted" : WalletText.why(trusted);
+    }
+
+    /** Those with most at risk first. */
+    private List<Limit> limits(V3Ledger ledger, List<Wallet.Trusted> earned, List<PeerId> listed) {
+        Map<PeerId, Wallet.Trusted> peers = new LinkedHashMap<>();
+        earned.forEach(trusted -> peers.put(trusted.peer(), trusted));
+        listed.forEach(peer -> peers.putIfAbsent(peer, new Wallet.Trusted(peer, 0, 0, false, false, 0)));
+        peers.remove(node.peerId());
+        return peers.values().stream()
+                .map(trusted -> limit(ledger, trusted))
+                .sorted(Comparator.comparingLong(limit -> -limit.trusted().atRiskMicros()))
+                .limit(LISTED_MAX)
+                .toList();
+    }
+
+    private static Limit limit(V3Ledger ledger, Wallet.Trusted earned) {
+        PeerId peer = earned.peer();
+        boolean isByOwner = ledger.readings().hasOwnLimit(peer);
+        long riskMicros = ledger.node().memberRiskMicros(peer);
+        long memberMicros = isByOwner || earned.isLiar() ? 0 : ledger.node().memberSpareMicros(peer) + riskMicros;
+        return new Limit(
+                new Wallet.Trusted(
+                        peer,
+                        earned.believedMicros() + memberMicros,
+                        earned.atRiskMicros() + riskMicros,
+                        earned.isAnchor(),
+                        earned.isLiar(),
+                        earned.lostMicros()),
+                memberMicros > 0,
+                isByOwner);
+    }
+}

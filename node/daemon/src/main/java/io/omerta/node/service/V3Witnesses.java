@@ -1,0 +1,147 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.peer.LiveLedger;
+import io.omerta.node.wallet.LedgerText;
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.peer.v3.Finality;
+import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.protocol.v3.node.WitnessChoice;
+import io.omerta.protocol.wire.PeerId;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Shows the witnesses of protocol v3, and lets the steward change them. The ledger seals what they have decided before it does. */
+final class V3Witnesses {
+    private static final String UNCHANGED = "the witnesses are unchanged";
+
+    private final RunningNode node;
+    private final NodeMembers members;
+    private final LiveLedger ledger;
+
+    V3Witnesses(RunningNode node) {
+        this.node = node;
+        this.members = new NodeMembers(node);
+        this.ledger = node.v3().ledger();
+    }
+
+    ObjectNode answer(JsonNode request) {
+        PeerLookup lookup = new PeerLookup(node);
+        List<PeerId> named = request.path("peers")
+                .valueStream()
+                .map(JsonNode::asText)
+                .map(text -> lookup.isSelf(text) ? node.peerId() : lookup.find(text))
+                .distinct()
+                .toList();
+        boolean abandons = request.path("abandon_lost_heads").asBoolean();
+        if (named.isEmpty() && !abandons) {
+            return describe(JsonNodeFactory.instance.objectNode());
+        }
+        members.requireSignable(new MemberCommand.SetWitnesses(List.of()), UNCHANGED);
+        List<PeerId> next = named.isEmpty()
+                ? withSteward(listedOf(present()))
+                : request.path("replace").asBoolean() ? replacing(named) : withSteward(named);
+        requireFit(next);
+        return change(next, abandons);
+    }
+
+    private ObjectNode change(List<PeerId> next, boolean abandons) {
+        boolean isLost = ledger.read(own -> own.node().listWarning().isPresent());
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        if (abandons && isLost) {
+            ledger.order(new LedgerCommand.AbandonLostHeads());
+        } else if (isLost) {
+            throw new NodeRefusedException(
+                    UNCHANGED
+                            + ", because this node lacks statements that the member list names; \"omerta node status\" gives the next step");
+        } else if (next.equals(present())) {
+            return describe(answer.put("note", UNCHANGED + (abandons ? ", and no head is lost" : "")));
+        }
+        members.sign(new MemberCommand.SetWitnesses(next), UNCHANGED);
+        answer.put("member_list", members.summary(members.membership()));
+        if (next.size() == 2 || next.size() == 3) {
+            answer.put(
+                    "warning",
+                    "with " + next.size() + " witnesses each must testify; one, or four and more, are safer");
+        }
+        return describe(answer);
+    }
+
+    private List<PeerId> present() {
+        return ledger.read(own -> own.node().history().members().witnesses());
+    }
+
+    private List<PeerId> listedOf(List<PeerId> peers) {
+        return peers.stream().filter(members.membership()::isListed).toList();
+    }
+
+    private List<PeerId> withSteward(List<PeerId> others) {
+        return Stream.concat(Stream.of(node.peerId()), others.stream())
+                .distinct()
+                .toList();
+    }
+
+    /** Connected members with a grant take the places. Where they are too few, the next smaller default number is left. */
+    private List<PeerId> replacing(List<PeerId> leaving) {
+        List<PeerId> present = present();
+        for (PeerId peer : leaving) {
+            if (peer.equals(node.peerId())) {
+                throw new NodeRefusedException(
+                        UNCHANGED
+                                + ": the steward is always a witness; \"omerta node handover\" makes another member the steward");
+            } else if (!present.contains(peer)) {
+                throw new NodeRefusedException(UNCHANGED + ": " + node.names().text(peer)
+                        + " is none of them; they are " + members.names(present));
+            }
+        }
+        Membership list = members.membership();
+        List<PeerId> fit = Stream.concat(
+                        listedOf(present).stream(),
+                        ledger.read(V3Ledger::listedNeighbours).stream().filter(list::mayHaveGrant))
+                .filter(peer -> !leaving.contains(peer))
+                .distinct()
+                .toList();
+        return fit.size() >= present.size()
+                ? withSteward(fit.subList(0, present.size()))
+                : WitnessChoice.fill(List.of(node.peerId()), fit);
+    }
+
+    private void requireFit(List<PeerId> next) {
+        Membership list = members.membership();
+        List<PeerId> unlisted =
+                next.stream().filter(peer -> !list.isListed(peer)).toList();
+        if (!unlisted.isEmpty()) {
+            throw new NodeRefusedException(UNCHANGED + ", because these are not admitted: " + members.names(unlisted)
+                    + "; run \"omerta node admit\" for them first");
+        } else if (next.size() > Members.WITNESSES_MAX) {
+            throw new NodeRefusedException(UNCHANGED + ": a network has at most " + Members.WITNESSES_MAX
+                    + " with the steward, and these are " + next.size());
+        }
+    }
+
+    private ObjectNode describe(ObjectNode answer) {
+        LedgerText text = new V3Status(node).text();
+        Finality finality = text.report().finality();
+        answer.put("steward", node.names().text(finality.steward()))
+                .put("testimonies_needed", finality.quorum())
+                .put("undecided_slots", finality.undecided())
+                .put("unsealed_slots", finality.unsealed());
+        finality.contests().stream().map(text::contest).forEach(answer.putArray("contested")::add);
+        ArrayNode rows = answer.putArray("witnesses");
+        for (Finality.Witness witness : finality.witnesses()) {
+            rows.addObject()
+                    .put("peer", node.names().text(witness.peer()))
+                    .put("connected", witness.peer().equals(node.peerId()) || node.isConnected(witness.peer()))
+                    .put("slots_behind", witness.behind())
+                    .put("owes_since", LedgerText.owingSince(witness))
+                    .put("signed_for_rivals", witness.proof() != null);
+        }
+        return answer;
+    }
+}
