@@ -19,14 +19,16 @@ final class FaultOptions {
             split = ",",
             description =
                     "Kinds of fault to inject, each at most N times per run, such as crash=1,duplicate. Default kinds: crash (restart"
-                            + " without volatile state), partition, pause, clog, slow, loss, duplicate, reorder, clock. Only if named:"
+                            + " without volatile state), partition, pause, clog, slow, loss, duplicate, reorder, clock, and outside"
+                            + " sessions delay-message, drop-message, duplicate-message, disk. Only if named:"
                             + " crash-stop, disk-loss, drift. Or: none.")
     private List<String> kinds = new ArrayList<>();
 
     @Option(
             names = "--max-faults",
             paramLabel = "N",
-            description = "Faults per run, of all kinds together (default: 3, or as many as --faults lists).")
+            description =
+                    "Faults per run, of all kinds together (default: no limit; with --faults or in sessions 3, or as many as are listed).")
     private @Nullable Integer total;
 
     @Option(

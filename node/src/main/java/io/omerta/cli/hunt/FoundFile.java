@@ -131,7 +131,6 @@ final class FoundFile {
     }
 
     static String size(Failing failing) {
-        int steps = FoundScenario.steps(failing.draft());
-        return steps + (steps == 1 ? " step, " : " steps, ") + failing.events() + " events";
+        return FoundScenario.size(failing);
     }
 }

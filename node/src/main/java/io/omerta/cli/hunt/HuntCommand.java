@@ -23,13 +23,17 @@ import io.omerta.scenarios.run.KnownReplications;
 import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.scenarios.run.warning.Warnings;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.replication.CancellationToken;
+import io.omerta.sim.study.Notice;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -45,6 +49,9 @@ import picocli.CommandLine.Option;
                 "Fuzz a scenario to find a property violation. Varies faults, sessions and the messages of one Byzantine node.",
         sortOptions = false)
 public final class HuntCommand implements Callable<Integer> {
+    /** Of the model, each shown once. */
+    private static final int WARNINGS_MAX = 10;
+
     private final Terminal terminal;
 
     @Mixin
@@ -67,6 +74,11 @@ public final class HuntCommand implements Callable<Integer> {
     @Option(names = "--except", paramLabel = "ID", description = "Ignore violations of this property; may be repeated.")
     private List<String> known = new ArrayList<>();
 
+    @Option(
+            names = "--unguided",
+            description = "Draw the same kinds of fault without regard to what earlier runs showed, as a baseline.")
+    private boolean isUnguided;
+
     @Mixin
     private FaultOptions faultOptions = new FaultOptions();
 
@@ -88,7 +100,7 @@ public final class HuntCommand implements Callable<Integer> {
         refuse(scenario);
         faults = faultOptions.model(scenario);
         if (Hunt.injectsFaults(scenario)) {
-            terminal.err().println("faults: " + faults(scenario));
+            terminal.err().println("faults: " + Hunt.describe(scenario, faults(scenario)));
         }
         UnusedSettings.of(scenario).forEach(terminal.err()::println);
         if (scenario.swarm() != null
@@ -116,7 +128,8 @@ public final class HuntCommand implements Callable<Integer> {
         String identity = KnownReplications.key(scenario)
                 + ProgramIdentity.of(BuildInfo.ofProcess())
                 + known
-                + (faults.isDefault() ? "" : faults);
+                + (faults.isDefault() ? "" : faults)
+                + (isUnguided ? "unguided" : "");
         CRC32 checksum = new CRC32();
         checksum.update(identity.getBytes(StandardCharsets.UTF_8));
         return foundFile
@@ -146,14 +159,24 @@ public final class HuntCommand implements Callable<Integer> {
             String variant, Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries) {
         long sinceNanos = ProcessorTime.nanos();
         Budget budget = new Budget(runs, time.toNanos(), ProcessorTime::nanos, token);
+        Map<String, String> warnings = new LinkedHashMap<>();
         AtomicBoolean judged = new AtomicBoolean();
-        Hunt.Result result =
-                Hunt.run(scenario, new TreeSet<>(known), faults, new Trials(budget), (draft, trial, covered) -> {
-                    judged.set(true);
-                    tries.add(variant, draft, trial);
-                    progress.update(
-                            () -> "run " + budget.runs() + ", covered " + covered + " transitions and kinds of faults");
-                });
+        Hunt.Watcher watcher = (draft, trial, covered) -> {
+            judged.set(true);
+            for (Notice notice : trial == null ? List.<Notice>of() : trial.notices()) {
+                if (notice.id() == WarningId.MODEL && !notice.unanimous() && warnings.size() < WARNINGS_MAX) {
+                    warnings.putIfAbsent(notice.subject(), notice.sentence());
+                }
+            }
+            tries.add(variant, draft, trial);
+            progress.update(() -> "run " + budget.runs() + ", covered " + covered + " transitions and kinds of faults");
+        };
+        Hunt.Result result = isUnguided
+                ? Hunt.runUnguided(scenario, new TreeSet<>(known), faults, new Trials(budget), watcher)
+                : Hunt.run(scenario, new TreeSet<>(known), faults, new Trials(budget), watcher);
+        warnings.values()
+                .forEach(sentence ->
+                        progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + sentence)));
         if (!judged.get() && !token.isCancelled()) {
             undecided = true;
             progress.println((variant.isEmpty() ? scenario.name() : variant)
@@ -164,7 +187,7 @@ public final class HuntCommand implements Callable<Integer> {
             progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + result.unjudged() + " of "
                     + FoundFile.runs(budget.runs())
                     + " did not finish, so their violations are unknown: a run is aborted if it grows far longer"
-                    + " than the fault-free one, as in a message storm. They are marked inconclusive in "
+                    + " than the fault-free one, as in a message storm, or if a program's check at the end runs out of time. They are marked inconclusive in "
                     + tries.file()));
         }
         return new Prey(result, budget.runs(), ProcessorTime.nanos() - sinceNanos);
@@ -184,7 +207,7 @@ public final class HuntCommand implements Callable<Integer> {
                 failing,
                 faults(scenario),
                 new Trials(budget),
-                less -> progress.update(() -> FoundFile.size(less) + ", " + budget.runs() + " runs"));
+                less -> progress.update(() -> "minimising: " + FoundFile.size(less) + ", " + budget.runs() + " runs"));
     }
 
     private boolean hunt(Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries) {

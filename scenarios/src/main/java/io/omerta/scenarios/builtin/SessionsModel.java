@@ -6,7 +6,6 @@ import io.omerta.sim.agents.node.Agents;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.fault.Fault;
-import io.omerta.sim.network.fault.ProcessFault;
 import io.omerta.sim.network.session.SessionWorkload;
 import io.omerta.sim.network.session.owner.OwnerChoice;
 import io.omerta.sim.network.workload.SessionsSpec;
@@ -36,8 +35,7 @@ final class SessionsModel implements ReplicationModel, TrafficCharts {
         this.agents = owners.isEmpty()
                 ? null
                 : new Agents(owners, spec, network, streams, services.conversations(), services.log());
-        boolean nodesMayRestart = context.faults().stream()
-                .anyMatch(fault -> fault instanceof Fault.Crash || fault instanceof ProcessFault);
+        boolean nodesMayRestart = context.faults().stream().anyMatch(Fault::mayCrash);
         this.sessions = new SessionWorkload(
                 spec,
                 context.recovery(),

@@ -45,6 +45,13 @@ final class AimedFaults {
         long left = endMicros - at;
         long room = model.roomNanos(kind, at * MICRO) / MICRO;
         int node = stream.nextInt(4) > 0 ? target.node() : target.partner();
+        if (kind.isOfSwarm()) {
+            // The first message that reaches the node from now on: most likely the one that the step received or sent.
+            String late = text(Math.min(room, logUniform(delay, left)));
+            return new Aimed(
+                    kind.head(text(at), text(Math.min(left, room))) + kind.tail("[" + id(node) + "]", late) + "}",
+                    at * MICRO);
+        }
         String where = kind == FaultKind.PARTITION ? partition(node) : ", nodes: " + victims(node, targets);
         String how =
                 switch (kind) {
@@ -52,9 +59,12 @@ final class AimedFaults {
                     case SLOW -> ", processing_delay: " + text(Math.min(room, logUniform(delay, left)));
                     case LOSS, DUPLICATE -> probability();
                     case REORDER -> probability() + ", max_delay: " + text(Math.min(room, logUniform(delay, left)));
-                    case CLOCK -> ", offset: " + (stream.nextInt(50) - 25) + " s";
+                    case CLOCK -> ", offset: "
+                            + (model.isWidened()
+                                    ? SwarmFaults.clockOffset(delay * MICRO, endMicros * MICRO, stream)
+                                    : (stream.nextInt(50) - 25) + " s");
                     case DRIFT -> ", drift_ppm: " + FaultKind.drawDriftPpm(stream);
-                    case PAUSE, CLOG -> "";
+                    default -> "";
                 };
         // A short fault touches this step alone: a node that restarts at once misses nothing, but has lost its memory.
         boolean isShort = kind != FaultKind.PAUSE && kind != FaultKind.CLOG && stream.nextBoolean();

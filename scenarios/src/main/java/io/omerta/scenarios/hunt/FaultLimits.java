@@ -4,6 +4,7 @@ import io.omerta.scenarios.load.Adversary;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.workload.Attacker;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.fault.ChosenFault;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;
 import java.util.Collections;
@@ -40,6 +41,11 @@ final class FaultLimits {
     boolean allowsKey(String type, String key) {
         return switch (type + "." + key) {
             case "partition.flap_period" -> false;
+            case "delay-message.probability",
+                    "drop-message.probability",
+                    "duplicate-message.probability",
+                    "crash-after.probability" -> false;
+            case "crash-after.lose_durable_state" -> limits.containsKey("disk-loss");
             case "crash.lose_durable_state" -> limits.containsKey("disk-loss");
             case "clock.drift_ppm" -> limits.containsKey("drift");
             case "clock.offset" -> limits.containsKey("clock");
@@ -90,9 +96,14 @@ final class FaultLimits {
     }
 
     private String excess(Fault fault) {
-        long delay = fault instanceof Fault.Slow slow
-                ? slow.processingDelay()
-                : fault instanceof Fault.Reorder reorder ? reorder.maxDelay() : 0;
+        if (fault instanceof ChosenFault chosen && !chosen.choice().isSingle()) {
+            return "a probability makes many faults; write each as a move with nth";
+        }
+        long delay = fault instanceof ChosenFault chosen
+                ? chosen.aftermathNanos()
+                : fault instanceof Fault.Slow slow
+                        ? slow.processingDelay()
+                        : fault instanceof Fault.Reorder reorder ? reorder.maxDelay() : 0;
         if (model.healedNanos() != Long.MAX_VALUE && fault.duration() > model.healedNanos() - fault.at() - delay) {
             return "it must end by " + VirtualTime.format(model.healedNanos()) + (delay > 0 ? ", with its delay" : "");
         }

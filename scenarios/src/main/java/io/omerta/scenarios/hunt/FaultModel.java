@@ -32,13 +32,18 @@ public final class FaultModel {
     private final Map<FaultKind, Integer> limits;
     private final int total;
     private final long healedNanos;
-    private final boolean isDefault;
+    private final Given given;
+    private final boolean isWidened;
 
-    private FaultModel(Map<FaultKind, Integer> limits, int total, long healedNanos, boolean isDefault) {
+    /** What the user has said. */
+    private record Given(boolean kinds, boolean total) {}
+
+    private FaultModel(Map<FaultKind, Integer> limits, int total, long healedNanos, Given given, boolean isWidened) {
         this.limits = limits;
         this.total = total;
         this.healedNanos = healedNanos;
-        this.isDefault = isDefault;
+        this.given = given;
+        this.isWidened = isWidened;
     }
 
     /**
@@ -67,7 +72,26 @@ public final class FaultModel {
                 limits,
                 most,
                 healedNanos == null ? NEVER : healedNanos,
-                kinds.isEmpty() && total == null && healedNanos == null);
+                new Given(!kinds.isEmpty(), total != null),
+                false);
+    }
+
+    /** As {@link SwarmSearch} reads it: its own kinds too, unless kinds are named; and any number, unless either is given. */
+    FaultModel widened() {
+        Map<FaultKind, Integer> all = new EnumMap<>(limits);
+        Stream.of(FaultKind.values())
+                .filter(kind -> kind.isOfSwarm() && !given.kinds())
+                .forEach(kind -> all.put(kind, UNLIMITED));
+        return new FaultModel(all, given.kinds() || given.total() ? total : UNLIMITED, healedNanos, given, true);
+    }
+
+    boolean isWidened() {
+        return isWidened;
+    }
+
+    /** Whether a run may have any number of faults. */
+    boolean isUnlimited() {
+        return total == UNLIMITED;
     }
 
     /** The part of a scenario's {@code adversary} block that the fuzzer can inject. */
@@ -120,7 +144,7 @@ public final class FaultModel {
 
     /** Whether the user has said nothing. Otherwise each fault but a partition strikes one node, so that numbers count nodes. */
     public boolean isDefault() {
-        return isDefault;
+        return !given.kinds() && !given.total() && healedNanos == NEVER;
     }
 
     int total() {
@@ -149,8 +173,8 @@ public final class FaultModel {
     /** Whether a simplified finding is still within the model: no restart was removed, and the time to recover is as long. */
     boolean allowsShrinking(Scenario found, Scenario smaller) {
         Predicate<Fault> permanent = fault -> fault instanceof Fault.Crash && fault.duration() == Fault.FOREVER;
-        Predicate<Fault> unhealed = fault -> fault.duration() > healedNanos - fault.at();
-        return isDefault
+        Predicate<Fault> unhealed = fault -> fault.healedAt() > healedNanos;
+        return isDefault()
                 || (count(smaller, permanent) <= count(found, permanent)
                         && (healedNanos == NEVER
                                 || (count(smaller, unhealed) <= count(found, unhealed)
@@ -167,7 +191,7 @@ public final class FaultModel {
                 total, limits.values().stream().mapToLong(Integer::longValue).sum());
         return limits.isEmpty()
                 ? "none"
-                : "up to " + most + " per run of "
+                : (isUnlimited() ? "any number" : "up to " + most) + " per run of "
                         + limits.entrySet().stream()
                                 .map(limit -> limit.getKey().word()
                                         + (limit.getValue() == UNLIMITED ? "" : "=" + limit.getValue()))

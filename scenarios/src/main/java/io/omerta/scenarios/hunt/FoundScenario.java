@@ -28,6 +28,15 @@ public final class FoundScenario {
         return draft.length("faults") + Attacker.of(loaded(draft)).steps(draft);
     }
 
+    /** How large it is, in words. */
+    public static String size(Failing failing) {
+        int steps = steps(failing.draft());
+        int operations = failing.draft().length(ScheduleMinimiser.OPERATIONS);
+        return steps + (steps == 1 ? " step, " : " steps, ")
+                + (operations == 0 ? "" : operations + (operations == 1 ? " operation, " : " operations, "))
+                + failing.events() + " events";
+    }
+
     /**
      * The text of its file.
      *

@@ -31,7 +31,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Guided fuzzing of a scenario: tries what {@link HuntSpace} allows until a property is violated, and varies the runs that took rare
  * transitions. If the workload has {@linkplain Moves#volley volleys}, every other run is one. Unless it asks for random faults,
- * most runs come from an {@link AimedSearch}.
+ * most runs come from a {@link SwarmSearch}, or in plans from an {@link AimedSearch}.
  */
 public final class Hunt implements Experiment {
     /** Until so many runs were seen, nobody knows what is rare. */
@@ -46,7 +46,11 @@ public final class Hunt implements Experiment {
     /** Runs with aimed faults for each with random ones. */
     private static final int AIMED = 3;
 
+    /** Drafts that do not load cost no run. A scenario that allows no fault at all must not keep the search going. */
+    private static final int INVALID_MAX = 10_000;
+
     private final @Nullable AimedSearch aimed;
+    private final @Nullable SwarmSearch swarm;
     private final int fresh;
     private final RandomStream lots;
     private final HuntSpace space;
@@ -63,11 +67,13 @@ public final class Hunt implements Experiment {
     private int attempts;
     private int counted;
     private int unjudged;
+    private int invalidInARow;
     private @Nullable Failing found;
 
     private Hunt(
             HuntSpace space,
             @Nullable AimedSearch aimed,
+            @Nullable SwarmSearch swarm,
             Scenario scenario,
             long mostEvents,
             Set<String> known,
@@ -77,6 +83,7 @@ public final class Hunt implements Experiment {
         this.lots = new RandomStreams(scenario.seed()).stream("hunt.lots");
         this.space = space;
         this.aimed = aimed;
+        this.swarm = swarm;
         this.scenario = scenario;
         this.mostEvents = mostEvents;
         this.known = known.stream().map(FirstFailure::named).collect(Collectors.toSet());
@@ -144,9 +151,25 @@ public final class Hunt implements Experiment {
         return run(scenario, Means.of(scenario).with(faults, known), Mode.GUIDED, trials, watcher);
     }
 
+    /** The baseline for {@link #run}: the same kinds of fault, drawn for each run without regard to earlier ones. */
+    public static Result runUnguided(
+            Scenario scenario, Set<String> known, FaultModel faults, Trials trials, Watcher watcher) {
+        return run(scenario, Means.of(scenario).with(faults, known), Mode.UNGUIDED, trials, watcher);
+    }
+
+    /** The faults that a hunt of a scenario injects, in words. */
+    public static String describe(Scenario scenario, FaultModel faults) {
+        return (aimsFaults(scenario) ? faults.widened() : faults).toString();
+    }
+
+    private static boolean aimsFaults(Scenario scenario) {
+        return Attacker.of(scenario).faults() == Attacker.Faults.AIMED;
+    }
+
     /** How runs are chosen. */
     enum Mode {
         GUIDED,
+        UNGUIDED,
         /** Guided, within what a plan can express. */
         GUIDED_PLANS,
         /** Independent draws, as a baseline. */
@@ -158,17 +181,19 @@ public final class Hunt implements Experiment {
         boolean onlyLies = means.mayLie() && faults.limits().isEmpty();
         ScenarioDraft draft = FirstFailure.alone(scenario);
         Scenario alone = draft.load();
-        Moments moments = new Moments();
-        Trial undisturbed = trials.run(draft, Long.MAX_VALUE, moments);
+        boolean plansOnly = mode == Mode.GUIDED_PLANS || mode == Mode.RANDOM_PLANS;
+        boolean isAimed = !onlyLies && aimsFaults(scenario);
+        SwarmSearch.FirstRun first = new SwarmSearch.FirstRun(scenario, faults);
+        Trial undisturbed = trials.run(draft, Long.MAX_VALUE, isAimed && !plansOnly ? first : first.moments);
         if (alone == null || undisturbed == null) {
             return new Result(null, 0, Set.of());
         }
         ProgramTrials.requireDeterministic(alone, trials.budget()::isOver);
         Hunt hunt = new Hunt(
-                new HuntSpace(
-                        draft, alone, undisturbed.endNanos(), moments, means, mode != Mode.GUIDED, scenario.seed()),
-                !onlyLies && Attacker.of(alone).faults() == Attacker.Faults.AIMED
-                        ? new AimedSearch(draft, alone, undisturbed.endNanos(), faults)
+                new HuntSpace(draft, alone, undisturbed.endNanos(), first.moments, means, plansOnly, scenario.seed()),
+                isAimed && plansOnly ? new AimedSearch(draft, alone, undisturbed.endNanos(), faults) : null,
+                isAimed && !plansOnly
+                        ? new SwarmSearch(draft, alone, undisturbed.endNanos(), first, faults, mode == Mode.GUIDED)
                         : null,
                 alone,
                 mostEvents(undisturbed),
@@ -177,8 +202,13 @@ public final class Hunt implements Experiment {
                 watcher);
         hunt.judge(draft, undisturbed);
         watcher.tried(draft, undisturbed, hunt.seen.size());
-        if (mode == Mode.RANDOM_PLANS) {
+        if (hunt.swarm != null && !means.mayLie() && !hunt.space.needsCast()) {
             while (!hunt.isOver()) {
+                hunt.swarm.next(hunt::attempt);
+            }
+        } else if (mode == Mode.RANDOM_PLANS || mode == Mode.UNGUIDED) {
+            while (!hunt.isOver()) {
+                hunt.swarmRuns();
                 hunt.attempt(names -> hunt.space.at(hunt.anyPoint(), names));
             }
         } else if (hunt.found == null) {
@@ -200,6 +230,7 @@ public final class Hunt implements Experiment {
         for (int i = 0; i < fresh; i++) {
             sample(anyPoint(), player);
         }
+        swarmRuns();
         for (int i = 0; aimed != null && i < AIMED && !isOver(); i++) {
             aimed.next(this::attempt);
             // Only for programs: in other workloads a seed and --runs must go on finding what they have found.
@@ -212,6 +243,12 @@ public final class Hunt implements Experiment {
             attempt(names -> space.with(volley, names));
         }
         return sample(point, player);
+    }
+
+    private void swarmRuns() {
+        for (int i = 0; swarm != null && i < AIMED && !isOver(); i++) {
+            swarm.next(this::attempt);
+        }
     }
 
     @Override
@@ -240,11 +277,12 @@ public final class Hunt implements Experiment {
 
     /** For a model that lists no transitions, the behaviours that were observed stand in for them. */
     private int covered() {
-        return seen.size() + (aimed == null || listsTransitions ? 0 : aimed.behaviours());
+        int behaviours = swarm != null ? swarm.behaviours() : aimed != null ? aimed.behaviours() : 0;
+        return seen.size() + (listsTransitions ? 0 : behaviours);
     }
 
     private boolean isOver() {
-        return found != null || trials.budget().isSpent();
+        return found != null || trials.budget().isSpent() || invalidInARow > INVALID_MAX;
     }
 
     /**
@@ -279,9 +317,16 @@ public final class Hunt implements Experiment {
                             + " --set 'faults=" + draft.yaml("faults") + "'",
                     invalid);
         }
+        if (swarm != null && trial != null && ProgramTrials.isCheckOutOfTime(trial)) {
+            trial = null;
+        }
         boolean ran = trials.budget().runs() > before;
+        invalidInARow = ran ? 0 : invalidInARow + 1;
         double value = trial == null ? 0 : judge(draft, trial);
         if (ran) {
+            if (swarm != null) {
+                swarm.ended(trial != null);
+            }
             unjudged += trial == null && !trials.budget().isOver() ? 1 : 0;
             watcher.tried(draft, trial, covered());
         }

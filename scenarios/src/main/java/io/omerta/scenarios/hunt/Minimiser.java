@@ -3,7 +3,9 @@ package io.omerta.scenarios.hunt;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.program.ProgramSpec;
+import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.workload.Attacker;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -34,6 +36,9 @@ public final class Minimiser {
 
     /** What has to happen before anything can go wrong with an expectation that something happens. */
     private static final Pattern WORK = Pattern.compile("(network|duration|workload)(\\..*|\\[.*)?");
+
+    private static final Pattern CALL_TIME =
+            Pattern.compile(Pattern.quote(ScheduleMinimiser.OPERATIONS) + "\\[\\d+]\\.at");
 
     private static final Pattern NODE = Pattern.compile("node_([0-9]+)");
 
@@ -91,7 +96,7 @@ public final class Minimiser {
                 trials.isOwedToChanges(failing.draft(), failing.violation().id(), mostEvents);
     }
 
-    /** @param progress is told of every smaller scenario */
+    /** @param progress is told of the smallest scenario so far, after every run */
     public static Failing minimise(Failing failing, Trials trials, Consumer<Failing> progress) {
         return minimise(failing, FaultModel.DEFAULT, trials, progress);
     }
@@ -100,10 +105,21 @@ public final class Minimiser {
     public static Failing minimise(Failing failing, FaultModel faults, Trials trials, Consumer<Failing> progress) {
         Minimiser minimiser = new Minimiser(failing, faults, trials, progress);
         minimiser.leaveOutDefaults();
+        Scenario scenario = failing.draft().load();
+        ScheduleMinimiser schedule = scenario != null && scenario.subject() instanceof Subject.Mesh
+                ? new ScheduleMinimiser(minimiser.new Least(), faults)
+                : null;
+        if (schedule != null) {
+            schedule.begin(!minimiser.keepsWork && minimiser.attacker.faults() == Attacker.Faults.AIMED);
+        }
         while (!trials.budget().isSpent()) {
-            Failing before = minimiser.least;
+            ScenarioDraft before = minimiser.least.draft();
+            if (schedule != null && minimiser.seeds == 1) {
+                schedule.takeAway();
+                minimiser.leaveOutDefaults();
+            }
             minimiser.takeAway();
-            if (minimiser.least == before) {
+            if (withoutDefaults(minimiser.least.draft()).equals(withoutDefaults(before))) {
                 if (minimiser.seeds == SEEDS) {
                     break;
                 }
@@ -138,6 +154,23 @@ public final class Minimiser {
         return minimiser.least;
     }
 
+    private final class Least implements ScheduleMinimiser.Subject {
+        @Override
+        public ScenarioDraft least() {
+            return least.draft();
+        }
+
+        @Override
+        public @Nullable Trial attempt(ScenarioDraft draft, Strikes watch) {
+            return isAllowed.test(draft) ? keepIfFailing(draft, mostEvents, watch) : null;
+        }
+
+        @Override
+        public boolean isSpent() {
+            return trials.budget().isSpent();
+        }
+    }
+
     private void takeAway() {
         for (String list : least.draft().lists()) {
             if (!isKept(list) && !isOfPlugin(list)) {
@@ -145,13 +178,16 @@ public final class Minimiser {
             }
         }
         for (String key : least.draft().keys()) {
-            if (!isKept(key) && !isInsidePluginKey(key) && least.draft().has(key)) {
+            if (!isKept(key)
+                    && !isInsidePluginKey(key)
+                    && !ScheduleMinimiser.namesStrike(least.draft(), key)
+                    && least.draft().has(key)) {
                 attempt(least.draft().without(key), least.events());
             }
         }
         for (String place :
                 seeds > 1 ? List.<String>of() : least.draft().values().keySet()) {
-            if (!isKept(place) && !isFixed(place)) {
+            if ((!isKept(place) && !isFixed(place)) || CALL_TIME.matcher(place).matches()) {
                 simplify(place);
             }
         }
@@ -245,33 +281,29 @@ public final class Minimiser {
         if (!isAllowed.test(draft)) {
             return false;
         }
-        Failing failing = failing(draft, least.violation().id(), events);
+        Trial failing = keepIfFailing(draft, events, ScenarioReplication.UNWATCHED);
         String seed = String.valueOf(least.draft().value("seed"));
         for (int other = 1; other < seeds && failing == null; other++) {
             String luck = Integer.toString(seed.equals(Integer.toString(other)) ? seeds : other);
-            failing = failing(draft.with("seed", luck), least.violation().id(), events);
+            failing = keepIfFailing(draft.with("seed", luck), events, ScenarioReplication.UNWATCHED);
         }
-        if (failing == null) {
-            return false;
-        }
-        least = failing;
-        progress.accept(least);
-        return true;
+        return failing != null;
     }
 
     /**
-     * Runs a draft.
+     * Runs a draft, which becomes the least if it violates the same property.
      *
      * @return null if it is not valid, if the property holds, or if the budget is spent
      */
-    private @Nullable Failing failing(ScenarioDraft draft, String property, long mostEvents) {
+    private @Nullable Trial keepIfFailing(ScenarioDraft draft, long mostEvents, ScenarioReplication.TraceWatch watch) {
+        String property = least.violation().id();
         ScenarioDraft whole = trials.budget().isSpent() ? null : expand.apply(draft);
         if (whole == null) {
             return null;
         }
         Trial trial;
         try {
-            trial = trials.run(whole, mostEvents);
+            trial = trials.run(whole, mostEvents, watch);
         } catch (InvalidInputException invalid) {
             if (isProgram) {
                 return null; // it may need the nodes that were removed
@@ -279,12 +311,16 @@ public final class Minimiser {
             throw invalid;
         }
         Trial.Violation violation = trial == null ? null : trial.of(property);
-        return trial == null
-                        || violation == null
-                        || (isProgram && !ProgramTrials.isSameFailure(least.violation(), violation))
-                        || isOwedToChanges && !trials.isOwedToChanges(whole, property, mostEvents)
-                ? null
-                : new Failing(draft, violation, trial.events());
+        if (trial == null
+                || violation == null
+                || (isProgram && !ProgramTrials.isSameFailure(least.violation(), violation))
+                || isOwedToChanges && !trials.isOwedToChanges(whole, property, mostEvents)) {
+            progress.accept(least);
+            return null;
+        }
+        least = new Failing(draft, violation, trial.events());
+        progress.accept(least);
+        return trial;
     }
 
     /** Writes quantities as scenarios do, such as 2 min for 120000 ms. */

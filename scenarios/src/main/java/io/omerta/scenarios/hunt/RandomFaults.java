@@ -78,6 +78,9 @@ final class RandomFaults {
                     case CLOCK -> where + ", offset: " + (stream.nextInt(50) - 25) + " s";
                     case DRIFT -> where + ", drift_ppm: " + FaultKind.drawDriftPpm(stream);
                     case PAUSE, CLOG -> where;
+                    case DELAY_MESSAGE, DROP_MESSAGE, DUPLICATE_MESSAGE, DISK -> kind.tail(
+                            "[" + nodes.get(stream.nextInt(nodes.size())) + "]",
+                            within(room, 1 + stream.nextInt(60), TimeUnit.SECONDS));
                 }
                 + "}";
         return new Drawn(kind, yaml);

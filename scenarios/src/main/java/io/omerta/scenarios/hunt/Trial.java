@@ -17,6 +17,9 @@ import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.replication.CancellationToken;
 import io.omerta.sim.study.Coverage;
+import io.omerta.sim.study.Notice;
+import io.omerta.sim.study.Records;
+import io.omerta.sim.study.ReplicationFindings;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -27,6 +30,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -39,6 +43,8 @@ import org.jspecify.annotations.Nullable;
  * @param coverage what happened of all that can
  * @param metrics by name
  * @param isOutOfTime whether it failed because an event was due after the kernel's last time
+ * @param tables such as the history of operations
+ * @param notices the run's warnings
  */
 public record Trial(
         List<Violation> violated,
@@ -47,7 +53,9 @@ public record Trial(
         long endNanos,
         Coverage coverage,
         Map<String, Double> metrics,
-        boolean isOutOfTime) {
+        boolean isOutOfTime,
+        List<Records> tables,
+        List<Notice> notices) {
     /** Stands for the property that a run comes to its end. */
     public static final String FAILURE = ProgramModel.COMPLETES;
 
@@ -147,7 +155,9 @@ public record Trial(
                     0,
                     Coverage.NONE,
                     Collections.emptyMap(),
-                    failure instanceof FailedRun run && run.isOutOfTime());
+                    failure instanceof FailedRun run && run.isOutOfTime(),
+                    List.of(),
+                    List.of());
         } catch (InconclusiveRun | CancellationException nothing) {
             return null;
         }
@@ -164,7 +174,17 @@ public record Trial(
                         endNanos(outcome),
                         outcome.coverage(),
                         metrics(outcome),
-                        false);
+                        false,
+                        findings(outcome)
+                                .flatMap(found -> found.records().stream())
+                                .toList(),
+                        findings(outcome)
+                                .flatMap(found -> found.notices().stream())
+                                .toList());
+    }
+
+    private static Stream<ReplicationFindings> findings(RunOutcome outcome) {
+        return outcome.data().findings().values().stream().flatMap(List::stream);
     }
 
     private static Map<String, Double> metrics(RunOutcome outcome) {

@@ -12,6 +12,7 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.fault.ChosenFault;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.replication.CancellationToken;
@@ -81,11 +82,13 @@ class RaftHuntIT {
         Hunt.Result result = Hunt.run(raft("none", 1), Set.of(), model, trials(100), (draft, trial, covered) -> {
             List<Fault> faults = Objects.requireNonNull(draft.load()).mesh().faults();
             for (Fault fault : faults) {
-                assertTrue(fault.duration() <= healed - fault.at(), fault::toString);
+                assertTrue(fault.healedAt() <= healed, fault::toString);
                 assertEquals(1, ((NodeSelector.Ids) fault.nodes()).ids().size());
+                assertFalse(
+                        fault instanceof ChosenFault chosen && !chosen.choice().isSingle(), fault::toString);
             }
             schedules.add(faults.stream()
-                    .map(fault -> fault.getClass().getSimpleName())
+                    .map(fault -> fault.mayCrash() ? "Crash" : fault.getClass().getSimpleName())
                     .sorted()
                     .collect(Collectors.joining(" ")));
         });

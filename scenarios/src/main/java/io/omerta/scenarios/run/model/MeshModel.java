@@ -138,6 +138,7 @@ public final class MeshModel implements ReplicationModel {
     public List<Notice> notices() {
         List<Notice> all = new ArrayList<>(workload.notices());
         all.addAll(use.notices(findings.observations()));
+        all.addAll(faults.unused());
         return all;
     }
 }

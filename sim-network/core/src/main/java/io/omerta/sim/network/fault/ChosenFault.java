@@ -6,13 +6,11 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.math.RoundingMode;
 import java.util.List;
-import org.apiguardian.api.API;
 
 /**
  * A fault that strikes chosen messages or steps, whenever they happen. {@link #at} and {@link #duration} are the window in which
  * it counts them. Each fault counts for itself, whatever others do to the same message or step.
  */
-@API(status = API.Status.INTERNAL)
 public sealed interface ChosenFault extends Fault {
     Choice choice();
 

@@ -5,6 +5,7 @@ import io.omerta.sim.network.fault.Fault.InFlight;
 import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.study.Notice;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -139,9 +140,9 @@ public final class FaultInjector {
         scheduleUnlessNever(endOf(crash), "Crash ends", () -> crash.end(where, conditions, control));
     }
 
-    /** A sentence for each fault that waits for chosen messages or steps, and has struck none. */
+    /** A warning for each fault that waits for chosen messages or steps, and has struck none. */
     @API(status = API.Status.INTERNAL)
-    public List<String> unused() {
+    public List<Notice> unused() {
         return conditions.triggers().unused();
     }
 

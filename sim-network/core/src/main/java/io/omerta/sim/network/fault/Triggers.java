@@ -4,16 +4,16 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.fault.ChosenFault.CrashAfter;
 import io.omerta.sim.network.fault.ChosenFault.Step;
 import io.omerta.sim.random.RandomStream;
+import io.omerta.sim.record.WarningId;
+import io.omerta.sim.study.Notice;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.apiguardian.api.API;
 
 /** Counts the messages and steps of a run for its {@linkplain ChosenFault chosen faults}, and lets those strike. */
-@API(status = API.Status.INTERNAL)
 public final class Triggers {
     private static final int NAMES_TOLD = 12;
 
@@ -196,13 +196,17 @@ public final class Triggers {
         }
     }
 
-    /** A sentence for each fault that has struck nothing. */
-    List<String> unused() {
+    /** A warning for each fault that has struck nothing. */
+    List<Notice> unused() {
         List<Armed> all = new ArrayList<>(atArrivals);
         all.addAll(atSteps);
         return all.stream()
                 .filter(armed -> !armed.hasStruck)
-                .map(armed -> "faults[" + armed.number + "] was never injected: " + armed.whyUnused())
+                .map(armed -> new Notice(
+                        "faults[" + armed.number + "]",
+                        "faults[" + armed.number + "] was never injected: " + armed.whyUnused(),
+                        true,
+                        WarningId.FAULT_NOT_INJECTED))
                 .toList();
     }
 }

@@ -1,0 +1,437 @@
+package io.omerta.scenarios.hunt;
+
+import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.fault.ChosenFault.Step;
+import io.omerta.sim.random.RandomStream;
+import io.omerta.sim.schema.ChoiceSchema;
+import io.omerta.sim.schema.Dimension;
+import io.omerta.sim.schema.text.Resolved;
+import java.math.BigDecimal;
+import java.math.MathContext;
+import java.math.RoundingMode;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.stream.IntStream;
+
+/**
+ * Draws all faults of a run, by swarm testing (Groce et al., ISSTA 2012): each run has a few kinds only, each with a rate of its own,
+ * since one kind can mask another and too many stop all progress. Times are drawn by their logarithm, between the delay of a message
+ * and the length of the run, so that one of the protocol's timeouts is as likely to be met as another.
+ *
+ * <p>If it is guided, it also confines a run's faults to a few types of message or one kind of step, at a rate that fits their
+ * number, and prefers busy nodes and times. Unguided, it draws the same kinds for any message, step, server and time.
+ */
+final class SwarmFaults {
+    private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
+    private static final MathContext FOUR_DIGITS = new MathContext(4, RoundingMode.DOWN);
+    private static final long OFFSET_NANOS_MAX = 25 * VirtualTime.SECOND;
+
+    private static final int CRASHES_MAX = 1_000;
+
+    /** Of a larger network, a partition names no single nodes but its victim. */
+    private static final int NAMED_NODES_MAX = 30;
+
+    /** The faults of a run, each as YAML, and their kinds. */
+    record Schedule(List<String> faults, List<FaultKind> kinds) {}
+
+    private final Arena arena;
+    private final FaultModel model;
+    private final Census census;
+    private final Moments moments;
+    private final boolean isGuided;
+    private final boolean isReliable;
+    private final long delay;
+    private final long end;
+    private final RandomStream stream;
+
+    /** The time around which the faults of the present run gather, or -1. */
+    private long focus;
+
+    /**
+     * @param delayNanos the mean delay of a message without faults
+     * @param isReliable whether messages travel over the reliable transport
+     */
+    SwarmFaults(
+            Arena arena,
+            FaultModel model,
+            Census census,
+            Moments moments,
+            long delayNanos,
+            boolean isReliable,
+            boolean isGuided,
+            RandomStream stream) {
+        this.arena = arena;
+        this.model = model;
+        this.census = census;
+        this.moments = moments;
+        this.isGuided = isGuided;
+        this.isReliable = isReliable;
+        this.end = arena.endNanos();
+        this.delay = Math.max(1, Math.min(end / 20, Math.max(VirtualTime.MICROSECOND, delayNanos)));
+        this.stream = stream;
+    }
+
+    /** The share of runs that have a kind. Kinds that others nearly cover, or that cannot act here, are rare. */
+    private double share(FaultKind kind) {
+        return switch (kind) {
+            case CRASH, CRASH_STOP, DISK_LOSS -> 0.6;
+            case DELAY_MESSAGE -> 0.65;
+            case PARTITION -> 0.4;
+            case DROP_MESSAGE, DUPLICATE_MESSAGE -> isReliable ? 0 : 0.25;
+            case PAUSE, CLOCK, DRIFT -> 0.22;
+            case DISK -> census.has(Step.WRITE) ? 0.1 : 0;
+            case LOSS -> isReliable ? 0.2 : 0.03;
+            case CLOG, SLOW -> 0.07;
+            case DUPLICATE, REORDER -> 0.03;
+        };
+    }
+
+    /** The kinds that are worth a further fault in a run that has these. */
+    List<FaultKind> kindsAfter(List<FaultKind> present) {
+        List<FaultKind> allowed = model.after(present);
+        List<FaultKind> useful =
+                allowed.stream().filter(kind -> share(kind) > 0).toList();
+        return useful.isEmpty() ? allowed : useful;
+    }
+
+    /** One of some kinds, by their shares. */
+    FaultKind oneOf(List<FaultKind> kinds) {
+        double lot =
+                stream.nextDouble() * kinds.stream().mapToDouble(this::share).sum();
+        for (FaultKind kind : kinds) {
+            lot -= share(kind);
+            if (lot < 0) {
+                return kind;
+            }
+        }
+        return kinds.get(stream.nextInt(kinds.size()));
+    }
+
+    Schedule next() {
+        Schedule schedule = new Schedule(new ArrayList<>(), new ArrayList<>());
+        List<FaultKind> allowed = kindsAfter(List.of());
+        if (allowed.isEmpty()) {
+            return schedule;
+        }
+        List<FaultKind> kinds = new ArrayList<>(allowed);
+        kinds.removeIf(kind -> !chance(share(kind)));
+        if (kinds.isEmpty()) {
+            kinds.add(oneOf(allowed));
+        }
+        focus = -1;
+        focus = chance(model.isUnlimited() ? 0.3 : 0.6) ? time() : -1;
+        if (model.isUnlimited()) {
+            kinds.forEach(kind -> addMany(kind, schedule));
+        } else {
+            addCounted(kinds, schedule);
+        }
+        return schedule;
+    }
+
+    private static void add(FaultKind kind, String fault, Schedule schedule) {
+        schedule.kinds().add(kind);
+        schedule.faults().add(fault);
+    }
+
+    private void addMany(FaultKind kind, Schedule schedule) {
+        if (kind.isOfMessage()) {
+            add(kind, manyMessages(kind), schedule);
+            return;
+        }
+        if (kind == FaultKind.CRASH && census.has(Step.WRITE) && chance(0.7)) {
+            boolean isSlow = chance(0.6);
+            add(FaultKind.DISK, frailDisks(isSlow), schedule);
+            if (isSlow && chance(0.6)) {
+                addPowerFailures(schedule);
+                return;
+            }
+        }
+        boolean atSteps = kind == FaultKind.CRASH && chance(0.75);
+        for (boolean more = atSteps; more; more = chance(0.4)) {
+            add(kind, manyCrashes(), schedule);
+        }
+        if (!atSteps || chance(0.25)) {
+            for (long count = kind == FaultKind.DISK ? 1 : (long) between(1, 6); count > 0; count--) {
+                add(kind, timed(kind), schedule);
+            }
+        }
+    }
+
+    /** With a slow flush, what depends on a write has time to spread before a crash takes the write back. */
+    private String frailDisks(boolean isSlow) {
+        long flush = isSlow ? rounded(between(delay, 6.0 * delay)) : 0;
+        return "{type: disk, nodes: " + arena.allServers() + (isSlow ? ", flush_time: " + text(flush) : "")
+                + (!isSlow || stream.nextBoolean() ? ", unflushed: lose" : "") + window(0, end, flush) + "}";
+    }
+
+    /** All servers crash at once, so that no copy in another's memory makes up for a lost write. */
+    private void addPowerFailures(Schedule schedule) {
+        for (long count = (long) between(2, 9); count > 0; count--) {
+            long at = time();
+            long downtime = Math.min(rounded(between(delay / 100.0, 2.0 * delay)), end - at);
+            add(
+                    FaultKind.CRASH,
+                    FaultKind.CRASH.head(text(at), text(downtime)) + ", nodes: " + arena.allServers() + inFlight()
+                            + "}",
+                    schedule);
+        }
+    }
+
+    /** Within a model that counts faults, each strikes one node, message or step. */
+    private void addCounted(List<FaultKind> kinds, Schedule schedule) {
+        Census.Tally step = step();
+        Census.Tally message = isGuided ? census.drawMessage() : census.allMessages();
+        boolean atSteps = chance(0.6);
+        for (int count = 1 + Math.max(stream.nextInt(model.total()), stream.nextInt(model.total()));
+                count > 0;
+                count--) {
+            kinds.retainAll(model.after(schedule.kinds()));
+            if (kinds.isEmpty()) {
+                return;
+            }
+            FaultKind kind = oneOf(kinds);
+            String nth = ", nth: " + (long) between(1, 4);
+            if (kind.isOfMessage()) {
+                long late = kind == FaultKind.DROP_MESSAGE ? 0 : lateness();
+                String how = kind == FaultKind.DROP_MESSAGE ? "" : ", delay: " + text(late);
+                add(
+                        kind,
+                        "{type: " + kind.word() + names("messages", Set.of(message.name)) + nth + how
+                                + window(time(), end, late) + "}",
+                        schedule);
+            } else if (atSteps && kind.isCrash() && kind != FaultKind.CRASH_STOP) {
+                String disk = kind == FaultKind.DISK_LOSS ? ", lose_durable_state: true" : "";
+                add(kind, crashAfter(step, one(server()), nth + disk, end / 4, time(), end), schedule);
+            } else {
+                add(kind, timed(kind), schedule);
+            }
+        }
+    }
+
+    private String manyMessages(FaultKind kind) {
+        double most = kind == FaultKind.DELAY_MESSAGE ? 0.4 : 0.2;
+        double count = census.allMessages().mean();
+        double probability = between(most / 15, most);
+        Set<String> types = new TreeSet<>();
+        String servers = arena.allServers();
+        String from = kind == FaultKind.DUPLICATE_MESSAGE || chance(0.2) ? "all" : servers;
+        String to = servers;
+        if (isGuided && chance(kind == FaultKind.DUPLICATE_MESSAGE ? 0.4 : 0.65)) {
+            count = 0;
+            do {
+                Census.Tally type = census.drawMessage();
+                count += types.add(type.name) ? type.mean() : 0;
+            } while (chance(0.35));
+            // The other types keep the protocol going, so these can be struck on their way to most of a quorum.
+            probability =
+                    kind == FaultKind.DUPLICATE_MESSAGE ? between(0.1, 0.5) : between(0.75 * most, 0.55 + most / 2);
+        } else if (chance(0.3)) {
+            // One slow or lossy node, as a low priority is in PCT (Burckhardt et al., ASPLOS 2010).
+            if (stream.nextBoolean()) {
+                from = one(server());
+                to = "all";
+            } else {
+                to = one(server());
+            }
+            probability = between(most / 2, 2 * most);
+        }
+        long late = kind == FaultKind.DROP_MESSAGE ? 0 : lateness();
+        long at = chance(0.75) ? 0 : time();
+        return "{type: " + kind.word() + ", from: " + from + ", to: " + to + names("messages", types)
+                + ", probability: "
+                + text(Math.max(probability, Math.min(0.5, 1 / count)))
+                + (kind == FaultKind.DROP_MESSAGE ? "" : ", max_delay: " + text(late))
+                + window(at, at == 0 ? end : length(), late) + "}";
+    }
+
+    private long lateness() {
+        return rounded(2 * delay * StrictMath.pow(end / 6.0 / delay, StrictMath.sqrt(stream.nextDouble())));
+    }
+
+    private String manyCrashes() {
+        Census.Tally step = step();
+        // A fault that a quorum must suffer at once needs a high rate; a protocol that is slow to recover, a low one.
+        double probability = chance(0.5) && step.mean() < CRASHES_MAX
+                ? between(0.2, 0.7)
+                : Math.min(0.5, between(2, 40) / step.mean());
+        long downtimeMax = (long) (end / Math.max(4, probability * step.mean()));
+        String nodes = arena.allServers();
+        if (arena.servers() <= NAMED_NODES_MAX) {
+            int[] some = IntStream.range(0, arena.servers())
+                    .filter(census::drawMayCrashOften)
+                    .toArray();
+            if (some.length < arena.servers() || chance(0.15)) {
+                nodes = some.length == 0 || some.length == arena.servers()
+                        ? one(server())
+                        : arena.ids(IntStream.of(some));
+            }
+        }
+        return crashAfter(step, nodes, ", probability: " + text(probability), downtimeMax, 0, end);
+    }
+
+    private Census.Tally step() {
+        if (!isGuided) {
+            return census.all(census.has(Step.TIMER) && chance(0.25) ? Step.TIMER : Step.RECEIVE);
+        }
+        if (census.has(Step.WRITE) && chance(0.4)) {
+            return stream.nextBoolean() ? census.all(Step.WRITE) : census.drawWrite();
+        }
+        return chance(0.15) ? census.all(Step.RECEIVE) : census.drawStep();
+    }
+
+    /** Mostly so short that the node misses nothing, and has only lost its memory. */
+    private String crashAfter(
+            Census.Tally step, String nodes, String choice, long downtimeMax, long from, long length) {
+        long downtime = rounded(chance(0.7) ? between(delay / 100.0, delay / 4.0) : between(delay, downtimeMax));
+        long lag = chance(isReliable ? 0.4 : 0.75) ? 0 : rounded(between(delay / 100.0, 2.0 * delay));
+        return "{type: crash-after, nodes: " + nodes + ", step: " + ChoiceSchema.word(step.step)
+                + names("names", Set.of(step.name)) + choice + (lag == 0 ? "" : ", lag: " + text(lag))
+                + ", downtime: " + text(downtime) + (chance(0.15) ? ", in_flight: drop" : "")
+                + window(from, length, lag + downtime) + "}";
+    }
+
+    private String window(long from, long length, long aftermath) {
+        long until = Math.max(1, Math.min(end, arena.healedNanos() - aftermath));
+        long at = Math.min(from, until - 1);
+        return ", at: " + text(at) + ", duration: " + text(Math.min(length, until - at));
+    }
+
+    private String timed(FaultKind kind) {
+        boolean isLasting = (kind == FaultKind.DISK || kind == FaultKind.DRIFT) && stream.nextBoolean();
+        long at = isLasting ? 0 : time();
+        long room = Math.max(1, (arena.healedNanos() - at) / (kind.lingers() ? 2 : 1));
+        long length = kind.isCrash() && chance(0.25) ? rounded(between(delay / 100.0, delay)) : length();
+        String nodes = ", nodes: " + victims(kind);
+        return kind.head(text(at), text(Math.min(isLasting ? end : length, Math.min(end - at, room))))
+                + switch (kind) {
+                    case PARTITION -> partition() + inFlight();
+                    case CRASH, CRASH_STOP, DISK_LOSS -> nodes + inFlight();
+                    case SLOW -> nodes + ", processing_delay: " + text(Math.min(room, lateness()));
+                    case LOSS, DUPLICATE -> nodes + ", probability: " + text(between(0.2, 1));
+                    case REORDER -> nodes + ", probability: " + text(between(0.2, 1)) + ", max_delay: "
+                            + text(Math.min(room, lateness()));
+                    case CLOCK -> nodes + ", offset: " + clockOffset(delay, end, stream);
+                    case DRIFT -> nodes + ", drift_ppm: " + FaultKind.drawDriftPpm(stream);
+                    case DISK -> nodes + ", flush_time: " + text(Math.min(room, rounded(between(delay, 8.0 * delay))));
+                    case PAUSE, CLOG -> nodes;
+                    case DELAY_MESSAGE, DROP_MESSAGE, DUPLICATE_MESSAGE -> throw new IllegalArgumentException(
+                            kind.word() + " has no time of its own");
+                }
+                + "}";
+    }
+
+    /** A jump forwards or back, on the scale of the run. */
+    static String clockOffset(long delayNanos, long endNanos, RandomStream stream) {
+        double most = Math.min(OFFSET_NANOS_MAX, endNanos);
+        double least = Math.min(delayNanos, most);
+        return (stream.nextBoolean() ? "-" : "")
+                + text(rounded(least * StrictMath.pow(most / least, StrictMath.sqrt(stream.nextDouble()))));
+    }
+
+    /** A quorum hides what happens to one node, so now and then it happens to several, or to all. */
+    private String victims(FaultKind kind) {
+        if (!model.isUnlimited()) {
+            return one(server());
+        }
+        if (chance(kind == FaultKind.DISK ? 0.7 : kind == FaultKind.CRASH ? 0.15 : 0)) {
+            return arena.allServers();
+        }
+        if (chance(0.75)) {
+            return one(server());
+        }
+        return arena.servers() > NAMED_NODES_MAX
+                ? "{fraction: " + text(between(0.1, 0.5)) + "}"
+                : arena.ids(
+                        IntStream.of(server(), server(), server()).distinct().sorted());
+    }
+
+    /** Nodes in neither group reach both, as a client does that still talks to a deposed leader. */
+    private String partition() {
+        int victim = server();
+        int count = arena.nodes().count();
+        String shape = chance(0.25) ? ", shape: one-way" : "";
+        if (count > NAMED_NODES_MAX) {
+            return ", groups: [" + (stream.nextBoolean() ? one(victim) : "{fraction: " + text(between(0.1, 0.5)) + "}")
+                    + ", others]" + shape;
+        }
+        double withVictim = chance(0.6) ? 0 : 0.35;
+        double cutServers = chance(0.7) ? 1 : 0.6;
+        double cutClients = arena.servers() == count ? 0 : chance(0.6) ? 0 : stream.nextBoolean() ? 1 : 0.5;
+        List<Integer> side = new ArrayList<>(List.of(victim));
+        List<Integer> rest = new ArrayList<>();
+        for (int node = 0; node < count; node++) {
+            if (node != victim && chance(withVictim)) {
+                side.add(node);
+            } else if (node != victim && chance(node < arena.servers() ? cutServers : cutClients)) {
+                rest.add(node);
+            }
+        }
+        if (rest.isEmpty()) {
+            return ", groups: [" + one(victim) + ", others]" + shape;
+        }
+        List<String> groups = List.of(
+                arena.ids(side.stream().mapToInt(Integer::intValue)),
+                arena.ids(rest.stream().mapToInt(Integer::intValue)));
+        int first = shape.isEmpty() ? 0 : stream.nextInt(2);
+        return ", groups: [" + groups.get(first) + ", " + groups.get(1 - first) + "]" + shape;
+    }
+
+    private String inFlight() {
+        return chance(0.3) ? ", in_flight: drop" : "";
+    }
+
+    private int server() {
+        return isGuided && stream.nextBoolean() ? census.drawActor() : stream.nextInt(arena.servers());
+    }
+
+    private String one(int node) {
+        return "[" + arena.id(node) + "]";
+    }
+
+    /** When a fault begins. */
+    private long time() {
+        double nanos;
+        if (focus >= 0 && chance(0.8)) {
+            nanos = focus + between(delay / 2.0, end / 4.0) - delay / 2.0;
+        } else if (isGuided && !moments.isEmpty() && chance(0.6)) {
+            nanos = moments.startMillis(2 * delay / VirtualTime.MILLISECOND, stream) * (double) VirtualTime.MILLISECOND;
+        } else {
+            nanos = stream.nextDouble() * end;
+        }
+        return BigDecimal.valueOf((long) nanos % end).round(FOUR_DIGITS).longValue();
+    }
+
+    /** How long a fault lasts. */
+    private long length() {
+        return rounded(stream.nextBoolean() ? between(delay, end / 2.0) : end * (0.05 + 0.45 * stream.nextDouble()));
+    }
+
+    private static String names(String key, Set<String> names) {
+        return names.isEmpty() || names.contains("")
+                ? ""
+                : ", " + key + ": " + names.stream().map(Resolved::quote).toList();
+    }
+
+    private boolean chance(double probability) {
+        return stream.nextBernoulli(probability);
+    }
+
+    /** Uniform in its logarithm. */
+    private double between(double least, double most) {
+        return least * StrictMath.pow(Math.max(1, most / least), stream.nextDouble());
+    }
+
+    private static long rounded(double nanos) {
+        return Math.max(1, BigDecimal.valueOf((long) nanos).round(TWO_DIGITS).longValue());
+    }
+
+    private static String text(long nanos) {
+        return Dimension.DURATION.format(nanos);
+    }
+
+    private static String text(double share) {
+        return BigDecimal.valueOf(share).round(TWO_DIGITS).toPlainString();
+    }
+}
