@@ -107,6 +107,7 @@ public final class Recording {
     private final IntColumn sendContent = new IntColumn();
 
     private String warning = "";
+    private @Nullable Conflict conflict;
 
     public Recording(Stage stage) {
         this(stage, Stretch.from(0));
@@ -254,6 +255,16 @@ public final class Recording {
     List<StatusChange> statusChanges() {
         return Stream.concat(earlierStatus.values().stream(), statusChanges.stream())
                 .toList();
+    }
+
+    /** The page opens on it. */
+    public void explain(Conflict found) {
+        conflict = found;
+    }
+
+    /** Null unless a checker of a history has named operations. */
+    public @Nullable Conflict conflict() {
+        return conflict;
     }
 
     public void mark(Mark mark) {

@@ -29,7 +29,7 @@ public final class ViewPage {
     private static final InlinePage PAGE = InlinePage.of(
             ViewPage.class,
             List.of("view.css"),
-            List.of("view-data.js", "view-map.js", "view-chart.js", "view-states.js", "view.js"));
+            List.of("view-data.js", "view-map.js", "view-chart.js", "view-states.js", "view-conflict.js", "view.js"));
 
     private ViewPage() {}
 
@@ -95,6 +95,11 @@ public final class ViewPage {
                 json.writeEndObject();
             }
             json.writeEndArray();
+            Conflict conflict = recording.conflict();
+            if (conflict != null) {
+                json.writeFieldName("conflict");
+                conflict.write(json);
+            }
             json.writeArrayFieldStart("status");
             for (Recording.StatusChange change : recording.statusChanges()) {
                 json.writeStartArray();

@@ -40,6 +40,8 @@ var sequence = {
     const key = (i) => s.node[i] + " " + s.machine[i];
     const steps = sequence.fitting(data, of, key);
     steps.forEach((i) => line.has(key(i)) || line.set(key(i), lines.push(i) - 1));
+    // Roles stand in the order in which they enter a session, and whole nodes in their own.
+    if (lines.every((i) => recording.isOfNode(data, i))) lines.sort((a, b) => s.node[a] - s.node[b]).forEach((i, place) => line.set(key(i), place));
     const before = Math.max(0, Math.min(steps.indexOf(of.focus) - (sequence.STEPS_MAX * 3) / 4, steps.length - sequence.STEPS_MAX));
     const shown = steps.slice(before, before + sequence.STEPS_MAX);
     const after = steps.length - before - shown.length;
@@ -91,7 +93,7 @@ var sequence = {
       const from = send === undefined ? -1 : data.sends.step[send];
       if (rows.has(from)) {
         const ends = { x1: x(from), y1: rows.get(from), x2: x(i) - Math.sign(x(i) - x(from)) * 5, y2: y };
-        group.append(svg("line", Object.assign({ class: "hit" }, ends)), svg("line", Object.assign({ class: "arrow" }, ends)));
+        group.append(svg("line", Object.assign({ class: "hit" }, ends)), svg("line", Object.assign({ class: recording.notes(data, i, /^fault: /).length > 0 ? "arrow harmed" : "arrow" }, ends)));
       }
       // What never reached a machine ends on its way.
       (of.sends.get(i) || [])
@@ -104,12 +106,14 @@ var sequence = {
           cross.append(svg("title", {}, data.texts[data.sends.name[each]] + " to " + data.nodes[data.sends.to[each]] + " never reached a state machine"));
           group.append(cross);
         });
-      const bad = /fault|dropped|refused|led to no transition/i.test(data.texts[s.what[i]]);
+      const bad = recording.notes(data, i, /^(lost|torn|lie): |^(?!print: |write: ).*(fault|dropped|refused|led to no transition)/i).length > 0;
       group.append(svg("circle", { class: bad ? "step bad" : "step", cx: x(i), cy: y, r: 4.5 }));
       const text = svg("text", { class: "label", x: x(i) + 9, y: y + 4 });
       text.append(svg("tspan", {}, data.texts[s.cause[i]]));
       if (stateOf.get(key(i)) !== s.state[i] && data.texts[s.state[i]]) text.append(svg("tspan", { class: "state" }, " → " + data.texts[s.state[i]]));
       stateOf.set(key(i), s.state[i]);
+      const notes = recording.notes(data, i, /^(fault|print|lie|write|lost|torn): /).map((note) => note.replace(/^print: (.*)/, "“$1”").replace(/^fault: /, ""));
+      if (notes.length > 0) text.append(svg("tspan", { class: "note" }, " " + recording.short(notes.join("; "), 48)));
       group.append(text);
       group.addEventListener("click", () => of.act(i));
       group.addEventListener("keydown", (event) => event.key === "Enter" && of.act(i));

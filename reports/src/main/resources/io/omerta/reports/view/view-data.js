@@ -58,6 +58,7 @@ var recording = {
       land: data["land"],
       marks: data["marks"].map((mark) => ({ kind: mark["kind"], text: mark["text"], from: mark["from"], until: mark["until"] })),
       status,
+      conflict: data["conflict"] ? conflict.read(data["conflict"]) : null,
       texts: data["texts"],
       contents: data["contents"],
       messages: { count, sent, took, from: c["from"], to: c["to"], kind: c["kind"], size: c["size"], dropped: c["dropped"], bySent, arrivals, longest, median: sorted[count >> 1] || 1, late: sorted[Math.floor(count * 0.999)] || 0 },
@@ -131,6 +132,24 @@ var recording = {
     const changes = data.status[node];
     const place = recording.first(changes.length, (i) => changes[i].at, Math.floor(at) + 1);
     return place === 0 ? "up" : changes[place - 1].is;
+  },
+
+  /**
+   * The lines of a step that begin with one of some words and a colon, such as "print".
+   * @param {*} data @param {number} step @param {!RegExp} words @return {!Array<string>}
+   */
+  notes(data, step, words) {
+    return data.texts[data.steps.what[step]].split("\n").filter((line) => words.test(line));
+  },
+
+  /** Whether a step is that of a whole node, and not of one of its state machines. @param {*} data @param {number} step */
+  isOfNode(data, step) {
+    return data.texts[data.steps.machine[step]] === data.nodes[data.steps.node[step]];
+  },
+
+  /** @param {string} text @param {number} length @return {string} */
+  short(text, length) {
+    return text.length > length ? text.slice(0, length - 1) + "…" : text;
   },
 
   /** A time as people read it. */

@@ -10,7 +10,8 @@ var states = {
       if (members.has(key)) members.get(key).push(i);
       else members.set(key, [i]);
     });
-    return Array.from(members.values());
+    const all = Array.from(members.values());
+    return all.every((own) => recording.isOfNode(data, own[0])) ? all.sort((a, b) => data.steps.node[a[0]] - data.steps.node[b[0]]) : all;
   },
 
   /** @param {number} last the last step that has been taken */

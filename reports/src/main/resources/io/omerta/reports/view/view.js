@@ -272,9 +272,13 @@ recording.open().then((data) => {
     });
   });
 
+  const outlasting = data.marks.filter((mark) => mark.kind === "fault" && mark.until >= data.end);
+
   /** Whether a message may still be on its way at the end of the page. */
   function mayComeLater(send) {
     const i = data.sends.step[send];
+    const delayed = data.texts[data.sends.name[send]] + " from " + data.nodes[s.node[i]] + " to " + data.nodes[data.sends.to[send]] + " is delayed";
+    if (outlasting.some((mark) => mark.from >= s.at[i] && mark.text.startsWith(delayed))) return true;
     if (s.at[i] + m.longest < data.end) return false;
     for (let k = recording.first(m.count, (j) => starts[j], s.at[i]); k < m.count; k++) {
       const ended = m.bySent[k];
@@ -290,16 +294,20 @@ recording.open().then((data) => {
     return box;
   }
 
+  /** The lines that a step printed, each with its time and node. @param {number} i @return {!Array<string>} */
+  const printed = (i) => recording.notes(data, i, /^print: /).map((line) => recording.time(s.at[i]) + " " + data.nodes[s.node[i]] + ": " + line.slice("print: ".length));
+
   function step(i) {
     chosen = s.node[i];
     go(s.at[i]);
     const parts = [element("p", recording.time(s.at[i]) + ", " + name(s.node[i]))];
     const from = origin.get(i);
     const source = from === undefined ? -1 : data.sends.step[from];
-    const lines = data.texts[s.what[i]].split("\n");
+    const lines = data.texts[s.what[i]].split("\n").filter((line) => !line.startsWith("print: "));
     const guards = lines.findIndex((line) => /^line \d+.* needs$/.test(line));
     const did = guards < 0 ? lines : lines.slice(0, guards);
     if (did.join("")) parts.push(element("h2", "Actions"), element("pre", did.join("\n")));
+    if (printed(i).length > 0) parts.push(element("h2", "Printed"), element("pre", printed(i).join("\n")));
     if (guards >= 0) parts.push(element("h2", "Pending transitions"), why(lines.slice(guards)));
     const said = data.contents[s.received[i]];
     const unkept = () => element("p", "Omitted to limit the page's size; omerta view --from " + Math.floor(s.at[i] / 1e6) + "s shows it.", "soft");
@@ -372,6 +380,19 @@ recording.open().then((data) => {
   find("sessions").addEventListener("change", () => step(sessions.get(Number(find("sessions").value))[0]));
   find("session").hidden = sessions.size === 0;
 
+  // ---- printed lines
+
+  const LOG_MAX = 2000;
+  const prints = new Set(Array.from(data.texts.keys()).filter((text) => /^print: /m.test(data.texts[text])));
+  const log = [];
+  let printedLines = 0;
+  for (let i = 0; i < s.count && prints.size > 0; i++) {
+    if (prints.has(s.what[i])) printed(i).forEach((line) => printedLines++ < LOG_MAX && log.push(link(line, () => step(i))));
+  }
+  find("log").hidden = log.length === 0;
+  find("log").firstElementChild.textContent = "Printed lines: " + printedLines.toLocaleString("en") + (printedLines > LOG_MAX ? ", the first " + LOG_MAX.toLocaleString("en") + " here; search finds the others" : "");
+  find("log").lastElementChild.append(...log);
+
   // ---- search
 
   find("search").addEventListener("change", () => {
@@ -383,6 +404,7 @@ recording.open().then((data) => {
     for (let i = 0; i < s.count && found.length < 80; i++) {
       const text = told(i);
       if (text.toLowerCase().includes(wanted)) found.push(link(recording.time(s.at[i]) + " " + text, () => step(i)));
+      else if (prints.has(s.what[i])) printed(i).filter((line) => line.toLowerCase().includes(wanted)).slice(0, 5).forEach((line) => found.push(link(line, () => step(i))));
     }
     for (let i = 0; i < m.count && found.length < 100; i++) if (data.texts[m.kind[i]].toLowerCase().includes(wanted)) found.push(link(recording.time(m.sent[i]) + " " + about(i), () => message(i)));
     panel(found.length === 0 ? "No match for “" + wanted + "”" : "Found", [listing(found)]);
@@ -402,5 +424,11 @@ recording.open().then((data) => {
     element("p", "Select a step or a message to see its cause and its effects.", "soft"),
   ]);
   if (sessions.size > 0 && !(bad && blame(bad))) select(sessions.keys().next().value, -1);
+  if (data.conflict) {
+    conflict.open(data, (at, which) => {
+      for (let i = recording.first(s.count, (k) => s.at[k], Math.floor(at)); s.at[i] === Math.floor(at); i++) if (s.node[i] === which) return step(i);
+      go(at);
+    });
+  }
   document.body.dataset.ready = "true";
 });

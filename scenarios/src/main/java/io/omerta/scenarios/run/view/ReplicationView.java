@@ -6,18 +6,17 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.model.AgentServices;
-import io.omerta.scenarios.run.model.FaultTimes;
 import io.omerta.scenarios.run.model.MeshModel;
 import io.omerta.scenarios.run.model.ScenarioModel;
 import io.omerta.scenarios.workload.Capabilities;
 import io.omerta.scenarios.workload.Playable;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.SimulationFailure;
-import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.observe.NodeSteps;
 import io.omerta.sim.network.region.Region;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.function.LongConsumer;
 import java.util.regex.Pattern;
@@ -52,16 +51,25 @@ public final class ReplicationView {
      * @throws InvalidInputException if the scenario has no network
      */
     public static Seen record(Scenario scenario, long seed, String subtitle, LongConsumer progress) throws Exception {
-        Seen first = record(scenario, seed, subtitle, Stretch.from(0), progress);
+        Seen first = record(scenario, seed, subtitle, Stretch.from(0), true, progress);
         OptionalLong cause = first.causeNanos();
         if (cause.isEmpty() || first.recording().reaches(cause.getAsLong())) {
             return first;
         }
-        return record(scenario, seed, subtitle, first.recording().around(cause.getAsLong()), progress);
+        Seen around = record(scenario, seed, subtitle, first.recording().around(cause.getAsLong()), progress);
+        Optional.ofNullable(first.recording().conflict()).ifPresent(around.recording()::explain);
+        return around;
     }
 
     /** Like the other one, for a stretch of the caller's. */
     public static Seen record(Scenario scenario, long seed, String subtitle, Stretch stretch, LongConsumer progress)
+            throws Exception {
+        return record(scenario, seed, subtitle, stretch, false, progress);
+    }
+
+    /** @param explains whether to trace the operations that conflict, if there are any */
+    private static Seen record(
+            Scenario scenario, long seed, String subtitle, Stretch stretch, boolean explains, LongConsumer progress)
             throws Exception {
         Scenario drawn = scenario.of(seed);
         if (!(drawn.subject() instanceof Subject.Mesh mesh)) {
@@ -86,18 +94,13 @@ public final class ReplicationView {
                                 .mapToObj(mesh.network().nodes()::id)
                                 .toList()),
                 stretch);
-        mesh.faults()
-                .forEach(fault -> recording.mark(new Recording.Mark(
-                        "fault",
-                        FaultTimes.label(fault) + " from " + VirtualTime.format(fault.at()),
-                        fault.at(),
-                        FaultTimes.end(fault))));
+        SeenFaults faults = new SeenFaults(mesh.faults(), network, recording);
         network.addLifecycle(new SeenStatus(network, recording));
         Playable own = Capabilities.of(drawn, Playable.class).orElse(null);
         boolean isPlugin =
                 !BUILT_IN.matcher(watched.workload().getClass().getName()).lookingAt();
         NodeSteps steps = own == null && (isPlugin || network.nodes() <= DIAGRAM_NODES_MAX)
-                ? NodeSteps.observe(network, new SeenNodes(network, recording))
+                ? NodeSteps.observe(network, new SeenNodes(network, recording, faults))
                 : null;
         network.addObserver(new SeenMessages(network, recording));
         SeenViolations violations = new SeenViolations(
@@ -114,6 +117,10 @@ public final class ReplicationView {
                                     drawn, seed, check, model.kernel().trace())
                             : OptionalLong.empty(),
                     recording);
+            if (explains) {
+                SeenConflict.of(drawn, seed, watched, AgentServices.recorded(scenario))
+                        .ifPresent(recording::explain);
+            }
         } catch (SimulationFailure failure) {
             if (failure.getCause() instanceof InvalidInputException invalid) {
                 throw invalid;

@@ -38,13 +38,10 @@ final class SeenViolations {
             if (check.held()) {
                 continue;
             }
-            Matcher first = FIRST.matcher(check.measured());
-            boolean timed = first.find();
-            OptionalLong known = timed
-                    ? OptionalLong.of(Math.round(Double.parseDouble(first.group(1)) * 1e9))
-                    : search.apply(check.id());
+            OptionalLong named = firstNanos(check);
+            OptionalLong known = named.isPresent() ? named : search.apply(check.id());
             long at = known.orElse(endNanos);
-            String what = timed ? first.group(2) : check.measured();
+            String what = what(check);
             recording.mark(new Recording.Mark(
                     "violation", "Violated: " + check.statement() + ". " + playback.readable(what), at, at));
             if (known.isPresent() && at < earliest) {
@@ -55,5 +52,19 @@ final class SeenViolations {
             }
         }
         return cause;
+    }
+
+    /** Empty if the check does not say when it was first violated. */
+    static OptionalLong firstNanos(ReplicationFindings.Check check) {
+        Matcher first = FIRST.matcher(check.measured());
+        return first.find()
+                ? OptionalLong.of(Math.round(Double.parseDouble(first.group(1)) * 1e9))
+                : OptionalLong.empty();
+    }
+
+    /** What the check has measured, without that time. */
+    static String what(ReplicationFindings.Check check) {
+        Matcher first = FIRST.matcher(check.measured());
+        return first.find() ? first.group(2) : check.measured();
     }
 }
