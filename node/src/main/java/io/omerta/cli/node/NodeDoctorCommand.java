@@ -33,6 +33,12 @@ final class NodeDoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
     @Option(names = "--json", description = "Print JSON for programs to read.")
     private boolean json;
 
+    @Option(
+            names = "--recompute",
+            description =
+                    "Also check every signature, compute the ledger from the statements again, and compare. Needs as much free disk as the history.")
+    private boolean recomputes;
+
     NodeDoctorCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -43,7 +49,8 @@ final class NodeDoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
         checks.add(MachineCheck.java(
                 Runtime.version().feature(),
                 System.getProperty("java.vm.version") + ", " + System.getProperty("java.vendor")));
-        for (NodeExamination.Finding finding : NodeExamination.of(node.folder(), node.passphrase())) {
+        for (NodeExamination.Finding finding :
+                NodeExamination.of(node.folder(), node.passphrase(), recomputes ? terminal.err()::println : null)) {
             boolean good = finding.problem().isEmpty();
             checks.add(new MachineCheck(
                     finding.what(),

@@ -3,22 +3,27 @@ package io.omerta.cli.node;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.service.HistoryRepair;
 import io.omerta.node.service.NodeFolder;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 
-/** Keeps what is left of a damaged journal. */
+/** Keeps what is left of a damaged journal or history. */
 @Command(
         name = "repair",
         description =
-                "Repair a damaged journal. Keeps the intact prefix; the node fetches the rest from its neighbours.",
+                "Repair a damaged journal or history. Keeps what is intact; the node fetches the rest from its neighbours.",
         sortOptions = false)
 final class NodeRepairCommand implements Callable<Integer> {
     private final Terminal terminal;
 
     @Mixin
     private NodeFolderOptions node;
+
+    @Option(names = "--recompute", description = "Have the next start compute the ledger from the statements again.")
+    private boolean recomputes;
 
     NodeRepairCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -32,6 +37,7 @@ final class NodeRepairCommand implements Callable<Integer> {
         if (repaired.lostBytes() > 0) {
             terminal.out().println("the damaged file is kept beside the journal; sessions that were open are given up");
         }
+        HistoryRepair.run(node.folder(), recomputes).ifPresent(terminal.out()::println);
         return CliExit.HELD.code();
     }
 }

@@ -9,7 +9,6 @@ import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.service.NodeBackup;
 import io.omerta.scenarios.model.InvalidInputException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -64,7 +63,7 @@ final class NodeRestoreCommand implements Callable<Integer> {
     @Option(
             names = "--confirm",
             description =
-                    "Let the running, restored node pay although some peers have not answered, or its last payment is in doubt. If there was a later payment, the next one is a double spend.")
+                    "End a running, restored node's wait for peers that have not answered. Under protocol v3 only a steward or witness waits. Under v2 payments wait, and if the node has forgotten one, the next is a double spend.")
     private boolean confirms;
 
     NodeRestoreCommand(Terminal terminal) {
@@ -81,16 +80,14 @@ final class NodeRestoreCommand implements Callable<Integer> {
         }
         List<BootstrapPeer> members =
                 ask.stream().map(NodeRestoreCommand::member).toList();
-        if (Files.isDirectory(from)) {
-            terminal.err().println("asking members for this node's chain, for up to two minutes");
-        }
         NodeBackup.restore(
                 from.toAbsolutePath(),
                 node.folder(),
                 members,
                 invite == null ? null : InviteLink.parse(invite, Instant.now()),
                 node.passphrase(),
-                NodeIdentityOptions.firstLine(sealFile));
+                NodeIdentityOptions.firstLine(sealFile),
+                terminal.err()::println);
         terminal.out().println("restored: " + node.folder().root());
         terminal.out().println("start it only if the original does not run any more");
         return CliExit.HELD.code();

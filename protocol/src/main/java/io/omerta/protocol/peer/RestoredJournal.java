@@ -52,6 +52,22 @@ public final class RestoredJournal {
     }
 
     /**
+     * The journal with which a copy begins to act under protocol v3, where it asks nobody for its blocks. Its chain goes on at a height
+     * that follows from the time, which no earlier life has reached.
+     */
+    public static List<byte[]> afterGap(Peer.Setup setup, long nowNanos, List<byte[]> journal) {
+        long nowMillis = Math.floorDiv(nowNanos, 1_000_000);
+        Peer restored = started(setup, nowNanos, journal);
+        Chain chain = restored.chain();
+        ChainGap gap = new ChainGap(
+                Math.max(chain.height(), nowMillis), chain.checkpoint().hash());
+        NodeIdentity self = setup.identity();
+        Block block = chain.append(gap.toBody(), nowMillis, self.signer(), self.hasher())
+                .head();
+        return withoutSessions(restored, PeerJournal.split(journal), List.of(block));
+    }
+
+    /**
      * A backup's journal in which an inviter is an anchor, as for a newcomer. Balances older than the grace period come only from
      * trusted peers, and those of the backup may be gone.
      */

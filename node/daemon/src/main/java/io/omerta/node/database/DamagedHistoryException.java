@@ -12,8 +12,8 @@ public final class DamagedHistoryException extends JournalException {
 
     DamagedHistoryException(Path folder, String what, @Nullable Throwable cause) {
         super(
-                folder + ": the history is damaged (" + what + "); run \"omerta node repair\" and start the node,"
-                        + " which keeps the intact statements and fetches the rest from its neighbours",
+                folder + ": the history is damaged (" + what + "); the node's next start"
+                        + " keeps the intact statements, and fetches the rest from its neighbours",
                 -1,
                 true,
                 cause);

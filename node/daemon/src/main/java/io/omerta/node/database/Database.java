@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -28,6 +29,8 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Slice;
+import org.rocksdb.SstFileReader;
+import org.rocksdb.SstFileReaderIterator;
 import org.rocksdb.Status;
 import org.rocksdb.WALRecoveryMode;
 import org.rocksdb.WriteBatch;
@@ -50,9 +53,9 @@ final class Database implements AutoCloseable {
 
     private static final String DAMAGE = "DAMAGED";
 
-    // Outside the heap: two write buffers and a cache of blocks, which also holds the filters and indexes.
+    // Outside the heap: two write buffers, a cache of blocks, and filters of 10 bits for each row.
     private static final long WRITE_BUFFER_BYTES = 16 << 20;
-    private static final long CACHE_BYTES = 64 << 20;
+    private static final long CACHE_BYTES = 32 << 20;
 
     private final Path folder;
     private final Mode mode;
@@ -83,13 +86,9 @@ final class Database implements AutoCloseable {
 
     private Options options() {
         BlockBasedTableConfig tables = new BlockBasedTableConfig()
-                .setBlockCache(own(new LRUCache(CACHE_BYTES, 0, false, 0.75)))
+                .setBlockCache(own(new LRUCache(CACHE_BYTES, 0)))
                 .setFilterPolicy(own(new BloomFilter(10)))
-                .setIndexType(IndexType.kTwoLevelIndexSearch)
-                .setPartitionFilters(true)
-                .setCacheIndexAndFilterBlocks(true)
-                .setCacheIndexAndFilterBlocksWithHighPriority(true)
-                .setPinTopLevelIndexAndFilter(true);
+                .setIndexType(IndexType.kTwoLevelIndexSearch);
         return own(new Options())
                 .setCreateIfMissing(mode == Mode.WRITE)
                 .setTableFormatConfig(tables)
@@ -122,6 +121,10 @@ final class Database implements AutoCloseable {
         return part;
     }
 
+    static void noteDamage(Path folder, String what) throws IOException {
+        DurableFile.write(folder.resolve(DAMAGE), what + "\n");
+    }
+
     /** What an earlier use of a folder has found wrong. */
     static Optional<String> notedDamage(Path folder) {
         try {
@@ -134,6 +137,11 @@ final class Database implements AutoCloseable {
 
     byte @Nullable [] get(byte[] key) {
         return call(() -> rocks.get(key));
+    }
+
+    /** @param prefix ends with a byte below 127 */
+    void scan(byte[] prefix, BiConsumer<byte[], byte[]> action) {
+        scan(prefix, prefix, action);
     }
 
     /** Visits the rows whose keys have a prefix, in their order, from a key on. */
@@ -172,9 +180,17 @@ final class Database implements AutoCloseable {
         run(rocks::syncWal);
     }
 
-    /** Reads every block. */
+    /** Reads every block. The library's own check opens the files again, which a writer may have replaced by then. */
     void verify() {
-        run(rocks::verifyChecksum);
+        run(() -> {
+            try (ReadOptions options = new ReadOptions().setFillCache(false);
+                    RocksIterator rows = rocks.newIterator(options)) {
+                for (rows.seekToFirst(); rows.isValid(); ) {
+                    rows.next();
+                }
+                rows.status();
+            }
+        });
     }
 
     /** Makes a copy in a new folder, with hard links where it can. */
@@ -184,6 +200,25 @@ final class Database implements AutoCloseable {
                 checkpoint.createCheckpoint(other.toString());
             }
         });
+    }
+
+    /** Visits the rows with a prefix in one sorted file of a database, whatever has become of the others. Skips what it cannot read. */
+    static void scanFile(Path file, List<byte[]> prefixes, BiConsumer<byte[], byte[]> action) {
+        NativeCode.load(file.toAbsolutePath().resolveSibling(""));
+        try (Options options = new Options();
+                ReadOptions reading = new ReadOptions();
+                SstFileReader reader = new SstFileReader(options)) {
+            reader.open(file.toString());
+            try (SstFileReaderIterator rows = reader.newIterator(reading)) {
+                for (byte[] prefix : prefixes) {
+                    for (rows.seek(prefix); rows.isValid() && Keys.begins(rows.key(), prefix); rows.next()) {
+                        action.accept(rows.key(), rows.value());
+                    }
+                }
+            }
+        } catch (RocksDBException unreadable) {
+            // Neighbours have what is lost with it.
+        }
     }
 
     void requireUsable() {
@@ -244,7 +279,7 @@ final class Database implements AutoCloseable {
     JournalException damaged(String what, @Nullable Throwable cause) {
         if (mode == Mode.WRITE) {
             try {
-                DurableFile.write(folder.resolve(DAMAGE), what + "\n");
+                noteDamage(folder, what);
             } catch (IOException e) {
                 // The next read of those rows finds it again.
             }

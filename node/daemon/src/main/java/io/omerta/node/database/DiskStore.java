@@ -31,7 +31,7 @@ public final class DiskStore implements Store, AutoCloseable {
     static final long FORMAT = 1;
 
     private static final String FOLDER = "history";
-    private static final String MARK = "journal.history";
+    static final String MARK = "journal.history";
     private static final int READ_ATTEMPTS = 20;
 
     private final Database database;
@@ -237,6 +237,11 @@ public final class DiskStore implements Store, AutoCloseable {
 
     Database database() {
         return database;
+    }
+
+    /** The failure for a store whose content is wrong. Its next start finds that noted. */
+    public JournalException damaged(String what) {
+        return database.damaged(what, null);
     }
 
     /** Checks the checksum of every block. */

@@ -30,7 +30,7 @@ final class DiskSummary<K, V> extends AbstractMap<K, V> {
         this.keys = keys;
         this.values = values;
         this.prefix = Keys.ofSummary(name);
-        database.scan(prefix, prefix, (place, bytes) -> {
+        database.scan(prefix, (place, bytes) -> {
             int split = Integer.BYTES + ByteBuffer.wrap(bytes).getInt();
             Row row = new Row(
                     Keys.number(place),

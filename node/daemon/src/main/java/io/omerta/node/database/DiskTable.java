@@ -61,7 +61,7 @@ final class DiskTable<K, V> implements Table<K, V>, Section {
     public void forEach(Consumer<V> action) {
         NavigableMap<byte[], Optional<V>> fresh = new TreeMap<>(Arrays::compareUnsigned);
         changed.forEach((key, row) -> fresh.put(keyOf(key), row));
-        database.scan(prefix, prefix, (key, bytes) -> {
+        database.scan(prefix, (key, bytes) -> {
             boolean isReplaced = fresh.containsKey(key);
             Map<byte[], Optional<V>> due = fresh.headMap(key, true);
             due.values().forEach(row -> row.ifPresent(action));

@@ -18,6 +18,11 @@ final class Keys {
     /** Before the number of a commit: its entries for the journal. */
     static final byte[] JOURNAL_ENTRIES = prefix('j', "");
 
+    // The beginnings of the keys of all tables.
+    static final byte[] HISTORIES = {'h'};
+    static final byte[] SUMMARIES = {'s'};
+    static final byte[] SHAPES = {'t'};
+
     private Keys() {}
 
     /** Before an encoded key. */

@@ -7,7 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The rows of all history tables that were used last, decoded. Taking one statement reads the same few rows many times. */
 final class RowCache {
-    private static final long HEAP_BYTES_MAX = 16 << 20;
+    /** Holds the rows of a busy day, which its seal reads again. */
+    private static final long HEAP_BYTES_MAX = 64 << 20;
 
     /** @param value null if the table has no such row */
     record Row(@Nullable Object value, int encodedBytes) {

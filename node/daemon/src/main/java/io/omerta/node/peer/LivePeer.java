@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
@@ -178,6 +179,15 @@ public final class LivePeer implements AutoCloseable {
                     RecordedPorts.unrecorded(), new PeerNumbers(identity.peerId(), NUMBERS_MAX), NoMachines.INSTANCE);
         }
 
+        /** Only under protocol v3. */
+        public V3Setup ledgerOn(Store store) {
+            Reader reader = new Reader(terms.network(), identity.hasher(), identity.verifier());
+            return V3Setup.of(reader, store, Objects.requireNonNull(terms.v3()).founder(), rateMicros)
+                    .withIntroduced(believedMicros)
+                    .withForgivenPercent(choices.forgivenPercent())
+                    .withMemberTrustMicros(memberMicros);
+        }
+
         /** The ledger of protocol v3 is not in the journal, so this peer's is empty. */
         Peer.Setup setup(RecordedPorts ports, AddressBook numbers, ComputePort compute) {
             return setup(ports, numbers, compute, new HeapStore(), V3Observer.NONE);
@@ -196,14 +206,8 @@ public final class LivePeer implements AutoCloseable {
                     ports.compute(compute),
                     first == null ? BeaconPort.none() : new FollowedBeacons(first.beacon(), first.anchorChain()),
                     limits);
-            NetworkTerms.V3 v3 = terms.v3();
-            if (v3 != null) {
-                Reader reader = new Reader(terms.network(), identity.hasher(), identity.verifier());
-                return ofVersion1.with(V3Setup.of(reader, store, v3.founder(), rateMicros)
-                        .withIntroduced(believedMicros)
-                        .withForgivenPercent(choices.forgivenPercent())
-                        .withMemberTrustMicros(memberMicros)
-                        .withObserver(observer));
+            if (terms.v3() != null) {
+                return ofVersion1.with(ledgerOn(store).withObserver(observer));
             }
             return metered == null
                     ? ofVersion1

@@ -2,6 +2,8 @@ package io.omerta.node.service;
 
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.database.StoreDump;
+import io.omerta.node.database.StoreFolders;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.host.HostClock;
@@ -19,6 +21,7 @@ import io.omerta.node.store.FileJournal;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.udp.UdpSettings;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.net.InetSocketAddress;
@@ -60,9 +63,17 @@ public final class NodeBackup {
             TERMS,
             "bootstrap",
             "peers",
+            "base",
+            "carried",
             "chain");
 
     private static final String JOURNAL = "journal";
+    private static final String HISTORY = "history";
+
+    /** A backup is made and read in the heap, which holds it several times. */
+    private static final long HISTORY_BYTES_MAX =
+            Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8);
+
     private static final Duration PATIENCE = Duration.ofMinutes(2);
 
     private NodeBackup() {}
@@ -79,7 +90,7 @@ public final class NodeBackup {
         return write(folder, file, passphrase, seal, warning -> {});
     }
 
-    /** @param warnings is told if the copy lacks old blocks */
+    /** @param warnings is told if the copy lacks old blocks or statements */
     public static long write(
             NodeFolder folder,
             Path file,
@@ -95,7 +106,15 @@ public final class NodeBackup {
                     content.put(name, Files.readAllBytes(each));
                 }
             }
-            byte[] journal = journal(folder, passphrase, warnings);
+            Identity identity = folder.identity(passphrase, new SecureRandom());
+            LivePeer.Self self = PeerSetup.self(folder, identity, NodeConfig.read(folder.config()));
+            byte[] journal = journal(folder, self, warnings);
+            // After the journal, so that it has all that the journal's member list names.
+            if (self.terms().v3() != null) {
+                new NodeHistory(folder, self)
+                        .dump(HISTORY_BYTES_MAX, warnings)
+                        .ifPresent(dump -> content.put(HISTORY, dump));
+            }
             content.putAll(ChainArchive.export(folder.root()));
             content.put(JOURNAL, journal);
             SealedBundle.create(file, content, seal, new SecureRandom());
@@ -106,10 +125,7 @@ public final class NodeBackup {
     }
 
     /** The blocks and acquaintances of the node, without what its sessions have said. */
-    private static byte[] journal(NodeFolder folder, char @Nullable [] passphrase, Consumer<String> warnings)
-            throws IOException {
-        Identity identity = folder.identity(passphrase, new SecureRandom());
-        LivePeer.Self self = PeerSetup.self(folder, identity, NodeConfig.read(folder.config()));
+    private static byte[] journal(NodeFolder folder, LivePeer.Self self, Consumer<String> warnings) throws IOException {
         List<byte[]> entries =
                 Files.exists(folder.journal()) ? FileJournal.read(folder.journal(), folder.synced()) : List.of();
         Path copy = Files.createTempFile("omerta-journal-", "");
@@ -143,6 +159,19 @@ public final class NodeBackup {
             char @Nullable [] passphrase,
             char @Nullable [] seal)
             throws InterruptedException {
+        restore(from, to, ask, invite, passphrase, seal, step -> {});
+    }
+
+    /** @param progress is told of a step that can take long */
+    public static void restore(
+            Path from,
+            NodeFolder to,
+            List<BootstrapPeer> ask,
+            @Nullable Invite invite,
+            char @Nullable [] passphrase,
+            char @Nullable [] seal,
+            Consumer<String> progress)
+            throws InterruptedException {
         requireNoNode(to);
         try {
             Map<String, byte[]> content = Files.isDirectory(from) ? keys(from) : read(from, seal);
@@ -159,7 +188,7 @@ public final class NodeBackup {
                         from + ": there are no terms in it, without which a node knows of nobody's"
                                 + " money; give --invite with an invite of a member, or copy the file \"terms\" of one there");
             }
-            PeerId unused = to.fresh().alone(() -> fill(to, content, ask, invite, passphrase));
+            PeerId unused = to.fresh().alone(() -> fill(to, content, ask, invite, passphrase, progress));
         } catch (IOException e) {
             throw new NodeRefusedException(FileTrouble.describe(e, to.root()), e);
         }
@@ -190,7 +219,8 @@ public final class NodeBackup {
             Map<String, byte[]> content,
             List<BootstrapPeer> ask,
             @Nullable Invite invite,
-            char @Nullable [] passphrase)
+            char @Nullable [] passphrase,
+            Consumer<String> progress)
             throws InterruptedException {
         if (to.origin().isRestoring()) {
             clear(to);
@@ -205,9 +235,9 @@ public final class NodeBackup {
             }
             introduce(ask, to);
             if (!content.containsKey("chain")) {
-                fetch(to, passphrase);
+                fetch(to, passphrase, progress);
             }
-            if (invite != null) {
+            if (invite != null && to.networkTerms().v3() == null) {
                 trustInviter(invite, to, passphrase);
             }
             PeerId restored =
@@ -227,6 +257,7 @@ public final class NodeBackup {
     private static void clear(NodeFolder restoring) {
         try {
             ChainArchive.remove(restoring.root());
+            new StoreFolders(restoring.root()).removeAll();
         } catch (IOException e) {
             throw new NodeRefusedException(FileTrouble.describe(e, restoring.root()), e);
         }
@@ -246,6 +277,10 @@ public final class NodeBackup {
 
     private static void write(Map<String, byte[]> content, NodeFolder to) throws IOException {
         ChainArchive.restore(content, to.root());
+        byte[] history = content.get(HISTORY);
+        if (history != null) {
+            StoreDump.restore(history, to.root());
+        }
         for (Map.Entry<String, byte[]> file : content.entrySet()) {
             if (!FILES.contains(file.getKey()) && !file.getKey().equals(JOURNAL)) {
                 continue; // of a later version, or no backup at all: nothing is written outside the folder
@@ -308,7 +343,8 @@ public final class NodeBackup {
         }
     }
 
-    private static void fetch(NodeFolder to, char @Nullable [] passphrase) throws InterruptedException {
+    private static void fetch(NodeFolder to, char @Nullable [] passphrase, Consumer<String> progress)
+            throws InterruptedException {
         NodeConfig config = NodeConfig.read(to.config());
         Identity identity = to.identity(passphrase, new SecureRandom());
         List<BootstrapPeer> members = NodeSettings.bootstrap(config, to);
@@ -316,6 +352,12 @@ public final class NodeBackup {
             throw new NodeRefusedException(
                     "nobody is known who could be asked for the node's chain: name a member, with --ask HOST:PORT");
         }
+        if (to.networkTerms().v3() != null) {
+            // No payment depends on the chain there, and the first start continues it after a gap.
+            ChainFile.write(to.chain(), Chain.begin(0, identity.signer(), new Sha256Hasher()));
+            return;
+        }
+        progress.accept("asking members for this node's chain, for up to two minutes");
         UdpSettings settings = new UdpSettings(
                 new InetSocketAddress(config.get(ConfigKey.LISTEN_ADDRESS), 0),
                 members,

@@ -10,6 +10,7 @@ import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.FileJournal;
 import java.io.IOException;
 import java.net.BindException;
@@ -21,6 +22,7 @@ import java.nio.file.Files;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Looks whether a node could start, for every reason for which one does not, and changes nothing. */
@@ -48,17 +50,24 @@ public final class NodeExamination {
      * @param passphrase of the identity, or null
      */
     public static List<Finding> of(NodeFolder folder, char @Nullable [] passphrase) {
+        return of(folder, passphrase, null);
+    }
+
+    /** @param recomputing is told how far the ledger has been recomputed from its statements; null to leave that out */
+    public static List<Finding> of(
+            NodeFolder folder, char @Nullable [] passphrase, @Nullable Consumer<String> recomputing) {
         NodeExamination examination = new NodeExamination(folder);
         if (examination.isGood("folder", folder::requireNode)) {
-            examination.look(passphrase);
+            examination.look(passphrase, recomputing);
         }
         return List.copyOf(examination.findings);
     }
 
-    private void look(char @Nullable [] passphrase) {
+    private void look(char @Nullable [] passphrase, @Nullable Consumer<String> recomputing) {
         boolean hasConfig = isGood("configuration", () -> NodeConfig.read(folder.config()));
         isGood("network key", folder::network);
-        isGood("terms", folder::networkTerms);
+        boolean isV3 =
+                isGood("terms", folder::networkTerms) && folder.networkTerms().v3() != null;
         boolean hasIdentity = isGood(
                 "identity",
                 () -> folder.chainOf(NodeFolder.inProtocol(
@@ -68,11 +77,18 @@ public final class NodeExamination {
                 FileJournal.read(folder.journal(), folder.synced());
             }
         });
+        boolean hasHistory = isV3 && isGood("history", () -> NodeHistory.verify(folder));
+        if (recomputing != null && hasHistory && hasConfig && hasIdentity) {
+            isGood("ledger", () -> recompute(passphrase, recomputing));
+        } else if (recomputing != null && !isV3) {
+            recomputing.accept("nothing is recomputed, since only a node of protocol v3 stores its ledger");
+        }
         isGood("disk", () -> requireRoom(folder));
         if (hasConfig) {
             isGood("machines", () -> RentingSettings.requirePrograms(NodeConfig.read(folder.config()), folder));
         }
-        if (hasConfig && hasIdentity && hasJournal) {
+        // Under protocol v3 neither an early clock nor a restore keeps a node from paying.
+        if (!isV3 && hasConfig && hasIdentity && hasJournal) {
             NodeConfig config = NodeConfig.read(folder.config());
             isGood("clock", () -> {
                 Identity identity = folder.identity(passphrase, new SecureRandom());
@@ -92,6 +108,26 @@ public final class NodeExamination {
                     () -> requireUdp(new InetSocketAddress(
                             config.get(ConfigKey.LISTEN_ADDRESS), config.get(ConfigKey.LISTEN_PORT))));
             config.get(ConfigKey.HTTP).ifPresent(where -> isGood("HTTP port", () -> requireTcp(where)));
+        }
+    }
+
+    private void recompute(char @Nullable [] passphrase, Consumer<String> progress) {
+        if (!NodeHistory.isInUse(folder)) {
+            progress.accept("nothing is recomputed, since the node's next start builds its ledger");
+            return;
+        }
+        LivePeer.Self self = PeerSetup.self(
+                folder, folder.identity(passphrase, new SecureRandom()), NodeConfig.read(folder.config()));
+        try {
+            new NodeHistory(folder, self)
+                    .recompute(System.currentTimeMillis(), progress)
+                    .ifPresent(difference -> {
+                        throw new NodeRefusedException(
+                                "the stored ledger is not what its statements give: " + difference
+                                        + "; stop the node, run \"omerta node repair --recompute\", and please report this defect");
+                    });
+        } catch (IOException e) {
+            throw new NodeRefusedException(FileTrouble.describe(e, folder.root()), e);
         }
     }
 

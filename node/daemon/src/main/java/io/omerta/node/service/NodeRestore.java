@@ -59,7 +59,9 @@ final class NodeRestore {
     /** For {@code status}. */
     List<String> warnings() {
         List<String> warnings = new ArrayList<>();
-        if (node.peer().listening().isEmpty()) {
+        if (node.ledger() instanceof V3Services) {
+            warnings.addAll(new V3Restore(node).warnings());
+        } else if (node.peer().listening().isEmpty()) {
             obstacle().or(this::conflict).ifPresent(warnings::add);
         }
         look(RestoredAccount::heldReceipts).flatMap(NodeRestore::unclaimed).ifPresent(warnings::add);

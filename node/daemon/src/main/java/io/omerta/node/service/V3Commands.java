@@ -20,6 +20,7 @@ final class V3Commands {
                     case "audit" -> new V3Supply(node).audit(request);
                     case "grace" -> new V3Supply(node).grace(request);
                     case "carry" -> new V3Supply(node).carry();
+                    case "restore" -> new V3Restore(node).answer(request);
                     default -> null;
                 });
     }

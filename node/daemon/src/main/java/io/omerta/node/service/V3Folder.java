@@ -2,39 +2,80 @@ package io.omerta.node.service;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.node.database.DamagedHistoryException;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.JointJournal;
+import io.omerta.node.database.StoreFolders;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ShrinkingJournal;
+import io.omerta.protocol.peer.RestoredJournal;
 import io.omerta.protocol.peer.v3.V3Setup;
 import java.io.IOException;
+import java.util.Optional;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Opens what a node of protocol v3 keeps besides its journal, and makes the two agree. */
+/** Opens what a node of protocol v3 keeps besides its journal, repairs it, and makes the two agree. */
 final class V3Folder {
     private final RunningNode.Start start;
+    private final NodeFolder folder;
+    private final StoreFolders folders;
     private @Nullable DiskStore store;
+    private volatile @Nullable String repair;
 
     V3Folder(RunningNode.Start start) {
         this.start = start;
+        this.folder = start.folder();
+        this.folders = new StoreFolders(folder.root());
     }
 
     /** Each step can be repeated after a crash, since the folder counts as a copy until the last. */
     void open(FileJournal journal, LivePeer.Self self, Consumer<AutoCloseable> opened) throws IOException {
-        NodeFolder folder = start.folder();
-        DiskStore own = DiskStore.open(folder.root());
+        DiskStore own = openOrRebuild(new NodeHistory(folder, self));
         opened.accept(own);
         store = own;
         JointJournal.complete(own, journal);
         if (folder.origin().isCopy()) {
-            start.log().warn("this folder was copied or restored: the node fetches what it has missed");
+            if (repair == null) {
+                start.log().warn("this folder was copied or restored: the node fetches what it has missed");
+            }
             V3Setup.markRestored(own, self.believedMicros().keySet());
             own.commit();
-            journal.replace(self.restored(journal.readAll()));
+            journal.replace(RestoredJournal.afterGap(self.apart(), start.clock().wallNanos(), journal.readAll()));
         }
         folder.origin().settle();
+    }
+
+    private DiskStore openOrRebuild(NodeHistory history) throws IOException {
+        if (!folders.awaitsRebuild()) {
+            try {
+                return history.open();
+            } catch (DamagedHistoryException damage) {
+                folders.setAside(damage.what());
+            }
+        }
+        folder.origin().doubt();
+        Optional<String> damage = folders.damage();
+        NodeHistory.Rebuilt rebuilt = history.rebuild(start.clock().wallNanos() / 1_000_000, start.log()::info);
+        folders.endRebuild();
+        damage.map(what -> repairText(what, rebuilt)).ifPresent(text -> {
+            repair = text;
+            start.log().warn(text);
+        });
+        return history.open();
+    }
+
+    private String repairText(String damage, NodeHistory.Rebuilt rebuilt) {
+        return "the history was damaged (" + damage + "). The node has read " + rebuilt.statements()
+                + " statements from it, and fetches the rest from its neighbours."
+                + (rebuilt.hasAllNotes() ? "" : " Trust limits that you have set may be lost.")
+                + " Check the disk, and remove " + folders.damaged() + " once the balance is right";
+    }
+
+    /** What this start has repaired, until the owner has removed the damaged store. */
+    Optional<String> repair() {
+        return Optional.ofNullable(repair).filter(text -> folders.keepsDamaged());
     }
 
     /** Only for the peer's thread, once that runs. */

@@ -118,6 +118,19 @@ class DiskStoreTest {
     }
 
     @Test
+    void aReaderFindsNoDamageWhenAWriterHasDeletedItsFiles() throws IOException {
+        fill(20);
+        DiskStore.open(folder).close();
+        try (DiskStore reader = DiskStore.read(folder)) {
+            Files.delete(file(".sst"));
+
+            reader.verify();
+
+            assertEquals(20, rows(reader).size());
+        }
+    }
+
+    @Test
     void aLogThatWasCutShortIsDamageAndStaysSo() throws IOException {
         fill(20);
         byte[] log = Files.readAllBytes(file(".log"));

@@ -11,6 +11,7 @@ import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
@@ -64,6 +65,23 @@ final class StoredTrust implements RiskAccount.Changes {
         convicted.keySet().forEach(account::restoreConviction);
         risks.forEach(account::restoreWhole);
         spent.forEach((day, micros) -> spending.add(micros, day * MoneyTerms.DAY));
+    }
+
+    /**
+     * Leaves in a store only the limits that the history does not give: those of the owner and the introducers.
+     *
+     * @return puts them back as they are now
+     */
+    static Runnable keepOnlyGivenLimits(Store store) {
+        Map<PeerId, Amount> dealt = store.summary("trust.dealt", Codec.PEER, Codec.of(Amount.class));
+        Map<PeerId, Boolean> anchors = store.summary("trust.anchors", Codec.PEER, Codec.FLAG);
+        Map<PeerId, Boolean> setByOwner = store.summary("trust.set_by_owner", Codec.PEER, Codec.FLAG);
+        dealt.keySet().removeIf(peer -> !anchors.containsKey(peer) && !setByOwner.containsKey(peer));
+        Map<PeerId, Amount> given = new LinkedHashMap<>(dealt);
+        return () -> {
+            setByOwner.keySet().forEach(dealt::remove);
+            dealt.putAll(given);
+        };
     }
 
     Belief belief() {

@@ -1,39 +1,81 @@
 package io.omerta.protocol.v3.exchange;
 
+import static java.util.Objects.requireNonNull;
+
 import io.omerta.protocol.v3.statement.Kind;
 import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
+import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.Struct;
+import java.util.Objects;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** The signed statements that a node holds. With each one it holds all that it names. */
 public final class Archive {
-    record Held(Statement statement, Key key) {
+    /** The name of the table that holds them by their ids. All other tables of the ledger follow from it. */
+    public static final String TABLE = "statements";
+
+    /** A row of that table on disk: what was signed, and its {@link Key#rank}. Later versions must be able to read it. */
+    public record Stored(ByteString bytes, int rank) {
+        public static final Codec<Stored> CODEC = Codec.of(Stored.class);
+    }
+
+    /** Most reads ask only whether a statement is held, or for its rank. So one from the disk is parsed only when it is needed. */
+    private static final class Held {
+        final int rank;
+        private final @Nullable ByteString bytes;
+        private @Nullable Statement statement;
+
+        Held(Statement statement, int rank) {
+            this.rank = rank;
+            this.bytes = null;
+            this.statement = statement;
+        }
+
+        Held(Stored row) {
+            this.rank = row.rank();
+            this.bytes = row.bytes();
+        }
+
         Stored stored() {
-            return new Stored(statement.struct(), key.rank());
+            return new Stored(bytes == null ? requireNonNull(statement).bytes() : bytes, rank);
+        }
+
+        Statement statement(Reader reader) {
+            if (statement == null) {
+                statement = reader.read(requireNonNull(bytes), refusal -> {})
+                        .orElseThrow(() -> new IllegalArgumentException(
+                                "the store is damaged or of another network: a row is no statement of this one"));
+            }
+            return statement;
+        }
+
+        @Override
+        public boolean equals(@Nullable Object other) {
+            return other instanceof Held that
+                    && rank == that.rank
+                    && (bytes == null && that.bytes == null
+                            ? Objects.equals(statement, that.statement)
+                            : stored().equals(that.stored()));
+        }
+
+        @Override
+        public int hashCode() {
+            return rank;
         }
     }
 
-    /** A row on disk: what was signed, without what a {@link Reader} works out. */
-    record Stored(Struct struct, int rank) {
-        Held held(Reader reader) {
-            Statement statement = reader.read(struct, refusal -> {})
-                    .orElseThrow(() -> new IllegalArgumentException(
-                            "the store is damaged or of another network: a row is no statement of this one"));
-            return new Held(statement, new Key(rank, statement.id()));
-        }
-    }
-
+    private final Reader reader;
     private final Table<Hash, Held> held;
     private final Index index;
 
     public Archive(Store store, Reader reader) {
-        this.held = store.history(
-                "statements", Codec.HASH, Codec.of(Stored.class).map(row -> row.held(reader), Held::stored));
+        this.reader = reader;
+        this.held = store.history(TABLE, Codec.HASH, Stored.CODEC.map(Held::new, Held::stored));
         this.index = new Index(store, reader.hasher());
     }
 
@@ -43,17 +85,17 @@ public final class Archive {
 
     /** @throws IllegalArgumentException if the node does not hold it */
     public Statement statement(Hash id) {
-        return held(id).statement();
+        return held(id).statement(reader);
     }
 
     /** The {@link Key#rank} of a statement that the node holds. */
     public int rank(Hash id) {
-        return held(id).key().rank();
+        return held(id).rank;
     }
 
     /** Reads the whole history. */
     public void forEach(Consumer<Statement> action) {
-        held.forEach(row -> action.accept(row.statement()));
+        held.forEach(row -> action.accept(row.statement(reader)));
     }
 
     /** Gives the ids of all statements but testimony, in the order of their {@link Key}s. */
@@ -74,16 +116,16 @@ public final class Archive {
     public void add(Statement statement) {
         int highest = 0;
         for (Hash name : statement.names()) {
-            highest = Math.max(highest, held(name).key().rank());
+            highest = Math.max(highest, held(name).rank);
         }
-        held.put(statement.id(), new Held(statement, Key.of(statement, highest)));
+        held.put(statement.id(), new Held(statement, Key.of(statement, highest).rank()));
         if (statement.kind() != Kind.TESTIMONY) {
             setReconciled(statement.id(), true);
         }
     }
 
     public void setReconciled(Hash id, boolean isReconciled) {
-        index.set(held(id).key(), isReconciled);
+        index.set(new Key(rank(id), id), isReconciled);
     }
 
     Index index() {

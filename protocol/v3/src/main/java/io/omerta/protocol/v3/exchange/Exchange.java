@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -56,6 +57,7 @@ public final class Exchange {
     private final Map<PeerId, Link> links = new LinkedHashMap<>();
     private final Set<PeerId> reconciling = new LinkedHashSet<>();
 
+    private Download download = Download.NONE;
     private long listNumber;
     private long questions;
     private boolean hasNews;
@@ -97,6 +99,11 @@ public final class Exchange {
     /** The peers from which this node is fetching what it lacks. */
     public Set<PeerId> reconciling() {
         return Collections.unmodifiableSet(reconciling);
+    }
+
+    /** Empty unless the node is reconciling, and has gained something by it. */
+    public Optional<Download> download() {
+        return reconciling.isEmpty() || download.statements() == 0 ? Optional.empty() : Optional.of(download);
     }
 
     /** Pushes a statement to a peer at once. */
@@ -159,6 +166,11 @@ public final class Exchange {
      */
     public void spread(Statement statement, PeerId from, boolean isOld, long nowMillis) {
         recent.add(statement.id(), from, nowMillis);
+        if (isOld) {
+            download = new Download(
+                    download.statements() + 1,
+                    Math.max(download.reachedMillis(), Math.min(statement.claimedMillis(), nowMillis)));
+        }
         Link source = links.get(from);
         if (source != null && source.isRepairing) {
             // The tree has failed, perhaps for others too. Announcements to one neighbour at a time could miss them.
@@ -388,6 +400,9 @@ public final class Exchange {
     // ---- Reconciling
 
     private void ask(Link link, Reconciliation reconciliation, @Nullable Hash digest, long nowMillis) {
+        if (reconciling.isEmpty()) {
+            download = Download.NONE;
+        }
         link.reconciliation = reconciliation;
         reconciling.add(link.peer);
         link.ask = reconciliation.ask(++questions, digest);

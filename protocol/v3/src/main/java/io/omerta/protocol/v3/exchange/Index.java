@@ -29,6 +29,10 @@ final class Index {
     static final int LEAF_KEYS_MAX = 16;
 
     private static final int BATCH = 256;
+
+    /** Otherwise the first question after a long download would change the whole tree at once, in the heap. */
+    private static final int UNHASHED_CHANGES_MAX = 16 * BATCH;
+
     private static final HashDomain LEAF = HashDomain.of("omerta.v3.index.leaf");
     private static final HashDomain BRANCH = HashDomain.of("omerta.v3.index.branch");
 
@@ -50,6 +54,8 @@ final class Index {
     /** Whether each key is to be added or removed. */
     private final Map<Key, Boolean> pending;
 
+    private long changes;
+
     Index(Store store, Hasher hasher) {
         this.hasher = hasher;
         this.nodes = store.history("index.nodes", Codec.of(Range.class), Codec.of(Node.class));
@@ -58,7 +64,9 @@ final class Index {
 
     void set(Key key, boolean isIncluded) {
         pending.put(key, isIncluded);
-        if (pending.size() >= BATCH) {
+        if (++changes % UNHASHED_CHANGES_MAX == 0) {
+            digest(Range.ALL);
+        } else if (pending.size() >= BATCH) {
             flush();
         }
     }

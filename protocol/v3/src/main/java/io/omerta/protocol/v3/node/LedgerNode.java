@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.exchange.Download;
 import io.omerta.protocol.v3.exchange.Exchange;
 import io.omerta.protocol.v3.exchange.Message;
 import io.omerta.protocol.v3.exchange.MessageCodec;
@@ -73,6 +74,7 @@ public final class LedgerNode {
     private Consumer<Statement> observer = statement -> {};
     private boolean isReconciling;
     private boolean hasSigned;
+    private boolean isSilent;
     private long wakeMillis = Long.MIN_VALUE;
 
     public LedgerNode(Setup setup) {
@@ -89,7 +91,7 @@ public final class LedgerNode {
         this.exchange = new Exchange(self, archive, newest::isListed, wiring);
         this.intake = new Intake(self, network, store, history, archive, newest::isListed, wiring);
         this.visitors = new Visitors(newest::isListed);
-        this.payer = new Payer(author, store, history, archive);
+        this.payer = new Payer(author, store, history, archive, () -> !isSilent);
         this.steward = new Steward(author, store, history, archive, this::maySign);
         duties.put(Role.PAYER, payer);
         duties.put(Role.WITNESS, new Witness(author, store, history, this::maySign));
@@ -226,6 +228,21 @@ public final class LedgerNode {
         wake(nowMillis);
     }
 
+    /** From now on this object signs nothing by itself. The next one on its store does what is left to do. */
+    public void fallSilent() {
+        isSilent = true;
+    }
+
+    /** Takes statements that an earlier store of this node has held, each after all that it names. Their signatures are checked. */
+    public void takeAgain(List<ByteString> statements, long nowMillis) {
+        isReconciling = true;
+        for (ByteString bytes : statements) {
+            reader.read(bytes, intake::refuse).ifPresent(statement -> intake.offer(statement, self, nowMillis));
+        }
+        isReconciling = false;
+        wake(nowMillis);
+    }
+
     // ---- Paying
 
     /** Exchanges statements with a neighbour, and tells the {@link Transport} how that ended. With a payee, this makes forks rare. */
@@ -237,6 +254,11 @@ public final class LedgerNode {
     /** Whether the node is fetching what it lacks from any peer. */
     public boolean isReconciling() {
         return !exchange.reconciling().isEmpty();
+    }
+
+    /** How far the node has come with that; empty if it has brought nothing. */
+    public Optional<Download> download() {
+        return exchange.download();
     }
 
     public boolean isReconcilingWith(PeerId peer) {
@@ -483,6 +505,11 @@ public final class LedgerNode {
         return restore.unheard();
     }
 
+    /** Whether a restore keeps this node from its duties as the steward or a witness. */
+    public boolean dutiesWait() {
+        return !maySign() && (isSteward() || history.members().witnesses().contains(self));
+    }
+
     // ---- Between the parts
 
     private void endVisits(long nowMillis) {
@@ -501,7 +528,7 @@ public final class LedgerNode {
     }
 
     private boolean maySign() {
-        return !(waitsForPeers() && (isSteward() || restore.isAlone()));
+        return !isSilent && !(waitsForPeers() && (isSteward() || restore.isAlone()));
     }
 
     private Hash publishNow(Statement statement, long nowMillis) {
@@ -571,7 +598,7 @@ public final class LedgerNode {
                 signers.count(statement.signer(fact), nowMillis);
             }
             for (Watcher watcher : watchers) {
-                watcher.taken(fact, from.equals(self), nowMillis);
+                watcher.taken(fact, from.equals(self) && !isReconciling, nowMillis);
             }
             observer.accept(statement);
         }

@@ -24,6 +24,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -37,9 +38,13 @@ final class Payer implements Duty {
 
     static final long TOP_UP_PAUSE_MILLIS = Millis.DAY;
 
+    /** For what may not be signed now. A start looks at all that is watched. */
+    private static final long NEXT_START = Millis.NEVER - 1;
+
     private final Author author;
     private final History history;
     private final Archive archive;
+    private final BooleanSupplier maySign;
     private final Set<Slot> changed = new LinkedHashSet<>();
 
     /** When to look at each payment or lock again. */
@@ -52,7 +57,8 @@ final class Payer implements Duty {
     private long nextMillis;
     private long lastMillis = Long.MAX_VALUE;
 
-    Payer(Author author, Store store, History history, Archive archive) {
+    Payer(Author author, Store store, History history, Archive archive, BooleanSupplier maySign) {
+        this.maySign = maySign;
         this.author = author;
         this.history = history;
         this.archive = archive;
@@ -144,6 +150,9 @@ final class Payer implements Duty {
 
     private long review(Entry origin, Consumer<Statement> publish, long nowMillis) {
         if (!history.ledger().isOnChain(origin.id()) && history.terms().has(Rule.REPEAT)) {
+            if (!maySign.getAsBoolean()) {
+                return NEXT_START;
+            }
             publish.accept(author.repeat(head(), origin.id()));
         }
         if (!(origin instanceof Lock lock)) {
@@ -153,6 +162,9 @@ final class Payer implements Duty {
         if (needsRelease(lock, signedMicros) && history.terms().has(Rule.RELEASE)) {
             if (nowMillis < lock.dueSeconds() * Millis.SECOND) {
                 return lock.dueSeconds() * Millis.SECOND;
+            }
+            if (!maySign.getAsBoolean()) {
+                return NEXT_START;
             }
             publish.accept(author.release(lock.id(), signedMicros));
         }
@@ -175,6 +187,9 @@ final class Payer implements Duty {
         long allowedMillis = Millis.pauseEnd(lastTopUpMillis.get(lock.id()), TOP_UP_PAUSE_MILLIS, nowMillis);
         if (nowMillis < allowedMillis) {
             return allowedMillis;
+        }
+        if (!maySign.getAsBoolean()) {
+            return NEXT_START;
         }
         lastTopUpMillis.put(lock.id(), nowMillis);
         publish.accept(author.topUp(head(), lock.id(), owed));

@@ -1,0 +1,51 @@
+package io.omerta.node.service;
+
+import io.omerta.node.database.DamagedHistoryException;
+import io.omerta.node.database.StoreFolders;
+import io.omerta.node.file.FileTrouble;
+import io.omerta.node.store.FileJournal;
+import io.omerta.node.store.JournalException;
+import java.io.IOException;
+import java.util.Optional;
+
+/** What {@code repair} does to the history. A start notices only damage that it reads, and this reads everything. */
+public final class HistoryRepair {
+    private HistoryRepair() {}
+
+    /**
+     * Sets a damaged history aside, so that the next start rebuilds it.
+     *
+     * @param recomputes whether to do so with an undamaged one too
+     * @return what to tell the owner
+     * @throws NodeRefusedException if the node runs
+     */
+    @SuppressWarnings("try") // the journal's lock keeps a node from starting meanwhile
+    public static Optional<String> run(NodeFolder folder, boolean recomputes) {
+        if (folder.networkTerms().v3() == null) {
+            return Optional.of("nothing to recompute: only a node of protocol v3 stores its ledger")
+                    .filter(text -> recomputes);
+        }
+        StoreFolders folders = new StoreFolders(folder.root());
+        try (FileJournal locked = FileJournal.open(folder.journal(), folder.synced())) {
+            if (locked.isDoubtful()) {
+                folder.origin().doubt();
+            }
+            try {
+                NodeHistory.verify(folder);
+                if (recomputes && NodeHistory.isInUse(folder)) {
+                    folders.setAside("by its owner's word");
+                }
+            } catch (DamagedHistoryException damage) {
+                folders.setAside(damage.what());
+            }
+        } catch (IOException e) {
+            throw new NodeRefusedException(FileTrouble.describe(e, folder.root()), e);
+        } catch (JournalException e) {
+            throw NodeRefusedException.of(String.valueOf(e.getMessage()), e, e.isPassing());
+        }
+        return Optional.of(folders.damage()
+                .map(what -> "history: damaged (" + what + "); \"omerta node start\" rebuilds it from the intact"
+                        + " statements, and fetches the rest from neighbours")
+                .orElse("history: intact"));
+    }
+}

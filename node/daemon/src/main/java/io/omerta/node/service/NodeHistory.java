@@ -1,0 +1,175 @@
+package io.omerta.node.service;
+
+import io.omerta.node.database.DamagedHistoryException;
+import io.omerta.node.database.DiskStore;
+import io.omerta.node.database.OldStore;
+import io.omerta.node.database.StoreDump;
+import io.omerta.node.database.StoreFolders;
+import io.omerta.node.peer.LivePeer;
+import io.omerta.protocol.money.MoneyObserver;
+import io.omerta.protocol.peer.v3.Rebuild;
+import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.store.Codec;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+
+/** The work on a v3 node's whole store: to open, rebuild, check and back it up. */
+final class NodeHistory {
+    private static final long PROGRESS_NANOS = Duration.ofSeconds(10).toNanos();
+    private static final String OWNER = "host.owner";
+
+    /**
+     * What a rebuild has found.
+     *
+     * @param statements that could be read
+     * @param hasAllNotes whether the owner's trust limits and the like could be read too
+     */
+    record Rebuilt(long statements, boolean hasAllNotes) {}
+
+    private final Path root;
+    private final StoreFolders folders;
+    private final LivePeer.Self self;
+
+    NodeHistory(NodeFolder folder, LivePeer.Self self) {
+        this.root = folder.root();
+        this.folders = new StoreFolders(root);
+        this.self = self;
+    }
+
+    /** @throws DamagedHistoryException also for what only the peer's start would have found */
+    DiskStore open() {
+        return checked(DiskStore.open(root));
+    }
+
+    private DiskStore checked(DiskStore store) {
+        try {
+            String owner = self.identity().peerId().toHex() + " in "
+                    + self.terms().network().id().toHex();
+            if (!store.summary(OWNER, Codec.TEXT, Codec.TEXT)
+                    .computeIfAbsent(OWNER, unused -> owner)
+                    .equals(owner)) {
+                throw store.damaged("it is that of another node or network");
+            }
+            V3Ledger unused = ledgerOn(store);
+            return store;
+        } catch (RuntimeException e) {
+            store.close();
+            throw e;
+        }
+    }
+
+    private V3Ledger ledgerOn(DiskStore store) {
+        return self.ledgerOn(store).open(self.identity(), MoneyObserver.none());
+    }
+
+    /** Builds the store anew from the one that was {@linkplain StoreFolders#setAside set aside}. */
+    Rebuilt rebuild(long nowMillis, Consumer<String> progress) throws IOException {
+        Path scratch = folders.scratch("rebuild");
+        StoreFolders.remove(scratch);
+        folders.beginRebuild();
+        try (OldStore old = OldStore.salvaged(folders.old(), scratch)) {
+            boolean hasAllNotes = copyNotes(old, root);
+            try (DiskStore store = open()) {
+                fill(store, old, nowMillis, progress).finish();
+                store.commit();
+            }
+            return new Rebuilt(old.countStatements(), hasAllNotes);
+        } finally {
+            StoreFolders.remove(scratch);
+        }
+    }
+
+    private boolean copyNotes(OldStore old, Path to) {
+        try (DiskStore store = checked(DiskStore.open(to))) {
+            store.commit();
+            boolean isWhole = old.copy(Rebuild.NOTES, store);
+            store.commit();
+            return isWhole;
+        }
+    }
+
+    private Rebuild fill(DiskStore store, OldStore old, long nowMillis, Consumer<String> progress) {
+        Rebuild rebuild = new Rebuild(self.ledgerOn(store), self.identity(), nowMillis);
+        long all = old.countStatements();
+        AtomicLong done = new AtomicLong();
+        AtomicLong toldNanos = new AtomicLong(System.nanoTime());
+        old.readStatements(statements -> {
+            rebuild.take(statements);
+            store.commit();
+            done.addAndGet(statements.size());
+            if (System.nanoTime() - toldNanos.get() > PROGRESS_NANOS) {
+                toldNanos.set(System.nanoTime());
+                progress.accept("recomputing the ledger: " + done + " of " + all + " statements");
+            }
+        });
+        return rebuild;
+    }
+
+    /**
+     * Checks every checksum of a store that is in use. The node may be running.
+     *
+     * @throws DamagedHistoryException if the store is damaged
+     */
+    static void verify(NodeFolder folder) {
+        if (isInUse(folder)) {
+            try (DiskStore store = DiskStore.read(folder.root())) {
+                store.verify();
+            }
+        }
+    }
+
+    /** False before the first start, and until a rebuild is over. */
+    static boolean isInUse(NodeFolder folder) {
+        return DiskStore.existsIn(folder.root()) && !new StoreFolders(folder.root()).awaitsRebuild();
+    }
+
+    /** Computes all from the statements again, in a scratch store, and returns how the node's own differs. The node may be running. */
+    Optional<String> recompute(long nowMillis, Consumer<String> progress) throws IOException {
+        Path scratch = folders.scratch("check");
+        StoreFolders.remove(scratch);
+        try (DiskStore stored = checked(DiskStore.read(root));
+                OldStore old = OldStore.of(stored, scratch)) {
+            boolean unused = copyNotes(old, scratch);
+            try (DiskStore fresh = DiskStore.open(scratch)) {
+                return fill(fresh, old, nowMillis, progress)
+                        .differenceFrom(ledgerOn(stored).node());
+            }
+        } finally {
+            StoreFolders.remove(scratch);
+        }
+    }
+
+    /** As much of the store as fits: all of it, or what a rebuild needs, or only what no neighbour has. Empty without a sound store. */
+    Optional<byte[]> dump(long bytesMax, Consumer<String> warnings) {
+        String lack =
+                "keep your older backups, because this one has no statements, and a restored node must fetch them from its"
+                        + " neighbours: ";
+        if (folders.awaitsRebuild()) {
+            warnings.accept(lack + "the history waits to be rebuilt");
+            return Optional.empty();
+        } else if (!DiskStore.existsIn(root)) {
+            return Optional.empty();
+        }
+        try (DiskStore store = DiskStore.read(root)) {
+            List<String> sources = Stream.concat(Rebuild.NOTES.stream(), Stream.of(Archive.TABLE))
+                    .toList();
+            return StoreDump.whole(store, bytesMax)
+                    .or(() -> StoreDump.part(store, sources, bytesMax))
+                    .or(() -> {
+                        warnings.accept(lack + "they take more than " + (bytesMax >> 20)
+                                + " MiB. To keep a copy of them, stop the node and copy its folder");
+                        return StoreDump.part(store, Rebuild.NOTES, Integer.MAX_VALUE);
+                    });
+        } catch (DamagedHistoryException e) {
+            warnings.accept(lack + e.getMessage());
+            return Optional.empty();
+        }
+    }
+}

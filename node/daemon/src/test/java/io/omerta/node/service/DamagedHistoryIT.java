@@ -1,0 +1,192 @@
+package io.omerta.node.service;
+
+import static io.omerta.node.service.V3Network.GRANT_MICROS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.node.database.DiskStore;
+import io.omerta.node.database.StoreFolders;
+import io.omerta.protocol.v3.ledger.Account;
+import io.omerta.protocol.v3.store.Codec;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A steward whose history is damaged while it is stopped. Its statements lie partly in sorted files, and partly in the log. */
+@Timeout(120)
+class DamagedHistoryIT {
+    private enum Damage {
+        CUT_LOG,
+        CUT_TABLE,
+        CHANGED_LOG,
+        CHANGED_TABLE,
+        NO_LOG,
+        NO_TABLE,
+        NO_FOLDER,
+        CUT_MANIFEST,
+        NO_POINTER;
+
+        boolean keepsStatements() {
+            return this == CUT_MANIFEST || this == NO_POINTER;
+        }
+    }
+
+    @TempDir
+    Path root;
+
+    private V3Network net;
+    private RunningNode ann;
+    private RunningNode bob;
+    private NodeFolder folder;
+    private long paidMicros;
+
+    @BeforeEach
+    void found() throws Exception {
+        net = new V3Network(root);
+        ann = net.create("ann");
+        bob = net.admitted("bob");
+        folder = net.folder("ann");
+    }
+
+    @AfterEach
+    void stop() {
+        net.close();
+    }
+
+    private void payAndStop() throws Exception {
+        for (int run = 0; run < 2; run++) {
+            ann = run == 0 ? ann : net.start("ann");
+            for (int i = 0; i < 3; i++) {
+                ann.v3().ledger().pay(bob.peerId(), 1_000);
+                paidMicros += 1_000;
+            }
+            TestNodes.await(() -> digest(ann).equals(digest(bob)));
+            net.stop(ann);
+        }
+    }
+
+    private static Hash digest(RunningNode node) {
+        return node.v3().ledger().read(ledger -> ledger.node().archive().digest());
+    }
+
+    private Path largest(String part) throws IOException {
+        try (Stream<Path> files = Files.list(DiskStore.folderIn(folder.root()))) {
+            return files.filter(file -> file.getFileName().toString().contains(part))
+                    .max(Comparator.comparingLong(file -> file.toFile().length()))
+                    .orElseThrow();
+        }
+    }
+
+    private void apply(Damage damage) throws IOException {
+        Path file = largest(
+                switch (damage) {
+                    case CUT_LOG, CHANGED_LOG, NO_LOG -> ".log";
+                    case CUT_TABLE, CHANGED_TABLE, NO_TABLE -> ".sst";
+                    case CUT_MANIFEST -> "MANIFEST";
+                    case NO_POINTER, NO_FOLDER -> "CURRENT";
+                });
+        byte[] bytes = Files.readAllBytes(file);
+        switch (damage) {
+            case CUT_LOG, CUT_TABLE, CUT_MANIFEST -> Files.write(file, Arrays.copyOf(bytes, bytes.length / 2));
+            case CHANGED_LOG, CHANGED_TABLE -> {
+                bytes[bytes.length / 3] ^= 4;
+                Files.write(file, bytes);
+            }
+            case NO_LOG, NO_TABLE, NO_POINTER -> Files.delete(file);
+            case NO_FOLDER -> StoreFolders.remove(file.getParent());
+        }
+    }
+
+    private String finding(String what) {
+        List<NodeExamination.Finding> findings =
+                NodeExamination.of(folder, null, what.equals("ledger") ? step -> {} : null);
+        return findings.stream()
+                .filter(finding -> finding.what().equals(what))
+                .findFirst()
+                .orElseThrow(() -> new AssertionError(findings))
+                .problem();
+    }
+
+    private List<String> warnings(String words) {
+        return NodeWarnings.of(ann).stream()
+                .filter(text -> text.contains(words))
+                .toList();
+    }
+
+    @Test
+    void eachDamageIsSaidOnceAndTheHistoryComesBackFromANeighbour() throws Exception {
+        for (Damage damage : Damage.values()) {
+            payAndStop();
+            net.stop(bob);
+            assertEquals("", finding("history"));
+            apply(damage);
+            assertTrue(finding("history").contains("the history is damaged"), damage + ": " + finding("history"));
+            if (damage == Damage.CHANGED_TABLE) {
+                // A start does not read every block.
+                assertTrue(HistoryRepair.run(folder, false).orElseThrow().startsWith("history: damaged"));
+            }
+
+            ann = net.start("ann");
+
+            assertEquals(1, warnings("the history was damaged").size(), damage.name());
+            assertEquals(1, warnings("this steward was restored").size(), damage.name());
+            if (damage.keepsStatements()) {
+                assertEquals(GRANT_MICROS + paidMicros, net.balanceMicros(ann, bob.peerId()), damage.name());
+            }
+            bob = net.start("bob");
+            net.awaitBalance(ann, bob.peerId(), GRANT_MICROS + paidMicros);
+            TestNodes.await(() -> warnings("restored").isEmpty());
+            StoreFolders.remove(new StoreFolders(folder.root()).damaged());
+            assertEquals(List.of(), warnings("damaged"));
+        }
+        assertEquals("", finding("ledger"));
+    }
+
+    @Test
+    void aWrongBalanceIsFoundAndRecomputedWithoutSigningAnything() throws Exception {
+        payAndStop();
+        Hash digest = digest(bob);
+        net.stop(bob);
+        try (DiskStore store = DiskStore.open(folder.root())) {
+            Map<PeerId, Account> accounts = store.summary("ledger.accounts", Codec.PEER, Codec.of(Account.class));
+            accounts.put(ann.peerId(), accounts.get(bob.peerId()));
+            store.commit();
+        }
+
+        assertTrue(finding("ledger").contains("the stored account " + ann.peerId() + " differs"), finding("ledger"));
+        assertEquals("history: intact", HistoryRepair.run(folder, false).orElseThrow());
+        HistoryRepair.run(folder, true);
+        ann = net.start("ann");
+
+        assertEquals(digest, digest(ann));
+        assertEquals("", finding("ledger"));
+        assertThrows(NodeRefusedException.class, () -> HistoryRepair.run(folder, true));
+    }
+
+    @Test
+    void theHistoryOfAnotherNodeIsNotTakenForTheOwn() throws Exception {
+        payAndStop();
+        net.stop(bob);
+        new StoreFolders(folder.root()).removeAll();
+        Files.move(DiskStore.folderIn(net.folder("bob").root()), DiskStore.folderIn(folder.root()));
+
+        ann = net.start("ann");
+
+        assertFalse(warnings("it is that of another node or network").isEmpty());
+        assertEquals(GRANT_MICROS + paidMicros, net.balanceMicros(ann, bob.peerId()));
+    }
+}

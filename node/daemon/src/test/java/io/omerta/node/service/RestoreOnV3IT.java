@@ -1,0 +1,232 @@
+package io.omerta.node.service;
+
+import static io.omerta.node.service.V3Network.GRANT_MICROS;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.database.DiskStore;
+import io.omerta.node.database.StoreDump;
+import io.omerta.node.database.StoreFolders;
+import io.omerta.node.identity.InviteLink;
+import io.omerta.protocol.chain.ChainGap;
+import io.omerta.protocol.peer.PeerCommand;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicBoolean;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Real nodes of protocol v3 that come back from a backup, from their keys, or on a disk that was put back. */
+@Timeout(60)
+class RestoreOnV3IT {
+    private static final long CREDIT = 1_000_000;
+
+    @TempDir
+    Path root;
+
+    private V3Network net;
+    private RunningNode ann;
+    private RunningNode bob;
+    private PeerId annId;
+    private PeerId bobId;
+
+    @BeforeEach
+    void found() throws Exception {
+        net = new V3Network(root);
+        ann = net.create("ann");
+        bob = net.admitted("bob");
+        annId = ann.peerId();
+        bobId = bob.peerId();
+    }
+
+    @AfterEach
+    void stop() {
+        net.close();
+    }
+
+    private Path backUp(String name) {
+        Path file = root.resolve(name + ".backup");
+        NodeBackup.write(net.folder(name), file, null, null, warning -> {
+            throw new AssertionError(warning);
+        });
+        return file;
+    }
+
+    private RunningNode restore(Path from, String name) throws Exception {
+        NodeBackup.restore(from, net.folder(name), List.of(), null, null, null);
+        return net.start(name);
+    }
+
+    private static Hash pay(RunningNode payer, PeerId payee, long credits) {
+        return payer.v3().ledger().pay(payee, credits * CREDIT);
+    }
+
+    private static void assertRuns(RunningNode node) {
+        assertFalse(node.troubles().contains("it is stopping"));
+    }
+
+    @Test
+    void aMemberPaysAtOnceFromAnOldBackupAndBothPaymentsCount() throws Exception {
+        Path backup = backUp("bob");
+        pay(bob, annId, 30);
+        net.awaitBalance(ann, annId, GRANT_MICROS + 30 * CREDIT);
+        net.stop(bob);
+        net.stop(ann);
+
+        bob = restore(backup, "bob again");
+        assertTrue(bob.look(peer -> peer.chain().firstHeight()) > ChainGap.SKIPPED);
+        pay(bob, annId, 20);
+        JsonNode answer = net.ask(bob, "restore", "confirm", true);
+        ann = net.start("ann");
+
+        assertFalse(answer.path("confirmed").asBoolean());
+        assertTrue(answer.path("note").asText().endsWith("nothing to confirm"));
+        net.awaitBalance(ann, annId, GRANT_MICROS + 50 * CREDIT);
+        net.awaitBalance(bob, annId, GRANT_MICROS + 50 * CREDIT);
+        assertRuns(bob);
+    }
+
+    @Test
+    void theKeyAndAnInviteAreEnoughAlsoTwice() throws Exception {
+        Path keys = Files.createDirectory(root.resolve("keys"));
+        Files.copy(net.folder("bob").root().resolve("identity.key"), keys.resolve("identity.key"));
+        pay(bob, annId, 30);
+        for (int life = 1; life <= 2; life++) {
+            net.awaitBalance(ann, annId, GRANT_MICROS + life * 30L * CREDIT);
+            net.stop(bob);
+            NodeFolder folder = net.folder("bob " + life);
+            NodeBackup.restore(keys, folder, List.of(), InviteLink.parse(net.invite(ann), Instant.now()), null, null);
+            TestNodes.configure(folder, "100 ms");
+
+            bob = net.start("bob " + life);
+            assertEquals(
+                    Optional.empty(),
+                    new V3Restore(bob).awaitMoney(GRANT_MICROS / 2).filter(why -> net.balanceMicros(bob, bobId) == 0));
+            net.ask(bob, "pay", "peer", annId.toHex(), "amount", "30");
+        }
+
+        net.awaitBalance(ann, annId, GRANT_MICROS + 90 * CREDIT);
+        assertRuns(bob);
+    }
+
+    @Test
+    void aRestoredStewardPaysWhileItsDutiesWaitForMembersOrItsOwner() throws Exception {
+        Path backup = backUp("ann");
+        net.stop(ann);
+        net.stop(bob);
+        RunningNode alone = restore(backup, "ann again");
+        String stranger = PeerId.of(new byte[PeerId.BYTES]).toHex();
+
+        Hash payment = pay(alone, bobId, 5);
+
+        assertEquals(1, warnings(alone, "this steward was restored").size());
+        assertFalse(isFirm(alone, payment));
+        assertThrows(NodeRefusedException.class, () -> net.ask(alone, "admit", "peer", stranger));
+        assertTrue(net.ask(alone, "restore", "confirm", true).path("confirmed").asBoolean());
+        assertTrue(isFirm(alone, payment));
+        assertEquals(List.of(), warnings(alone, "restored"));
+
+        net.stop(alone);
+        RunningNode heard = restore(backup, "ann once more");
+        net.start("bob");
+        TestNodes.await(() -> warnings(heard, "restored").isEmpty());
+        assertTrue(isFirm(heard, pay(heard, bobId, 5)));
+    }
+
+    private static boolean isFirm(RunningNode at, Hash payment) {
+        return at.v3().ledger().read(ledger -> ledger.node().history().firm().counts(payment));
+    }
+
+    private static List<String> warnings(RunningNode node, String word) {
+        return NodeWarnings.of(node).stream()
+                .filter(text -> text.contains(word))
+                .toList();
+    }
+
+    @Test
+    void anOriginalThatReturnsAfterItsCopyGoesOnAndCatchesUp() throws Exception {
+        Path backup = backUp("bob");
+        net.stop(bob);
+        RunningNode copy = restore(backup, "copy");
+        pay(copy, annId, 7);
+        net.awaitBalance(ann, annId, GRANT_MICROS + 7 * CREDIT);
+        net.stop(copy);
+
+        bob = net.start("bob");
+        pay(bob, annId, 11);
+
+        net.awaitBalance(ann, annId, GRANT_MICROS + 18 * CREDIT);
+        assertRuns(bob);
+    }
+
+    @Test
+    void backupsOfANodeThatIsPayingAreConsistent() throws Exception {
+        AtomicBoolean goesOn = new AtomicBoolean(true);
+        CompletableFuture<Void> paying = CompletableFuture.runAsync(() -> {
+            while (goesOn.get()) {
+                ann.v3().ledger().pay(bobId, 1);
+            }
+        });
+        for (int i = 0; i < 3; i++) {
+            long before = net.balanceMicros(ann, bobId);
+            TestNodes.await(() -> net.balanceMicros(ann, bobId) > before);
+            NodeBackup.write(net.folder("ann"), root.resolve("backup " + i), null, null);
+        }
+        goesOn.set(false);
+        paying.join();
+
+        for (int i = 0; i < 3; i++) {
+            NodeFolder folder = net.folder("ann " + i);
+            NodeBackup.restore(root.resolve("backup " + i), folder, List.of(), null, null, null);
+            assertTrue(
+                    NodeExamination.of(folder, null, step -> {}).contains(new NodeExamination.Finding("ledger", "")));
+        }
+    }
+
+    @Test
+    void aBackupThatIsTooLongKeepsTheStatementsOrElseTheOwnersLimits() throws Exception {
+        for (int i = 0; i < 10; i++) {
+            pay(bob, annId, 1);
+        }
+        bob.peer().command(new PeerCommand.Trust(annId, 0).toInput());
+        pay(bob, annId, 1);
+        NodeFolder folder = net.folder("bob");
+        NodeHistory history =
+                new NodeHistory(folder, PeerSetup.self(folder, bob.identity(), NodeConfig.read(folder.config())));
+        net.stop(bob);
+        net.stop(ann);
+        List<String> warnings = new ArrayList<>();
+        byte[] whole = history.dump(Integer.MAX_VALUE, warnings::add).orElseThrow();
+        byte[] statements = history.dump(whole.length - 100, warnings::add).orElseThrow();
+        assertEquals(List.of(), warnings);
+        byte[] notes = history.dump(statements.length - 100, warnings::add).orElseThrow();
+        assertEquals(1, warnings.size());
+
+        for (byte[] dump : List.of(statements, notes)) {
+            new StoreFolders(folder.root()).removeAll();
+            StoreDump.restore(dump, folder.root());
+            assertFalse(DiskStore.existsIn(folder.root()));
+            bob = net.start("bob");
+
+            assertEquals(dump == notes ? 0 : GRANT_MICROS + 11 * CREDIT, net.balanceMicros(bob, annId));
+            assertTrue(
+                    bob.v3().ledger().<Boolean>read(ledger -> ledger.readings().hasOwnLimit(annId)));
+            assertEquals(List.of(), warnings(bob, "damaged"));
+            net.stop(bob);
+        }
+    }
+}
