@@ -80,7 +80,7 @@ public final class RentingCheck {
         MachineCheck guest = speed(
                 "none was booted, for " + node.root() + " has no image",
                 MachineTrial.emulation(found),
-                "after " + (Files.exists(node.config()) ? "" : "\"omerta node init\" and ")
+                "after " + (Files.exists(node.config()) ? "" : "\"omerta node create\" and ")
                         + "\"omerta machine image make\" this check boots one");
         return SmallImage.obstacle(found.architecture())
                 .map(why -> List.of(guest, new MachineCheck("default image", MachineCheck.Status.WARN, why, "")))

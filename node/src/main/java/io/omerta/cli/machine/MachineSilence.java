@@ -18,6 +18,10 @@ final class MachineSilence {
     static Optional<String> of(JsonNode machine) {
         String id = machine.path("id").asText();
         String obstacle = machine.path("silent_because").asText();
+        if (machine.has("paused_because")) {
+            return Optional.of("the VM " + id + " is paused: "
+                    + machine.path("paused_because").asText());
+        }
         return machine.has("silent_seconds")
                 ? Optional.of("the VM " + id + " has not answered for "
                         + machine.path("silent_seconds").asLong()

@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "admit",
         description =
-                "Put peers on the member list. Only the steward signs it; on any node, they receive portions from its reserve, if it has one.",
+                "Put peers on the member list, which only the steward signs, and create their grants. Under protocol v2 they receive portions from the reserve of the node that admits them.",
         footer = {"", "Example:", "  omerta node admit laptop"},
         sortOptions = false)
 final class NodeAdmitCommand implements Callable<Integer> {

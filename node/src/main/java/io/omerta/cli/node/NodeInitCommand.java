@@ -31,7 +31,10 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** Makes a node and a network of its own. */
-@Command(name = "init", description = "Create the first node of a new network.", sortOptions = false)
+@Command(
+        name = "init",
+        description = "Create the first node of a network of the earlier protocol v2, with a premine.",
+        sortOptions = false)
 final class NodeInitCommand implements Callable<Integer> {
     private final Terminal terminal;
 
@@ -120,6 +123,8 @@ final class NodeInitCommand implements Callable<Integer> {
                             return NetworkTerms.founded(accounts).withGrace(grace);
                         },
                         firstBlocks(reserved, granted));
+        terminal.err()
+                .println("note: this network runs protocol v2; \"omerta node create\" is the current way to found one");
         tell(terminal, node.folder(), made);
         NewNodeOptions.write(settings, node.folder(), terminal);
         long all = accounts.values().stream().mapToLong(Long::longValue).sum();

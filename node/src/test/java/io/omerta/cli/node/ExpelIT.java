@@ -148,7 +148,7 @@ class ExpelIT {
         network.run("ann", "expel", network.key("ann")).refused("omerta node handover");
         network.run("ann", "handover", network.key("lap")).refused("nothing was handed over");
 
-        SessionKey closing = Parting.closing(rent("ann", "eve"));
+        SessionKey closing = Parting.closing(rent("ann", "eve"), ShippedTransactions.CLOSING);
         network.run("ann", "expel", network.key("eve")).succeeded();
         network.await(
                 "both sides end the rental",

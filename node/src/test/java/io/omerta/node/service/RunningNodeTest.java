@@ -245,7 +245,7 @@ class RunningNodeTest {
     @Test
     void aFolderWithoutANodeIsRefusedWithTheNextStep() {
         String message = refusal(new NodeFolder(temporary.resolve("nothing")), config(), 0);
-        assertTrue(message.contains("omerta node init"), message);
+        assertTrue(message.contains("omerta node create"), message);
     }
 
     /** As after a backup that was put back: neighbours have what is missing. */

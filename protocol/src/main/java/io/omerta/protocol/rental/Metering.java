@@ -57,7 +57,7 @@ public record Metering(MachineView machine) {
                 && meters.size() > 0;
     }
 
-    /** For a consumer: whether the provider waits for the lock to be firm, which takes two hours. */
+    /** For a consumer: whether the provider waits for the lock to be firm, which takes two hours under protocol v2. */
     public boolean beginsLater() {
         return machine.variable("begins") instanceof Value.EnumMember begins
                 && begins.name().equals("LATER");
@@ -67,6 +67,13 @@ public record Metering(MachineView machine) {
     public boolean beginsSoon() {
         return machine.variable("begins") instanceof Value.EnumMember begins
                 && begins.name().equals("SOON");
+    }
+
+    /** For a consumer: whether the provider has said that the VM stands still. */
+    public boolean isPaused() {
+        return machine.state().name().equals("METERED")
+                && machine.variable("running") instanceof Value.Bool running
+                && !running.value();
     }
 
     /** For a provider whose session has ended: whether the VM goes on to a session that waits for it. */

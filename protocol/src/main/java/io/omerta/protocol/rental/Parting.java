@@ -18,6 +18,12 @@ public final class Parting {
 
     /** The commands that end one side of a session; none if it is no running rental with such a peer. */
     public static List<SessionCommand> commands(SessionKey key, MachineView machine, Predicate<PeerId> isCutOff) {
+        return commands(key, machine, isCutOff, ShippedTransactions.CLOSING);
+    }
+
+    /** The same where another transaction closes locks. */
+    public static List<SessionCommand> commands(
+            SessionKey key, MachineView machine, Predicate<PeerId> isCutOff, ShippedTransactions closing) {
         boolean isProvider = key.role().equals(PROVIDER);
         if (!key.transaction().equals(ShippedTransactions.METERING.id())
                 || !(isProvider || key.role().equals(CONSUMER))
@@ -29,12 +35,14 @@ public final class Parting {
         }
         SessionCommand stop = new SessionCommand.Trigger(
                 key, "stop", List.of(new Value.EnumMember(isProvider ? "PROVIDER_LEAVES" : "DONE")));
-        return isProvider ? List.of(new SessionCommand.Trigger(closing(key), "rest", List.of()), stop) : List.of(stop);
+        return isProvider
+                ? List.of(new SessionCommand.Trigger(closing(key, closing), "rest", List.of()), stop)
+                : List.of(stop);
     }
 
     /** The same side's state machine that closes the lock. */
-    public static SessionKey closing(SessionKey metering) {
-        return new SessionKey(ShippedTransactions.CLOSING.id(), metering.session(), metering.role());
+    public static SessionKey closing(SessionKey metering, ShippedTransactions closing) {
+        return new SessionKey(closing.id(), metering.session(), metering.role());
     }
 
     public static boolean isClosed(MachineView closing) {

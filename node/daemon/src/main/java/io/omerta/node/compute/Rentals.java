@@ -107,6 +107,9 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
 
     private volatile @Nullable Consumer<SessionCommand> peer;
 
+    /** The transaction that closes locks in this network, as seen of the sessions. */
+    private volatile String closingId = ShippedTransactions.CLOSING.id();
+
     /**
      * Removes what an earlier life has left, and waits for sessions.
      *
@@ -135,9 +138,12 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
 
     @Override
     public void moved(SessionKey session, Configuration machine) {
+        if (ShippedTransactions.isClosing(session.transaction())) {
+            closingId = session.transaction();
+        }
         CompletableFuture<Void> closing = awaited.get(session.session());
         if (closing != null
-                && session.transaction().equals(ShippedTransactions.CLOSING.id())
+                && ShippedTransactions.isClosing(session.transaction())
                 && machine.state().name().equals("CLOSED")) {
             closing.complete(null);
         }
@@ -336,8 +342,8 @@ public final class Rentals implements ComputePort, SessionBook.Listener, AutoClo
         expectStop();
         awaited.forEach((session, closing) -> {
             if (!closing.isDone()) {
-                commands.accept(new SessionCommand.Trigger(
-                        new SessionKey(ShippedTransactions.CLOSING.id(), session, PROVIDER), "rest", List.of()));
+                commands.accept(
+                        new SessionCommand.Trigger(new SessionKey(closingId, session, PROVIDER), "rest", List.of()));
                 tell(session, form -> ending(session, form, form.left()));
             }
         });

@@ -215,6 +215,13 @@ public record ConfigKey<T>(
             true,
             Pricing::parse);
 
+    public static final ConfigKey<Long> MACHINES_MEMBER_TRUST = new ConfigKey<>(
+            "machines.member_trust",
+            "0 or a duration",
+            "72 h",
+            "Under protocol v3: how long each admitted member may rent the largest VM here while its payments are not firm.",
+            false,
+            Offering::turn);
     public static final ConfigKey<Boolean> MACHINES_OWN_USE = new ConfigKey<>(
             "machines.own_use",
             "true or false",
@@ -226,7 +233,7 @@ public record ConfigKey<T>(
             "machines.owner_first",
             "true or false",
             "false",
-            "With own_use: whether another member's VM gets notice when this node needs the place, and own use goes on during a pause.",
+            "With own_use: whether another member's VM gets notice when this node needs the place, and own use goes on during a pause. Under protocol v3 the default is true.",
             true,
             Quantity::truth);
     public static final ConfigKey<Long> MACHINES_NOTICE = new ConfigKey<>(
@@ -240,7 +247,7 @@ public record ConfigKey<T>(
             "machines.turns",
             "off or a duration",
             "off",
-            "How long a VM runs before it is asked to make room for a member that waits.",
+            "How long a VM runs before it is asked to make room for a member that waits. Under protocol v3 the default is 10 min.",
             true,
             Offering::turn);
     public static final ConfigKey<Long> MACHINES_TURN_NOTICE = new ConfigKey<>(
@@ -440,6 +447,7 @@ public record ConfigKey<T>(
                 MACHINES_PRICE_PER_CPU,
                 MACHINES_PRICE_PER_GIB,
                 MACHINES_PRICING,
+                MACHINES_MEMBER_TRUST,
                 MACHINES_FREE_FOR,
                 MACHINES_OWN_USE,
                 MACHINES_OWNER_FIRST,

@@ -10,6 +10,7 @@ import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.GracePeriod;
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.recording.Replay;
 import io.omerta.node.service.NodeFolder;
@@ -21,7 +22,9 @@ import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.peer.ProtocolV3;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -61,6 +64,12 @@ public final class Devnet implements AutoCloseable {
     /** So that nobody who watches waits for gossip. */
     private static final String EAGER = CONFIG + "gossip: {keepalive: 500 ms, comparison: 2 s, request: 1 s}\n";
 
+    /** The protocol version of the network's money. */
+    public enum Ledger {
+        V2,
+        V3
+    }
+
     private final List<NodeFolder> folders;
     private final List<RunningNode> running = new ArrayList<>();
 
@@ -76,7 +85,12 @@ public final class Devnet implements AutoCloseable {
      * @throws NodeRefusedException if it cannot be written or has such a network already
      */
     public static Devnet found(Path folder, int nodes) {
-        return found(folder, nodes, EAGER);
+        return found(folder, nodes, Ledger.V2);
+    }
+
+    /** The same with either ledger. Under v3 the members get their money when they start. */
+    public static Devnet found(Path folder, int nodes, Ledger ledger) {
+        return found(folder, nodes, EAGER, ledger);
     }
 
     /**
@@ -85,16 +99,22 @@ public final class Devnet implements AutoCloseable {
      * @param names whom machines' names are asked of, as in the configuration
      */
     public static Devnet foundWithMachines(Path folder, int nodes, String names) {
+        return foundWithMachines(folder, nodes, names, Ledger.V2);
+    }
+
+    /** The same with either ledger. */
+    public static Devnet foundWithMachines(Path folder, int nodes, String names, Ledger ledger) {
         return found(
                 folder,
                 nodes,
                 EAGER.replace(
                         "{kind: process, price: 2}",
                         "{kind: qemu, allow_unconfined: true, count: 2, memory: 512 MiB, price: 2, names: \"" + names
-                                + "\"}"));
+                                + "\"}"),
+                ledger);
     }
 
-    private static Devnet found(Path folder, int nodes, String config) {
+    private static Devnet found(Path folder, int nodes, String config, Ledger ledger) {
         SecureRandom random = new SecureRandom();
         List<byte[]> identities = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
@@ -112,7 +132,8 @@ public final class Devnet implements AutoCloseable {
                 identities,
                 new Founding(
                         founding.chains(), founding.journal(), founding.terms().withGrace(GracePeriod.DEFAULT)),
-                config);
+                config,
+                ledger);
     }
 
     /**
@@ -132,20 +153,27 @@ public final class Devnet implements AutoCloseable {
                 folder,
                 identities,
                 founding,
-                withWitnesses ? config : config.replace("witnesses: {enabled: true", "witnesses: {enabled: auto"));
+                withWitnesses ? config : config.replace("witnesses: {enabled: true", "witnesses: {enabled: auto"),
+                Ledger.V2);
     }
 
-    private static Devnet found(Path folder, List<byte[]> identities, Founding founding, String config) {
+    private static Devnet found(Path folder, List<byte[]> identities, Founding founding, String config, Ledger ledger) {
         SecureRandom random = new SecureRandom();
         byte[] key = new byte[NetworkKey.BYTES];
         random.nextBytes(key);
+        Appointment first = new Appointment(founding.chains().get(0).owner(), new NetworkKey(key).networkId());
+        NetworkTerms terms = ledger == Ledger.V2
+                ? founding.terms()
+                : NetworkTerms.usual()
+                        .withGrace(GracePeriod.DEFAULT)
+                        .withV3(NetworkTerms.V3.created(first, ACCOUNT_MICROS));
         List<NodeFolder> folders = new ArrayList<>();
         for (int i = 0; i < identities.size(); i++) {
             NodeFolder node = new NodeFolder(folder.resolve(name(i)));
             node.create(new NetworkKey(key), identities.get(i), null, random);
             node.remember(founding.journal());
-            new StewardFile(node).appoint(founding.chains().get(0).owner(), new NetworkKey(key));
-            node.found(founding.chains().get(i), founding.terms());
+            new StewardFile(node).write(first);
+            node.found(founding.chains().get(i), terms);
             configure(node, config);
             folders.add(node);
         }
@@ -199,18 +227,25 @@ public final class Devnet implements AutoCloseable {
     }
 
     /**
-     * Waits until each node has a direct connection with every other.
+     * Waits until each node has a direct connection with every other, and its money.
      *
      * @throws NodeRefusedException if that takes longer than a minute
      */
     public void awaitConnections() throws InterruptedException {
         long until = System.nanoTime() + PATIENCE_NANOS;
-        while (!running.stream().allMatch(node -> directPeers(node) == running.size() - 1)) {
+        while (!running.stream().allMatch(node -> directPeers(node) == running.size() - 1 && hasMoney(node))) {
             if (System.nanoTime() - until > 0) {
                 throw new NodeRefusedException("the nodes do not reach each other; this computer may be overloaded");
             }
             Thread.sleep(POLL_MILLIS);
         }
+    }
+
+    private static boolean hasMoney(RunningNode node) {
+        return node.look(peer -> ProtocolV3.ledger(peer)
+                .map(ledger ->
+                        ledger.node().history().ledger().account(node.peerId()).grantMicros() > 0)
+                .orElse(true));
     }
 
     private static long directPeers(RunningNode node) {

@@ -2,9 +2,11 @@ package io.omerta.node.devnet;
 
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -36,6 +38,7 @@ public final class SessionLife {
 
     private final List<Member> members;
     private final long sessionMillis;
+    private final ShippedTransactions closing;
     private final Owners owners;
     private final Consumer<String> say;
     private final Hasher hasher = new Sha256Hasher();
@@ -53,6 +56,7 @@ public final class SessionLife {
         this.sessionMillis = sessionMillis;
         this.owners = new Owners(members, patienceMillis);
         this.say = say;
+        this.closing = members.get(0).peer().terms().closing();
     }
 
     /**
@@ -62,12 +66,21 @@ public final class SessionLife {
      */
     public void run() throws InterruptedException, StepFailedException {
         Hash first = usedMachine();
-        Hash next = usedMachine();
-        signedByWitnesses(first, next);
-        queriedState();
-        audited();
+        if (isV3()) {
+            becameFirm(first);
+            queriedEntries();
+            comparedLedgers();
+        } else {
+            signedByWitnesses(first, usedMachine());
+            queriedState();
+            audited();
+        }
         checkedWitnesses();
         tell("messages by transaction: " + messages());
+    }
+
+    private boolean isV3() {
+        return closing == ShippedTransactions.CLOSING_V3;
     }
 
     private static SessionKey key(ShippedTransactions transaction, Hash session, String role) {
@@ -102,16 +115,17 @@ public final class SessionLife {
         Thread.sleep(sessionMillis);
         owners.trigger(
                 CONSUMER, key(ShippedTransactions.METERING, session, "Consumer"), "stop", new Value.EnumMember("DONE"));
-        owners.awaitState(CONSUMER, key(ShippedTransactions.CLOSING, session, "Consumer"), "PAID");
-        owners.awaitState(PROVIDER, key(ShippedTransactions.CLOSING, session, "Provider"), "CLOSED", "DONE");
+        owners.awaitState(CONSUMER, key(closing, session, "Consumer"), "PAID");
+        owners.awaitState(PROVIDER, key(closing, session, "Provider"), "CLOSED", "DONE");
         long paid = closed(CONSUMER, session, "Consumer");
         Owners.require(paid == closed(PROVIDER, session, "Provider"), "consumer and provider hold different closings");
-        tell("02 settlement: " + credits(paid) + " are paid, and nobody had to agree; the rest is free in an hour");
+        tell("02 settlement: " + credits(paid) + " are paid, and nobody had to agree; the rest is free "
+                + (isV3() ? "at once" : "in an hour"));
         return session;
     }
 
     private long closed(int member, Hash session, String role) {
-        return number(owners.variable(member, key(ShippedTransactions.CLOSING, session, role), "closing"), "total");
+        return number(owners.variable(member, key(closing, session, role), "closing"), "total");
     }
 
     /** The first lock names those who sign the next one. */
@@ -128,6 +142,50 @@ public final class SessionLife {
                 "the witnesses of the first lock have not signed the second one");
         tell("00 escrow lock: " + ((ValueList) signed).size() + " of the " + ((ValueList) appointed).size()
                 + " witnesses that the first lock names have signed the second one");
+    }
+
+    /** A witness testifies at once only if it has not done so for ten minutes, so the closing will follow later. */
+    private void becameFirm(Hash session) throws InterruptedException, StepFailedException {
+        Hash lock =
+                (Hash) owners.variable(CONSUMER, key(ShippedTransactions.MONEY_LOCK, session, "Consumer"), "lock_hash");
+        long paid = closed(CONSUMER, session, "Consumer");
+        for (Member member : members) {
+            owners.await(
+                    member.name() + " counts the payment, and the lock as firm",
+                    () -> Owners.look(member, peer -> {
+                        History history =
+                                ProtocolV3.ledger(peer).orElseThrow().node().history();
+                        return history.firm().counts(lock) && history.ledger().paidMicros(lock) == paid;
+                    }));
+        }
+        tell("ledger: all " + members.size() + " nodes count the payment, and the witnesses have made its lock firm");
+    }
+
+    private void queriedEntries() throws InterruptedException, StepFailedException {
+        askProvider(ShippedTransactions.ENTRIES, "Requester", "query", "COMPLETE");
+        tell("03 state query: " + members.get(PROVIDER).name() + " has shown "
+                + members.get(ASKING).name() + " the entries of "
+                + members.get(CONSUMER).name());
+    }
+
+    private void comparedLedgers() throws InterruptedException, StepFailedException {
+        askProvider(ShippedTransactions.COMPARISON, "Auditor", "audit", "CLEAN");
+        tell("04 state audit: " + members.get(PROVIDER).name() + " holds no proof against "
+                + members.get(CONSUMER).name());
+    }
+
+    private void askProvider(ShippedTransactions transaction, String role, String trigger, String end)
+            throws InterruptedException, StepFailedException {
+        ByteString salt = salt();
+        SessionKey question = key(transaction, session(ASKING, salt), role);
+        owners.trigger(
+                ASKING,
+                question,
+                trigger,
+                salt,
+                members.get(PROVIDER).id(),
+                members.get(CONSUMER).id());
+        owners.awaitState(ASKING, question, end);
     }
 
     private void queriedState() throws InterruptedException, StepFailedException {

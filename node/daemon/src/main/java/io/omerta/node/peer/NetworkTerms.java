@@ -150,6 +150,11 @@ public record NetworkTerms(
         return new Network(Objects.requireNonNull(v3).id(), locks, LedgerTerms.STANDARD);
     }
 
+    /** The transaction that closes a lock. */
+    public ShippedTransactions closing() {
+        return v3 == null ? ShippedTransactions.CLOSING : ShippedTransactions.CLOSING_V3;
+    }
+
     public GracePeriod grace() {
         return metered == null ? GracePeriod.NONE : metered.grace();
     }

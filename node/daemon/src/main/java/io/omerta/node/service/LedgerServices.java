@@ -56,6 +56,9 @@ interface LedgerServices {
     /** Whether the peer must ask its neighbours what it has signed, after a start or an absence, before it signs more. */
     boolean asksFirst();
 
+    /** Whether the ledger goes on when the clock is set back. Otherwise the node waits for the latest time that it has written. */
+    boolean bearsEarlierTime();
+
     /** Gives the peer its first commands, before it has a link. */
     void prepare(RunningNode node);
 

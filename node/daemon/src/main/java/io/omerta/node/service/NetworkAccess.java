@@ -14,6 +14,7 @@ import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.rental.Parting;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
@@ -190,11 +191,12 @@ final class NetworkAccess implements AutoCloseable {
 
         rentals.releaseAll(isCutOff);
         SessionBook book = node.peer().book();
+        ShippedTransactions closing = node.peer().terms().closing();
         Set<SessionKey> open = new HashSet<>();
-        book.machines().forEach((key, machine) -> Parting.commands(key, machine, isCutOff)
+        book.machines().forEach((key, machine) -> Parting.commands(key, machine, isCutOff, closing)
                 .forEach(command -> {
                     if (node.peer().command(command)) {
-                        open.add(Parting.closing(key));
+                        open.add(Parting.closing(key, closing));
                     }
                 }));
         long began = System.nanoTime();

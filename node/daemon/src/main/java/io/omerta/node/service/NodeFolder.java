@@ -486,11 +486,11 @@ public record NodeFolder(Path root) {
         if (origin().isMaking()) {
             throw new NodeRefusedException(
                     root
-                            + ": \"omerta node init\" or \"join\" has not finished here; if it does not run any more, run it again");
+                            + ": \"omerta node create\", \"init\" or \"join\" has not finished here; if it does not run any more, run it again");
         }
         if (!Files.exists(chain())) {
             throw new NodeRefusedException(
-                    root + ": there is no node here; make one with \"omerta node init --data " + root + "\"");
+                    root + ": there is no node here; make one with \"omerta node create --data " + root + "\"");
         }
         if (!Files.isWritable(root)) {
             throw new NodeRefusedException(root + ": the folder cannot be written by this user");

@@ -87,7 +87,8 @@ final class NodeMarket {
                                 && daily.isDue(SupplyPolicy.day(money.nowSeconds()), V2Reserve.fundedMicros(own)))
                         .map(money -> DailyPrice.Reading.of(own, grantMicros(own))))
                 .join();
-        if (due.isPresent()) {
+        // An account of protocol v3 keeps a few fees, so it is empty only until its first money has arrived.
+        if (due.isPresent() && (peer.terms().v3() == null || due.get().holdingMicros() > 0)) {
             daily.update(due.get());
             log.info("price updated", "now", daily.explanation());
         }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
@@ -46,6 +47,7 @@ final class NodeRekey {
             node.access().change(() -> create(details));
         } else {
             Invite invite = InviteLink.parse(key, Instant.now());
+            requireSameNetwork(invite);
             if (node.access().get().isRevoked(invite.key().networkId()) && !isListInDoubt()) {
                 throw new NodeRefusedException("the steward has revoked this invite; ask a member for a new one");
             }
@@ -63,6 +65,16 @@ final class NodeRekey {
         return JSON.createObjectNode()
                 .put("network", node.folder().network().networkId())
                 .setAll(details);
+    }
+
+    /** A ledger of protocol v3 is bound to its network, and would take nothing of another. */
+    private void requireSameNetwork(Invite invite) {
+        NetworkTerms.V3 own = node.peer().terms().v3();
+        NetworkTerms.V3 invited = own == null ? null : AgreedTerms.of(invite).v3();
+        if (own != null && (invited == null || !invited.id().equals(own.id()))) {
+            throw new NodeRefusedException(
+                    "nothing was changed, because this invite is of another network, or of a member that has not switched to protocol v3; ask another member for one, or run \"omerta node join\" with another folder");
+        }
     }
 
     /** The former list may be a thief's, so the new one has only those whom this node's owner has admitted. */

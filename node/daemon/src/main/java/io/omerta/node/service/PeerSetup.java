@@ -7,10 +7,12 @@ import io.omerta.node.identity.Identity;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.recording.Recorder;
+import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.store.ChainArchive;
 import io.omerta.node.store.FileStatementStore;
 import io.omerta.protocol.money.MoneyChoices;
-import io.omerta.protocol.v3.node.TrustLimits;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Price;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -33,7 +35,15 @@ final class PeerSetup {
                 config.get(ConfigKey.PROVEN_MILLIS),
                 new MoneyChoices(config.get(ConfigKey.WITNESSES), config.get(ConfigKey.FORGIVEN_PERCENT)),
                 FileStatementStore.in(folder.journal().toAbsolutePath().resolveSibling("")),
-                TrustLimits.ofAdmission(config.get(ConfigKey.MACHINES_PRICE)));
+                memberMicros(config));
+    }
+
+    private static long memberMicros(NodeConfig config) {
+        OfferTerms offered = RentingSettings.offered(config);
+        return Price.ofSeconds(
+                config.get(ConfigKey.MACHINES_MEMBER_TRUST) / 1_000,
+                offered.price().microsFor(offered.size()),
+                MoneyTerms.AMOUNT_MAX);
     }
 
     /** Starts a recording, and keeps the one before. */

@@ -156,7 +156,9 @@ public final class RunningNode implements AutoCloseable {
                     () -> acting.complete(null),
                     ended::end,
                     this::opened)));
-            NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
+            if (!ledger.bearsEarlierTime()) {
+                NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
+            }
             opened(care.watch(peer, own -> ledger.mayCheckpoint(this, own)));
             ledger.prepare(this);
             this.succession = new Succession(beganMillis, beginning.patience().copyMillis());
@@ -328,7 +330,7 @@ public final class RunningNode implements AutoCloseable {
                     .filter(state -> state != ChainRecovery.State.CLOCK_IN_DOUBT || wrongClock.isEmpty())
                     .ifPresent(state -> troubles.add(state.meaning()));
         }
-        clocks.trouble().ifPresent(troubles::add);
+        clocks.trouble().filter(any -> !ledger.bearsEarlierTime()).ifPresent(troubles::add);
         troubles.addAll(office.troubles());
         return troubles;
     }

@@ -63,6 +63,11 @@ final class V2Services implements LedgerServices {
     }
 
     @Override
+    public boolean bearsEarlierTime() {
+        return false;
+    }
+
+    @Override
     public void prepare(RunningNode node) {
         new NodeMembers(node).follow();
     }

@@ -79,6 +79,11 @@ final class V3Services implements LedgerServices {
     }
 
     @Override
+    public boolean bearsEarlierTime() {
+        return true;
+    }
+
+    @Override
     public void prepare(RunningNode node) {
         new NodeMembers(node).follow();
         new V3Admissions(node).found();
@@ -88,6 +93,7 @@ final class V3Services implements LedgerServices {
     public void serve(RunningNode node, UdpMesh mesh, Consumer<AutoCloseable> opened) {
         node.metrics().register(new V3Metrics(node));
         opened.accept(node.invariants().watch(node.peer(), LedgerWatch.PERIOD));
+        ledger().listen(new LimitLog(node.names(), start.log()));
         opened.accept(new Recurring("terms", Duration.ofSeconds(1), POLL, () -> node.neighbourTerms()
                 .poll(false)));
     }

@@ -103,6 +103,11 @@ public interface Fleet {
         /** Why the machine cannot be used any more, or an empty text. */
         String trouble();
 
+        /** The trust limit at which its provider has paused it, or an empty text. */
+        default String holdUp() {
+            return "";
+        }
+
         /** Whether it has missed two probes. It may still run. */
         boolean isSilent();
 

@@ -201,6 +201,7 @@ public final class Job implements AutoCloseable {
             if (isSaved()) {
                 List.copyOf(workers.values())
                         .forEach(worker -> worker.watch().changes().forEach(this::report));
+                workers.values().forEach(worker -> worker.watch().news().ifPresent(this::tell));
                 report(new JobEvent.Tick(fleet.spentMicros()));
             }
             present = List.copyOf(workers.values());

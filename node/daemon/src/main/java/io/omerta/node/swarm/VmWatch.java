@@ -14,6 +14,7 @@ final class VmWatch {
     private final Silences silences;
     private volatile Fleet.Term term = new Fleet.Term(Long.MAX_VALUE, 0);
     private boolean wasSilent;
+    private boolean wasHeldUp;
     private Optional<Notice> notice = Optional.empty();
     private @Nullable CompletableFuture<String> extension;
 
@@ -58,6 +59,14 @@ final class VmWatch {
             repriced.rise().ifPresent(events::add);
         }
         return events;
+    }
+
+    /** A line for the job's owner if the provider has paused the VM since the last call. */
+    Optional<String> news() {
+        String why = machine.holdUp();
+        boolean isNew = !wasHeldUp && !why.isEmpty();
+        wasHeldUp = !why.isEmpty();
+        return isNew ? Optional.of("the VM " + machine.id() + " is paused: " + why) : Optional.empty();
     }
 
     void acceptPrice(long microsPerHour) {

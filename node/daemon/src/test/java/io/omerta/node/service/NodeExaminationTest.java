@@ -59,7 +59,7 @@ class NodeExaminationTest {
 
     @Test
     void everyReasonForWhichANodeDoesNotStartIsFound() throws Exception {
-        assertTrouble("folder", "omerta node init", new NodeFolder(temporary.resolve("nothing")));
+        assertTrouble("folder", "omerta node create", new NodeFolder(temporary.resolve("nothing")));
 
         NodeFolder folder = TestNodes.made(temporary.resolve("node"), "0");
         String config = Files.readString(folder.config());

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
 import java.util.Locale;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
@@ -254,6 +255,9 @@ final class DeskCommands implements MachineDesk.Handler {
             members.identify(machine, "provider");
             if (standing.stage() == Payment.Stage.RUNNING) {
                 rental.describe(machine);
+                Optional.of(rental.holdUp())
+                        .filter(why -> !why.isEmpty())
+                        .ifPresent(why -> machine.put("paused_because", members.annotate(why)));
                 tenant.notice(rented)
                         .ifPresent(notice -> machine.set("notice", describe(notice, rented.id(), tenant.nowMillis())));
                 tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds)

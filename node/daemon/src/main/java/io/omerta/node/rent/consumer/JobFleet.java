@@ -15,7 +15,10 @@ import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.Repriced;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.job.JobEvent;
+import io.omerta.protocol.language.model.Term;
 import io.omerta.protocol.rental.Notice;
+import io.omerta.protocol.v3.exchange.Place;
+import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.wire.PeerId;
 import java.io.ByteArrayInputStream;
 import java.io.IOException;
@@ -281,6 +284,11 @@ public final class JobFleet implements Fleet {
                 return standing.problem().isEmpty() ? "its time is over" : standing.problem();
             }
             return "";
+        }
+
+        @Override
+        public String holdUp() {
+            return tenant.rental(rented).holdUp();
         }
 
         @Override

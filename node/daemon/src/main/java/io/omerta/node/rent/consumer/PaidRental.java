@@ -44,9 +44,6 @@ final class PaidRental implements Rental {
             long microsPerHourMax,
             CompletableFuture<Optional<Note>> answer) {}
 
-    /** How long a provider waits for a stranger's lock to be firm. */
-    private static final long FIRM_MILLIS = 2 * 3_600_000;
-
     private final Rented rented;
     private final Ports ports;
     private final Payment payment;
@@ -66,6 +63,7 @@ final class PaidRental implements Rental {
 
     private boolean isContinued;
     private boolean isDeleted;
+    private volatile String holdUp = "";
 
     /** The provider's price in its last answer about a renewal. */
     private long askedMicros;
@@ -279,6 +277,8 @@ final class PaidRental implements Rental {
             state.startedMillis = startedMillis(now);
         }
         Term next = state.next;
+        noteHoldUp(payment.holdUp(state.current.session())
+                .or(() -> next == null || runs ? Optional.empty() : payment.holdUp(next.session())));
         if (next != null) {
             advance(next, runs, isWanted, now);
         } else if (request != null) {
@@ -294,6 +294,18 @@ final class PaidRental implements Rental {
             payment.end(state.current.session());
         }
         settle();
+    }
+
+    private void noteHoldUp(Optional<Payment.HoldUp> why) {
+        if (why.isPresent() && holdUp.isEmpty()) {
+            ports.warn().accept("the VM " + rented.id() + " waits: " + why.get().text());
+        }
+        holdUp = why.map(Payment.HoldUp::text).orElse("");
+    }
+
+    @Override
+    public String holdUp() {
+        return holdUp;
     }
 
     private void reserve(long seconds, long microsPerHourMax) {
@@ -353,9 +365,11 @@ final class PaidRental implements Rental {
         if (!isContinued) {
             payment.renews(next.session(), current);
             isContinued = stage != Stage.LOCKING;
-            if (!isResumed && beginsLater(next) && leftMillis(nowMillis) < FIRM_MILLIS) {
-                givenUp =
-                        "the provider does not trust this node yet and needs two hours to accept a lock; ask its owner to run \"omerta node trust\"";
+            if (!isResumed && beginsLater(next) && leftMillis(nowMillis) < payment.firmMillis()) {
+                givenUp = payment.holdUp(next.session())
+                        .map(Payment.HoldUp::text)
+                        .orElse(
+                                "the provider does not trust this node yet and needs two hours to accept a lock; ask its owner to run \"omerta node trust\"");
             }
         }
         Renewal.Next known =

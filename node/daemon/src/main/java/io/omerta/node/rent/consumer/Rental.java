@@ -70,7 +70,7 @@ public sealed interface Rental permits PaidRental, FreeRental {
      */
     CompletableFuture<String> extend(long seconds, long microsPerHourMax);
 
-    /** Whether a renewal waits for its lock to be firm, which takes two hours. */
+    /** Whether a renewal waits for its lock to be firm, which takes long. */
     boolean waitsLong();
 
     /** Lets the VM go on while this node is away. */
@@ -85,6 +85,11 @@ public sealed interface Rental permits PaidRental, FreeRental {
     /** The price that has stopped the last renewal, if it is within a limit. */
     default Optional<JobEvent.PriceRose> rise(long limitMicros) {
         return Optional.empty();
+    }
+
+    /** The trust limit for which its provider holds the VM back, or an empty text. Does not block. */
+    default String holdUp() {
+        return "";
     }
 
     /** Lets later renewals cost up to this. */

@@ -346,6 +346,7 @@ public final class RentingSteps {
 
     private void await(Rented rented, Payment.Stage wanted) throws IOException {
         long until = System.nanoTime() + LOCK_NANOS;
+        long firmAt = System.nanoTime() + ports.payment().firmMillis() * 1_000_000;
         long askedAt = System.nanoTime();
         while (true) {
             Payment.Standing standing = tenant.standing(rented);
@@ -364,7 +365,13 @@ public final class RentingSteps {
             if (standing.stage().compareTo(wanted) >= 0) {
                 return;
             }
-            if (System.nanoTime() - until > 0) {
+            Optional<Payment.HoldUp> held = ports.payment().holdUp(rented.session());
+            if (held.isPresent() && (!held.get().isBrief() || System.nanoTime() - firmAt > 0)) {
+                throw new RentException(
+                        "the rental did not start: " + held.get().text());
+            } else if (held.isPresent()) {
+                until = System.nanoTime() + LOCK_NANOS;
+            } else if (System.nanoTime() - until > 0) {
                 throw new RentException("the rental did not start within ten minutes");
             }
             if (System.nanoTime() - askedAt > TELL_NANOS) {
@@ -373,7 +380,8 @@ public final class RentingSteps {
                 if (!trouble.isEmpty()) {
                     throw new RentException("the VM did not come up: " + trouble + "\nwhat was locked comes back");
                 }
-                say.line(waitingFor(rented, wanted)); // repeated, since that shows whether anybody still listens
+                // Repeated, since that shows whether anybody still listens.
+                say.line(held.map(why -> "waiting, because " + why.text()).orElseGet(() -> waitingFor(rented, wanted)));
             }
             pause(POLL_NANOS);
         }

@@ -5,13 +5,15 @@ import io.omerta.node.peer.SessionBook;
 import io.omerta.node.peer.StartCheck;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.offer.Offer;
+import io.omerta.node.rent.payment.Payment.Stage;
+import io.omerta.node.rent.payment.Payment.Standing;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.money.Price;
-import io.omerta.protocol.peer.V2Reserve;
+import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
@@ -24,7 +26,6 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Text;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
-import java.time.ZoneId;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -41,8 +42,6 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     private static final String CONSUMER = "Consumer";
     private static final String LOCK = ShippedTransactions.MONEY_LOCK.id();
     private static final String SESSION = ShippedTransactions.METERING.id();
-    private static final String CLOSING = ShippedTransactions.CLOSING.id();
-
     private static final long HOUR_MILLIS = 3_600_000;
 
     public static final String NO_MONEY = "the account cannot spend so much";
@@ -60,10 +59,6 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
             "MACHINE_DIED", ProviderFaults.HALTED,
             "PROVIDER_LEAVES", ProviderFaults.LEFT);
 
-    private static final String TOO_LATE =
-            "the provider does not trust this node yet, and would begin in two hours; rent from one that"
-                    + " does, ask its owner to use \"omerta node trust\", or try again when it has less at risk with strangers";
-
     /** Where a lock is still being made; the next one of the account has to wait for it. */
     private static final Set<String> LOCKING = Set.of(
             "AWAITING_TURN",
@@ -77,8 +72,13 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     private final LivePeer peer;
     private final Predicate<PeerId> connected;
+    private final Advice advice;
+    private final String closingId;
     private final LockQueue locks = new LockQueue(this::neverBegan);
     private final Set<Hash> refused = ConcurrentHashMap.newKeySet();
+
+    /** What has last held up each session that has not gone on since. */
+    private final Map<Hash, HoldUp> heldUp = new ConcurrentHashMap<>();
 
     /** Renewals whose locks are being made. */
     private final Set<Hash> renewals = ConcurrentHashMap.newKeySet();
@@ -87,6 +87,8 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     public MeteredPayment(LivePeer peer, Predicate<PeerId> connected) {
         this.peer = peer;
         this.connected = connected;
+        this.advice = Advice.of(peer.terms());
+        this.closingId = peer.terms().closing().id();
         peer.book().listen(this);
     }
 
@@ -136,30 +138,50 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     public String obstacle() {
         return StartCheck.await(peer)
                 .map(state -> "this node cannot pay yet: " + state.meaning())
-                .or(() -> ofMoney(V2Advice::obstacle))
+                .or(() -> ofMoney(advice::obstacle))
                 .orElse("");
     }
 
     @Override
     public Optional<String> shortfall(long amountMicros) {
-        long reserve = peer.look(V2Reserve::micros).exceptionally(stopped -> 0L).join();
-        return ofMoney(money -> FundsForecast.shortfall(
-                        money.wallet().without(reserve),
-                        amountMicros,
-                        peer.nowMillis() / 1_000,
-                        ZoneId.systemDefault()))
-                .flatMap(Function.identity())
+        return look(own -> advice.shortfall(own, amountMicros, peer.nowMillis() / 1_000))
                 .map(why -> NO_MONEY + ": " + why);
     }
 
     @Override
     public String unconfirmed() {
-        return ofMoney(V2Advice::missingFunds).orElse("");
+        return look(advice::missingFunds);
+    }
+
+    @Override
+    public long firmMillis() {
+        return advice.firmMillis();
+    }
+
+    @Override
+    public Optional<HoldUp> holdUp(Hash session) {
+        Configuration metering = machine(SESSION, session);
+        if (metering == null || !GOING_ON.contains(metering.state().name())) {
+            return Optional.empty();
+        }
+        boolean standsStill = metering.state().name().equals(AWAITING_MACHINE)
+                ? beginsLater(metering)
+                : new Metering(metering).isPaused();
+        Optional<HoldUp> why = standsStill && metering.variable("lock_hash") instanceof Hash lock
+                ? look(own -> advice.holdUp(own, lock, connected))
+                : Optional.empty();
+        heldUp.keySet().removeIf(forgotten -> machine(SESSION, forgotten) == null);
+        heldUp.compute(session, (same, former) -> why.orElse(null));
+        return why;
     }
 
     private <T> Optional<T> ofMoney(Function<PeerLedger, T> question) {
+        return look(own -> own.money().map(question));
+    }
+
+    private <T> T look(Function<Peer, T> question) {
         try {
-            return peer.look(known -> known.money().map(question)).get();
+            return peer.look(question).get();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
             throw new RentException("interrupted", e);
@@ -194,6 +216,7 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                 && session.role().equals(CONSUMER)
                 && machine.state().name().equals(AWAITING_MACHINE)
                 && beginsLater(machine)
+                && !advice.tooLate().isEmpty()
                 && !renewals.contains(session.session())) {
             peer.command(new SessionCommand.Trigger(session, "stop", List.of(new Value.EnumMember("NO_MACHINE"))));
         }
@@ -206,17 +229,19 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     @Override
     public Standing standing(Hash session) {
         Configuration metering = machine(SESSION, session);
-        Configuration closing = machine(CLOSING, session);
+        Configuration closing = machine(closingId, session);
         if (closing != null && !closing.state().initial()) {
             boolean over = closing.state().terminal();
             return new Standing(
-                    over ? Stage.OVER : Stage.SETTLING, reason(metering), over ? SessionPayment.micros(closing) : 0);
+                    over ? Stage.OVER : Stage.SETTLING,
+                    reason(session, metering),
+                    over ? SessionPayment.micros(closing) : 0);
         }
         if (metering != null && !metering.state().initial()) {
             return switch (metering.state().name()) {
                 case AWAITING_MACHINE -> new Standing(Stage.LOCKED, "", 0);
                 case METERED -> new Standing(Stage.RUNNING, "", 0);
-                default -> new Standing(Stage.SETTLING, reason(metering), 0);
+                default -> new Standing(Stage.SETTLING, reason(session, metering), 0);
             };
         }
         Configuration lock = machine(LOCK, session);
@@ -230,10 +255,10 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
                 : new Standing(Stage.LOCKING, "", 0);
     }
 
-    private static String explained(String reason) {
+    private String explained(String reason) {
         return reason.equals(NO_MONEY)
-                ? reason + ". A rental locks the price of all its time, and what it does not use is free an hour"
-                        + " after its end: ask for less time, or see what is free, with \"omerta node wallet\""
+                ? reason + ". A rental locks the price of all its time, and what it does not use is free "
+                        + advice.refund() + ": ask for less time, or see what is free, with \"omerta node wallet\""
                 : WalletText.failure(reason);
     }
 
@@ -255,7 +280,9 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
 
     @Override
     public boolean knows(Hash session) {
-        return machine(LOCK, session) != null || machine(SESSION, session) != null || machine(CLOSING, session) != null;
+        return machine(LOCK, session) != null
+                || machine(SESSION, session) != null
+                || machine(closingId, session) != null;
     }
 
     @Override
@@ -283,12 +310,18 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     }
 
     /** Why a session has ended, if not because its consumer wanted it. */
-    private static String reason(@Nullable Configuration metering) {
+    private String reason(Hash session, @Nullable Configuration metering) {
         if (metering == null || !(metering.variable("reason") instanceof Value.EnumMember reason)) {
             return "";
         }
-        return reason.name().equals("NO_MACHINE") && beginsLater(metering)
-                ? TOO_LATE
+        HoldUp held = heldUp.get(session);
+        if (held != null && (reason.name().equals("UNPAID") || reason.name().equals("NO_MACHINE"))) {
+            return held.text();
+        }
+        return reason.name().equals("NO_MACHINE")
+                        && beginsLater(metering)
+                        && !advice.tooLate().isEmpty()
+                ? advice.tooLate()
                 : REASONS.getOrDefault(reason.name(), "");
     }
 

@@ -47,6 +47,23 @@ public interface Payment {
         }
     }
 
+    /**
+     * Why a provider holds a VM back: it has reached a trust limit, and waits until the lock is firm.
+     *
+     * @param isBrief whether that is to be expected within {@link #firmMillis}
+     */
+    record HoldUp(String text, boolean isBrief) {}
+
+    /** Empty unless the VM of a session waits or pauses for that reason. */
+    default Optional<HoldUp> holdUp(Hash session) {
+        return Optional.empty();
+    }
+
+    /** How long a lock takes to become firm, if all goes well. */
+    default long firmMillis() {
+        return 0;
+    }
+
     /** Why no lock can be made now, whoever it is for; or an empty text. */
     default String obstacle() {
         return "";

@@ -1,6 +1,8 @@
 package io.omerta.node.rent.payment;
 
 import io.omerta.node.peer.LivePeer;
+import io.omerta.node.rent.payment.Payment.Stage;
+import io.omerta.node.rent.payment.Payment.Standing;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.protocol.rental.Metering;
 import io.omerta.protocol.wire.Hash;
@@ -44,6 +46,16 @@ public final class Payments implements Payment {
     @Override
     public Optional<String> shortfall(long amountMicros) {
         return present.shortfall(amountMicros);
+    }
+
+    @Override
+    public Optional<HoldUp> holdUp(Hash session) {
+        return present.holdUp(session);
+    }
+
+    @Override
+    public long firmMillis() {
+        return present.firmMillis();
     }
 
     @Override

@@ -109,7 +109,7 @@ public final class RentalLog implements SessionBook.Listener {
     @Override
     public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
         boolean hasTotal = session.transaction().equals(ShippedTransactions.METERING.id())
-                || session.transaction().equals(ShippedTransactions.CLOSING.id());
+                || ShippedTransactions.isClosing(session.transaction());
         if (hasTotal && session.role().equals("Provider")) {
             signed(machineOf.apply(session.session()), session.session(), SessionPayment.micros(outcome.next()));
         }
