@@ -19,7 +19,7 @@ chroot root mktirfs -o /boot/initrd -m no -M no --include-modules=virtio_pci,vir
 cp "$here"/../target/omerta-*.deb root/root/omerta.deb
 chroot root dpkg -i /root/omerta.deb >/dev/null
 omerta=$PWD/root/usr/share/omerta/omerta
-[ -d root/root/prepared ] || "$omerta" node init --data root/root/prepared >/dev/null
+[ -d root/root/prepared ] || "$omerta" node create --data root/root/prepared >/dev/null
 "$omerta" machine image make --data root/root/prepared
 echo localhost >root/etc/hostname
 echo 'nameserver 127.0.0.1' >root/etc/resolv.conf

@@ -13,7 +13,7 @@ dpkg -i /root/omerta.deb >/dev/null
 systemctl is-enabled --quiet omerta
 chown omerta:omerta $data
 shows ActiveState inactive
-as omerta omerta node init --data $data >/dev/null
+as omerta omerta node init --data $data >/dev/null # only protocol v2 refuses a late clock, as is tried below
 systemctl start omerta
 await "it runs" runs
 
@@ -93,7 +93,7 @@ say "a provider, with its unit as shipped"
 unit=omerta-provider
 umount $data
 chown omerta:omerta $data
-as omerta omerta node init --share --data $data
+as omerta omerta node create --share --data $data
 cp -r /root/prepared/images $data
 chown -R omerta:omerta $data/images
 systemctl enable --now $unit

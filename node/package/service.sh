@@ -16,7 +16,7 @@ cp "$here"/../target/omerta-*.deb "$root/root/omerta.deb"
 chroot "$root" apt-get install -qq -y --no-install-recommends qemu-system-x86 bubblewrap dbus-user-session openssh-client >/dev/null
 dpkg -x "$root/root/omerta.deb" "$root/root/unpacked"
 omerta=$root/root/unpacked/usr/share/omerta/omerta
-[ -d "$root/root/prepared" ] || "$omerta" node init --data "$root/root/prepared" >/dev/null
+[ -d "$root/root/prepared" ] || "$omerta" node create --data "$root/root/prepared" >/dev/null
 "$omerta" machine image make --data "$root/root/prepared"
 cp "$here/trial-steps.sh" "$root/root"
 if [ $# -gt 1 ]; then

@@ -48,7 +48,7 @@ as guest sh -c "$again" >/tmp/run.txt || [ $? = 2 ]
 grep "$trace" /tmp/run.txt
 
 echo "== a network of two nodes, one of the package and one of the archive"
-as omerta omerta node init --data $first
+as omerta omerta node create --data $first
 as omerta sh -c "exec omerta node start --data $first 2>/tmp/first.log" & one=$!
 until as omerta omerta node status --data $first >/dev/null 2>&1; do sleep 1; done
 invite=$(as omerta omerta node invite '[::1]:9999' --data $first | sed -n 's/^invite: //p')

@@ -1,6 +1,7 @@
 package io.omerta.cli.node;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.machine.Guests;
@@ -58,6 +59,20 @@ class LastReleaseIT {
             assertEquals(
                     0, network.ask(member, "status").path("accusations_proved").asInt(-1), member);
         }
+    }
+
+    @Test
+    void theLastReleaseRefusesAnInviteAndAFolderOfProtocolV3AndSaysToUpgrade() throws Exception {
+        network.create("ann", "create");
+        network.start("ann");
+
+        releases.older("old1", "node", "join", network.invite("ann")).refused("upgrade omerta");
+        assertFalse(Files.exists(network.folder("old1").root()));
+
+        network.stop("ann");
+        releases.older("ann", "node", "start").refused("upgrade omerta");
+        network.start("ann");
+        assertEquals("320", network.credits("ann", "free"));
     }
 
     private void takeBackFromAConsumerThatKnowsNoNotice() throws Exception {

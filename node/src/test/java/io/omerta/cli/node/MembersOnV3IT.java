@@ -5,13 +5,17 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.peer.LinkTraffic;
 import io.omerta.protocol.peer.ProtocolV3;
+import io.omerta.protocol.peer.Traffic;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Function;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -125,6 +129,10 @@ class MembersOnV3IT {
                 "the handover is accepted",
                 () -> network.run("ann", "handover", network.key("bob")).status() == 0);
         awaitSteward("bob", "ann", "bob", "lab", "kim");
+        String key = network.ask("ann", "status").path("network").asText();
+        network.await(
+                "bob has the new key",
+                () -> network.ask("bob", "status").path("network").asText().equals(key));
         network.join("new", "bob");
         network.run("bob", "admit", network.key("new")).succeeded();
 
@@ -177,6 +185,30 @@ class MembersOnV3IT {
 
         assertEquals(before, network.ask("bob", "status").path("network").asText());
         assertEquals(GRANT, balance("bob", "bob"));
+    }
+
+    /** The seal and the reconciliation that follow a payment take about 2 kB. */
+    @Test
+    void anIdleLinkCarriesNothingOnceTheLastPaymentIsSealed() throws Exception {
+        found("bob");
+        network.run("bob", "pay", network.key("ann"), "1").succeeded();
+        long before = bytesBetweenAnnAndBob();
+
+        network.skipToNextDay();
+        network.skipToNextDay();
+        network.pass(Duration.ofHours(1));
+        long settled = bytesBetweenAnnAndBob();
+        network.pass(Duration.ofHours(1));
+
+        assertTrue(settled > before && settled - before < 16_000, "" + (settled - before));
+        assertEquals(settled, bytesBetweenAnnAndBob());
+    }
+
+    private long bytesBetweenAnnAndBob() {
+        LinkTraffic link = network.running("bob").peer().traffic();
+        return Stream.of(Traffic.Kind.values())
+                .mapToLong(kind -> link.sent().bytes(kind) + link.received().bytes(kind))
+                .sum();
     }
 
     @Test

@@ -127,7 +127,14 @@ public final class LivePeer implements AutoCloseable {
 
         /** The same with somebody who watches. */
         public Replay.Subject replayed(RecordedPorts ports, PeerObserver observer) {
-            Peer peer = new Peer(setup(ports, new PeerNumbers(identity.peerId(), 1), NoMachines.INSTANCE), observer);
+            return replayed(ports, observer, new HeapStore());
+        }
+
+        /** The same with the ledger of protocol v3 as it was when the recording began. */
+        public Replay.Subject replayed(RecordedPorts ports, PeerObserver observer, Store store) {
+            Peer peer = new Peer(
+                    setup(ports, new PeerNumbers(identity.peerId(), 1), NoMachines.INSTANCE, store, V3Observer.NONE),
+                    observer);
             return new Replay.Subject(peer, peer::fingerprint);
         }
 

@@ -421,7 +421,7 @@ public record NodeFolder(Path root) {
         }
         try {
             LivePeer.Self self = PeerSetup.self(this, identity(passphrase, new SecureRandom()), config);
-            return Replay.run(recording, ports -> self.replayed(ports, observer), clock);
+            return RecordedLedger.replay(recording, self, observer, clock);
         } catch (JournalException | InvalidIdentityException | NoRecordingException e) {
             throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
         }

@@ -18,7 +18,10 @@ final class NodeSettings {
     private NodeSettings() {}
 
     static PeerLimits ofPeer(NodeConfig config, NetworkTerms terms) {
-        return (terms.v3() != null ? NodeLimits.V3 : terms.metered() != null ? NodeLimits.V2 : NodeLimits.V1)
+        if (terms.v3() != null) {
+            return NodeLimits.V3; // which has no chain gossip to configure
+        }
+        return (terms.metered() != null ? NodeLimits.V2 : NodeLimits.V1)
                 .withIntervals(
                         config.get(ConfigKey.KEEPALIVE_MILLIS),
                         config.get(ConfigKey.COMPARISON_MILLIS),

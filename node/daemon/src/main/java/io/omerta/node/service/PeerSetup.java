@@ -49,8 +49,10 @@ final class PeerSetup {
     /** Starts a recording, and keeps the one before. */
     static Recorder recorder(NodeFolder folder, NodeConfig config) throws IOException {
         Path file = folder.recording();
+        Path earlier = file.resolveSibling(file.getFileName() + ".earlier");
+        RecordedLedger.move(file, earlier);
         if (Files.exists(file)) {
-            DurableFile.rename(file, file.resolveSibling(file.getFileName() + ".earlier"));
+            DurableFile.rename(file, earlier);
         }
         return Recorder.begin(file, config.get(ConfigKey.RECORDING_BYTES));
     }

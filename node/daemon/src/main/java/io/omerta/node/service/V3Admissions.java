@@ -9,6 +9,7 @@ import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.List;
@@ -164,6 +165,13 @@ final class V3Admissions implements Admissions {
 
     @Override
     public Optional<String> warning() {
-        return Optional.empty();
+        long foreign = ledger.read(own -> own.node().refusals().getOrDefault(Refusal.FOREIGN, 0L));
+        // Other terms are the usual cause, and have their own warning.
+        return foreign == 0 || !node.neighbourTerms().differences().isEmpty()
+                ? Optional.empty()
+                : Optional.of(
+                        "a neighbour has sent statements of another network, which were refused and change no balance ("
+                                + foreign
+                                + " since the start); if that goes on, ask the owners of the neighbours in \"omerta node peers\" who has copied files from another network");
     }
 }

@@ -56,6 +56,9 @@ final class V3Services implements LedgerServices {
 
     @Override
     public LivePeer start(Launch launch) throws IOException {
+        if (launch.ports().recorder() != null) {
+            RecordedLedger.keep(start.folder().recording(), folder.store());
+        }
         LivePeer peer = LivePeer.start(launch.self(), folder.ports(launch), launch.book());
         ledger = new LiveLedger(peer);
         launch.opened().accept(guardWhenConfirmed(launch.clocks()));

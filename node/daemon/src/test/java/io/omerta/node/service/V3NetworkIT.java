@@ -1,8 +1,16 @@
 package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertNull;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.config.ConfigKey;
+import io.omerta.node.config.NodeConfig;
+import io.omerta.node.recording.Replay;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -15,6 +23,47 @@ class V3NetworkIT {
 
     @TempDir
     Path root;
+
+    @Test
+    void aRecordingReplaysFromTheLedgerThatItBeganWith() throws Exception {
+        try (V3Network net = new V3Network(root)) {
+            RunningNode ann = net.create("ann");
+            net.stop(net.admitted("bob"));
+            NodeFolder folder = net.folder("bob");
+            Files.writeString(folder.config(), "recording: {enabled: true}\n", StandardOpenOption.APPEND);
+            for (int run = 1; run <= 3; run++) {
+                RunningNode bob = net.start("bob");
+                net.ask(bob, "pay", "peer", ann.peerId().toHex(), "amount", "5");
+                net.awaitBalance(ann, ann.peerId(), GRANT + run * 5_000_000L);
+                net.ask(bob, "status");
+                net.stop(bob);
+            }
+            NodeConfig config = NodeConfig.read(folder.config());
+
+            for (String name : List.of("recording", "recording.earlier")) {
+                Replay.Result result = folder.replay(folder.root().resolve(name), config, null);
+                assertNull(result.difference());
+                assertTrue(result.steps() > 3, name);
+            }
+            Path alone = Files.copy(folder.recording(), root.resolve("alone"));
+            assertTrue(assertThrows(NodeRefusedException.class, () -> folder.replay(alone, config, null))
+                    .getMessage()
+                    .contains("alone.ledger"));
+        }
+    }
+
+    @Test
+    void turnsAndTheOwnersPriorityAreOnUnlessConfiguredOtherwise() throws Exception {
+        try (V3Network net = new V3Network(root)) {
+            RunningNode ann = net.create("ann");
+            NodeConfig usual = ann.ledger().withDefaults(NodeConfig.initial());
+            NodeConfig own = ann.ledger().withDefaults(NodeConfig.initial().with(ConfigKey.MACHINES_TURNS, 0L));
+
+            assertEquals(600_000, usual.get(ConfigKey.MACHINES_TURNS));
+            assertTrue(usual.get(ConfigKey.MACHINES_OWNER_FIRST));
+            assertEquals(0, own.get(ConfigKey.MACHINES_TURNS));
+        }
+    }
 
     @Test
     void aNewcomerPaysAThirdMemberAsSoonAsItIsAdmitted() throws Exception {
