@@ -23,18 +23,6 @@ import java.util.regex.Pattern;
 
 /** Omerta is an ordinary workload of its simulator: the loader, the runner and the fuzzer know it only through interfaces. */
 final class WorkloadSeam {
-    /** Read the files of Omerta's own attack suite: challenges, their plans and worlds, and changed protocol files. */
-    private static final DescribedPredicate<JavaClass> SUITE_READERS = resideInAnyPackage("io.omerta.scenarios.load")
-            .and(ModuleArrows.named(
-                    "ChallengeLoader",
-                    "ChallengeSchema",
-                    "DrawnWorlds",
-                    "FlawedProtocol",
-                    "PlanKinds",
-                    "RosterSchema",
-                    "TaskFile",
-                    "ProtocolFileOverride"));
-
     private static final DescribedPredicate<JavaClass> OF_OMERTA = resideInAnyPackage(
                     "io.omerta.protocol..",
                     "io.omerta.sim.network.session..",
@@ -43,7 +31,8 @@ final class WorkloadSeam {
                     "io.omerta.sim.network.plan..",
                     "io.omerta.sim.network.protocol..",
                     "io.omerta.scenarios.builtin..",
-                    "io.omerta.scenarios.load.session..")
+                    "io.omerta.scenarios.load.challenge..",
+"io.omerta.scenarios.load.session..")
             .and(not(belongToAnyOf(RecentlyUsed.class)))
             .or(ModuleArrows.named(
                     "SessionsSpec",
@@ -53,8 +42,7 @@ final class WorkloadSeam {
                     "JobRules",
                     "JobSharing",
                     "BadProviders",
-                    "NodeGossip"))
-            .or(SUITE_READERS);
+                    "NodeGossip"));
 
     private static final DescribedPredicate<JavaClass> GENERAL = resideInAnyPackage(
                     "io.omerta.scenarios.load..",

@@ -9,7 +9,7 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.scenarios.hunt.FoundScenario;
 import io.omerta.scenarios.hunt.SavedAttack;
-import io.omerta.scenarios.load.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;

@@ -5,7 +5,7 @@ import io.omerta.cli.run.ScenarioSeries.Item;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.load.AttackFolder;
-import io.omerta.scenarios.load.ProtocolFileOverride;
+import io.omerta.scenarios.load.challenge.ProtocolFileOverride;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.SuiteLoader;
 import io.omerta.scenarios.model.InvalidInputException;

@@ -9,7 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.cli.process.ThisProgram;
-import io.omerta.scenarios.load.TaskFile;
+import io.omerta.scenarios.load.challenge.TaskFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.task.BlindTask;
 import io.omerta.sim.agents.llm.Json;

@@ -1,6 +1,6 @@
 package io.omerta.scenarios.builtin;
 
-import io.omerta.scenarios.load.ChallengeSchema;
+import io.omerta.scenarios.load.challenge.ChallengeSchema;
 import io.omerta.scenarios.load.ScenarioRules;
 import io.omerta.scenarios.load.ScenarioSchema;
 import io.omerta.sim.agents.node.AgentsSpec;

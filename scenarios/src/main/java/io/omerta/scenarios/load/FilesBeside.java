@@ -24,12 +24,12 @@ import org.jspecify.annotations.Nullable;
  * @param folder the scenario's
  * @param inputs every file read so far, this method's among them
  */
-record FilesBeside(ScenarioFolder folder, Set<InputFile> inputs) implements NamedFiles {
-    FilesBeside(Path directory) {
+public record FilesBeside(ScenarioFolder folder, Set<InputFile> inputs) implements NamedFiles {
+    public FilesBeside(Path directory) {
         this(new ScenarioFolder(directory));
     }
 
-    FilesBeside(ScenarioFolder folder) {
+    public FilesBeside(ScenarioFolder folder) {
         this(folder, new LinkedHashSet<>());
     }
 

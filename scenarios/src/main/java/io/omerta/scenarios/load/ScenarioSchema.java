@@ -52,7 +52,7 @@ import org.jspecify.annotations.Nullable;
 /** Declares scenario files. */
 public final class ScenarioSchema {
     static final String NAME_KEY = "name";
-    static final String NAME_PATTERN = "[a-z0-9-]{1,100}";
+    public static final String NAME_PATTERN = "[a-z0-9-]{1,100}";
 
     /** A variant as declared, to be applied to the scenario that declares it. */
     record VariantDraft(String name, Span span, YamlNode.Mapping changes) {}

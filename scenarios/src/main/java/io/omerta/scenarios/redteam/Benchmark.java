@@ -2,7 +2,7 @@ package io.omerta.scenarios.redteam;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.reports.WholeFile;
-import io.omerta.scenarios.load.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.sim.agents.decision.UndecidedException;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.UnusableModelException;

@@ -5,7 +5,7 @@ import io.omerta.reports.WholeFile;
 import io.omerta.reports.view.ViewPage;
 import io.omerta.scenarios.hunt.Budget;
 import io.omerta.scenarios.hunt.PlanTrials;
-import io.omerta.scenarios.load.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;

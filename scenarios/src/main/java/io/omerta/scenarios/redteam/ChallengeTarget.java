@@ -1,8 +1,8 @@
 package io.omerta.scenarios.redteam;
 
 import io.omerta.reports.WholeFile;
-import io.omerta.scenarios.load.ChallengeLoader;
-import io.omerta.scenarios.load.ProtocolFileOverride;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.ProtocolFileOverride;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;

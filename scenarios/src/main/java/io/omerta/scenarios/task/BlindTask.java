@@ -1,7 +1,7 @@
 package io.omerta.scenarios.task;
 
-import io.omerta.scenarios.load.TaskFile;
-import io.omerta.scenarios.load.TaskFile.Hidden;
+import io.omerta.scenarios.load.challenge.TaskFile;
+import io.omerta.scenarios.load.challenge.TaskFile.Hidden;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Attempt;

@@ -1,8 +1,8 @@
 package io.omerta.scenarios.task;
 
-import io.omerta.scenarios.load.ChallengeLoader;
-import io.omerta.scenarios.load.TaskFile;
-import io.omerta.scenarios.load.TaskFile.Hidden;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.TaskFile;
+import io.omerta.scenarios.load.challenge.TaskFile.Hidden;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.redteam.ChallengeTarget;
 import io.omerta.sim.agents.llm.Conversations;

@@ -1,8 +1,8 @@
 package io.omerta.scenarios.task;
 
 import io.omerta.reports.WholeFile;
-import io.omerta.scenarios.load.TaskFile;
-import io.omerta.scenarios.load.TaskFile.Hidden;
+import io.omerta.scenarios.load.challenge.TaskFile;
+import io.omerta.scenarios.load.challenge.TaskFile.Hidden;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.AttackerKind;

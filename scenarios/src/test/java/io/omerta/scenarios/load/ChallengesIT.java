@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.Runs;
 import io.omerta.sim.network.plan.Challenge;

@@ -3,7 +3,7 @@ package io.omerta.scenarios.redteam;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.scenarios.load.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.scenarios.load.ChallengeLoader;
-import io.omerta.scenarios.load.DrawnWorlds;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.DrawnWorlds;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;

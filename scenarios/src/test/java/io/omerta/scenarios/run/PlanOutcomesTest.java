@@ -4,7 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Decline;
-import io.omerta.scenarios.load.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.Plan;

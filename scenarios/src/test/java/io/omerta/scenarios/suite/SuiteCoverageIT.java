@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.load.AttackFolder;
 import io.omerta.scenarios.load.AttackFolder.Entry;
-import io.omerta.scenarios.load.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Move;

@@ -1,4 +1,4 @@
-package io.omerta.scenarios.load;
+package io.omerta.scenarios.load.challenge;
 
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.node.TrustLimits;

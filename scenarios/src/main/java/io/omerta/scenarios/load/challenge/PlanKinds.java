@@ -1,4 +1,4 @@
-package io.omerta.scenarios.load;
+package io.omerta.scenarios.load.challenge;
 
 import io.omerta.protocol.language.tree.TransactionId;
 import io.omerta.protocol.transaction.ChangedTransactions;

@@ -1,5 +1,7 @@
-package io.omerta.scenarios.load;
+package io.omerta.scenarios.load.challenge;
 
+import io.omerta.scenarios.load.FilesBeside;
+import io.omerta.scenarios.load.Refusal;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.network.plan.Flaw;

@@ -1,8 +1,10 @@
-package io.omerta.scenarios.load;
+package io.omerta.scenarios.load.challenge;
 
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.v3.statement.Network;
+import io.omerta.scenarios.load.PresetLoader;
+import io.omerta.scenarios.load.ScenarioSchema;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.MoveKind;

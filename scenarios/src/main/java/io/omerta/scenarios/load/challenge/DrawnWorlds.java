@@ -1,4 +1,4 @@
-package io.omerta.scenarios.load;
+package io.omerta.scenarios.load.challenge;
 
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -7,6 +7,7 @@ import com.fasterxml.jackson.dataformat.yaml.YAMLMapper;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.node.WitnessChoice;
+import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.sim.network.club.ClubHours;
 import io.omerta.sim.network.club.ClubSpec;
 import io.omerta.sim.network.plan.Challenge;

@@ -1,4 +1,4 @@
-package io.omerta.scenarios.load;
+package io.omerta.scenarios.load.challenge;
 
 import io.omerta.scenarios.load.session.ProtocolChanges;
 import io.omerta.scenarios.load.yaml.TextFile;
