@@ -60,7 +60,8 @@ var conflict = {
     const times = [c.end, ...c.events.filter((e) => e.kind === "up").map((e) => e.at), ...labels.map((label) => label.at)];
     c.operations.forEach((o) => times.push(o.called, o.ended < 0 ? c.end : o.ended));
     c.messages.forEach((m) => times.push(m.sent, conflict.ends(c, m) ? m.end : c.end));
-    const spans = c.operations.map((o) => ({ from: o.called, until: o.ended < 0 ? c.end : o.ended, width: conflict.title(o).length * 7.6 + 12 }));
+    const barEnd = (o) => (o.ended >= 0 ? o.ended : (conflict.next(c, o) || { called: c.end }).called);
+    const spans = c.operations.map((o) => ({ from: o.called, until: barEnd(o), width: conflict.title(o).length * 7.6 + 12 }));
     const last = new Map();
     labels.forEach((label) => {
       const before = last.get(label.node + " " + label.below);
@@ -75,6 +76,9 @@ var conflict = {
     });
     return { places, width: Math.max(x + 50, ...labels.map((label) => places.get(label.at) + conflict.width(label.text, label.style) + 8)) };
   },
+
+  /** The operation that the same client calls next; undefined if there is none. @param {*} c @param {*} operation */
+  next: (c, operation) => c.operations.find((later) => later.client === operation.client && later.called > operation.called),
 
   /** How wide a text is drawn; faults are bold. @param {string} text @param {string} style @return {number} */
   width: (text, style) => text.length * conflict.LETTER * (style === "harm" ? 1.2 : 1),
@@ -153,7 +157,7 @@ var conflict = {
     c.operations.forEach((o) => {
       const made = group(o, conflict.colour(o.place), data.nodes[o.client] + ": " + o.text);
       // One whose outcome is unknown never ends, and its client goes on with others.
-      const next = c.operations.find((later) => later.client === o.client && later.called > o.called);
+      const next = conflict.next(c, o);
       const until = o.ended >= 0 ? x(o.ended) : Math.min(x(o.called) + conflict.title(o).length * 7.6 + 12, next ? x(next.called) - 2 : width);
       if (o.ended < 0) made.append(svg("rect", { class: "bar open", x: x(o.called), y: y(o.client) - 4, width: width - x(o.called), height: 8 }));
       made.append(svg("rect", { class: "bar", x: x(o.called), y: y(o.client) - 11, width: Math.max(3, until - x(o.called)), height: 22, rx: 4 }));
