@@ -32,7 +32,7 @@ final class WorkloadSeam {
                     "io.omerta.sim.network.protocol..",
                     "io.omerta.scenarios.builtin..",
                     "io.omerta.scenarios.load.challenge..",
-"io.omerta.scenarios.load.session..")
+                    "io.omerta.scenarios.load.session..")
             .and(not(belongToAnyOf(RecentlyUsed.class)))
             .or(ModuleArrows.named(
                     "SessionsSpec",

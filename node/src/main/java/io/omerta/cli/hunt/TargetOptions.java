@@ -1,11 +1,11 @@
 package io.omerta.cli.hunt;
 
-import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.FileTitle;
 import io.omerta.scenarios.load.LostChanges;
-import io.omerta.scenarios.load.challenge.ProtocolFileOverride;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.SuiteLoader;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.ProtocolFileOverride;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.ScenarioFolder;

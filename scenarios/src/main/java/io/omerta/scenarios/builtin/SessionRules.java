@@ -1,8 +1,8 @@
 package io.omerta.scenarios.builtin;
 
-import io.omerta.scenarios.load.challenge.ChallengeSchema;
 import io.omerta.scenarios.load.ScenarioRules;
 import io.omerta.scenarios.load.ScenarioSchema;
+import io.omerta.scenarios.load.challenge.ChallengeSchema;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.WorkloadSpec;

@@ -1,10 +1,10 @@
 package io.omerta.scenarios.redteam;
 
 import io.omerta.reports.WholeFile;
-import io.omerta.scenarios.load.challenge.ChallengeLoader;
-import io.omerta.scenarios.load.challenge.ProtocolFileOverride;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
+import io.omerta.scenarios.load.challenge.ProtocolFileOverride;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.folder.RunInputs;
 import io.omerta.sim.agents.redteam.Attempt;

@@ -5,8 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.live.ModelServer;
-import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.ModelLoader;
+import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
