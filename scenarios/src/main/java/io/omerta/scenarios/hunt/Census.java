@@ -153,6 +153,11 @@ final class Census implements Triggers.Observer {
         return tallies == null ? new Tally(step, "") : tallies.getOrDefault("", new Tally(step, ""));
     }
 
+    /** Whether servers send each other any. */
+    boolean hasMessages() {
+        return !messages.isEmpty();
+    }
+
     boolean has(Step step) {
         return steps.containsKey(step);
     }

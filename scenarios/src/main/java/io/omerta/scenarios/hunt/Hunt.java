@@ -202,9 +202,9 @@ public final class Hunt implements Experiment {
                 watcher);
         hunt.judge(draft, undisturbed);
         watcher.tried(draft, undisturbed, hunt.seen.size());
-        if (hunt.swarm != null && !means.mayLie() && !hunt.space.needsCast()) {
+        if (hunt.swarm != null && !hunt.hasMoves() && !hunt.space.needsCast()) {
             while (!hunt.isOver()) {
-                hunt.swarm.next(hunt::attempt);
+                hunt.swarm.next(hunt.space::undisturbed, hunt::attempt);
             }
         } else if (mode == Mode.RANDOM_PLANS || mode == Mode.UNGUIDED) {
             while (!hunt.isOver()) {
@@ -247,8 +247,17 @@ public final class Hunt implements Experiment {
 
     private void swarmRuns() {
         for (int i = 0; swarm != null && i < AIMED && !isOver(); i++) {
-            swarm.next(this::attempt);
+            // Most runs have moves beside their faults. Those written for a cast need its seed.
+            swarm.next(
+                    () -> hasMoves() && !space.needsCast() && lots.nextInt(4) > 0
+                            ? space.withMoves(lots)
+                            : space.undisturbed(),
+                    this::attempt);
         }
+    }
+
+    private boolean hasMoves() {
+        return space.moves().choices().stream().flatMap(List::stream).anyMatch(option -> !option.isEmpty());
     }
 
     @Override

@@ -8,6 +8,7 @@ import io.omerta.scenarios.workload.Moves;
 import io.omerta.scenarios.workload.ScenarioChange;
 import io.omerta.sim.agents.search.SearchSpace;
 import io.omerta.sim.agents.search.SearchSpace.Point;
+import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +23,7 @@ import java.util.stream.Stream;
 /** What an adversary can do to a scenario: faults at any time and place, and the {@link Moves} of its workload. */
 final class HuntSpace {
     private static final int DRAWN = 200;
+    private static final int MOVE_DRAWS = 8;
 
     /** Without a cast, as where the network is not used: one node is as good as another. */
     private static final int MOST_NODES = 200;
@@ -141,6 +143,17 @@ final class HuntSpace {
             }
         }
         return draft.with(moves.changes(chosen));
+    }
+
+    /** The scenario with drawn moves of the workload, at least one if a few draws give any, and without faults. */
+    ScenarioDraft withMoves(RandomStream stream) {
+        List<ScenarioChange> changes = List.of();
+        for (int i = 0; i < MOVE_DRAWS && changes.isEmpty(); i++) {
+            changes = moves.changes(choices.subList(faultChoices, choices.size()).stream()
+                    .map(options -> options.get(stream.nextInt(options.size())))
+                    .toList());
+        }
+        return scenario.with(changes);
     }
 
     /** The scenario with a {@linkplain Moves#volley volley}, and nothing else. */

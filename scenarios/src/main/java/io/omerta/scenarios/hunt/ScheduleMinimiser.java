@@ -64,6 +64,9 @@ final class ScheduleMinimiser {
 
     private List<HistoryTable.Row> history = List.of();
 
+    /** The fewest operations for which {@link #findWithFewerOperations} has been tried. */
+    private int operationsSearched = Integer.MAX_VALUE;
+
     ScheduleMinimiser(Subject subject, FaultModel model) {
         this.subject = subject;
         this.model = model;
@@ -115,6 +118,9 @@ final class ScheduleMinimiser {
         if (mayShorten) {
             cut();
             findShorter();
+            for (int i = 0; i < MISSES_MAX && mayReplace() && !subject.isSpent(); i++) {
+                attempt(new ShorterRuns(subject.least(), scenario()).replaced(stream));
+            }
         }
         ClientsSpec clients = clients();
         if (clients != null && clients.operations() == null) {
@@ -137,7 +143,7 @@ final class ScheduleMinimiser {
         }
         ScenarioDraft before = subject.least();
         boolean isSmaller = true;
-        while (isSmaller && !subject.isSpent()) {
+        while (!subject.isSpent() && (isSmaller || findWithFewerOperations())) {
             isSmaller = remove(() -> subject.least().length(OPERATIONS), this::withoutOperations);
             isSmaller |= strikes.isComplete()
                     && remove(() -> entries(Naming.BY_ORDER).size(), this::withoutFaults);
@@ -146,6 +152,52 @@ final class ScheduleMinimiser {
         if (strikes.isComplete() && !subject.least().equals(before)) {
             attempt(with(entries(Naming.BY_ORDER)));
         }
+    }
+
+    /**
+     * An operation may be needed only because it lets one message overtake another, which a delay can do as well. So this keeps the
+     * operations that conflict and few others, and tries short delays at random.
+     */
+    private boolean findWithFewerOperations() {
+        ClientsSpec clients = clients();
+        List<ClientsSpec.Planned> listed = clients == null ? null : clients.operations();
+        List<Long> conflicting = history.stream()
+                .filter(HistoryTable.Row::conflicts)
+                .map(HistoryTable.Row::id)
+                .toList();
+        if (listed == null
+                || listed.size() <= Math.max(FEW, conflicting.size())
+                || listed.size() >= operationsSearched
+                || !strikes.isComplete()
+                || !model.widened().isUnlimited()) {
+            return false;
+        }
+        operationsSearched = listed.size();
+        long lastNanos =
+                history.stream().mapToLong(HistoryTable.Row::endedNanos).max().orElse(1);
+        long quickestNanos = history.stream()
+                .mapToLong(row -> row.endedNanos() - row.calledNanos())
+                .filter(nanos -> nanos > 0)
+                .min()
+                .orElse(1);
+        for (int i = 0; i < 2 * MISSES_MAX && !subject.isSpent(); i++) {
+            List<String> faults = entries(Naming.BY_TIME);
+            faults.add("{type: delay-message, probability: 0." + (10 + stream.nextInt(40)) + ", max_delay: "
+                    + ShorterRuns.rounded(quickestNanos * (0.2 + stream.nextDouble())) + " ns, duration: "
+                    + Math.max(1, lastNanos) + " ns}");
+            ScenarioDraft draft = with(faults);
+            double kept = 0.6 * stream.nextDouble();
+            for (int place = listed.size() - 1; place >= 0; place--) {
+                if (!conflicting.contains(listed.get(place).request().id()) && !stream.nextBernoulli(kept)) {
+                    draft = draft.without(OPERATIONS, place, place + 1);
+                }
+            }
+            if (draft.length(OPERATIONS) < listed.size() && attempt(draft)) {
+                attempt(with(entries(Naming.BY_ORDER)));
+                return true;
+            }
+        }
+        return false;
     }
 
     private void cut() {

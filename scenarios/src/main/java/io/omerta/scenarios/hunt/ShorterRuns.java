@@ -82,6 +82,21 @@ final class ShorterRuns {
         return cut(length).with("faults", faults.toString()).with("seed", Integer.toString(stream.nextInt(1_000_000)));
     }
 
+    /** The same run, with faults of chosen messages, at drawn rates, in the place of those of all messages of a node. */
+    ScenarioDraft replaced(RandomStream stream) {
+        List<String> faults = new ArrayList<>();
+        for (int i = 0; i < scenario.mesh().faults().size(); i++) {
+            Fault fault = scenario.mesh().faults().get(i);
+            String own = "faults[" + i + "]";
+            faults.addAll(
+                    isOfNodesMessages(fault)
+                            ? ofChosenMessages(
+                                    fault, draft.with(own + ".probability", "0." + (20 + stream.nextInt(80))), own)
+                            : List.of(String.valueOf(draft.yaml(own))));
+        }
+        return draft.with("faults", faults.toString());
+    }
+
     static boolean isOfNodesMessages(Fault fault) {
         return fault instanceof Fault.Reorder
                 || fault instanceof Fault.Duplicate
@@ -93,7 +108,8 @@ final class ShorterRuns {
                 ? "delay-message, max_delay: " + text(reorder.maxDelay())
                 : fault instanceof Fault.Duplicate ? "duplicate-message, delay: 1 ms" : "drop-message";
         String tail = ": " + draft.yaml(own + ".nodes") + ", probability: " + draft.yaml(own + ".probability")
-                + ", at: " + draft.yaml(own + ".at") + ", duration: " + draft.yaml(own + ".duration") + "}";
+                + ", at: " + draft.yaml(own + ".at") + ", duration: "
+                + (fault.duration() == Fault.FOREVER ? "forever" : draft.yaml(own + ".duration")) + "}";
         return List.of("{type: " + head + ", from" + tail, "{type: " + head + ", to" + tail);
     }
 

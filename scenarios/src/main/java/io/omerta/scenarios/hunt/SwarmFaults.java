@@ -46,8 +46,14 @@ final class SwarmFaults {
     private final long end;
     private final RandomStream stream;
 
+    /** Scales the probability of duplicates. */
+    private double copyRate = 1;
+
     /** The time around which the faults of the present run gather, or -1. */
     private long focus;
+
+    /** The server that most of them strike, or -1. A lease, for example, fails only if its holder is cut off and misreads the time. */
+    private int focusNode;
 
     /**
      * @param delayNanos the mean delay of a message without faults
@@ -79,8 +85,9 @@ final class SwarmFaults {
             case CRASH, CRASH_STOP, DISK_LOSS -> 0.6;
             case DELAY_MESSAGE -> 0.65;
             case PARTITION -> 0.4;
-            case DROP_MESSAGE, DUPLICATE_MESSAGE -> isReliable ? 0 : 0.25;
-            case PAUSE, CLOCK, DRIFT -> 0.22;
+            case DROP_MESSAGE -> isReliable ? 0 : 0.25;
+            case DUPLICATE_MESSAGE -> isReliable ? 0 : 0.35;
+            case PAUSE, CLOCK, DRIFT -> 0.25;
             case DISK -> census.has(Step.WRITE) ? 0.1 : 0;
             case LOSS -> isReliable ? 0.2 : 0.03;
             case CLOG, SLOW -> 0.07;
@@ -121,7 +128,9 @@ final class SwarmFaults {
             kinds.add(oneOf(allowed));
         }
         focus = -1;
-        focus = chance(model.isUnlimited() ? 0.3 : 0.6) ? time() : -1;
+        focus = chance(model.isUnlimited() ? 0.4 : 0.6) ? time() : -1;
+        focusNode = -1;
+        focusNode = chance(0.4) ? server() : -1;
         if (model.isUnlimited()) {
             kinds.forEach(kind -> addMany(kind, schedule));
         } else {
@@ -194,7 +203,7 @@ final class SwarmFaults {
             FaultKind kind = oneOf(kinds);
             String nth = ", nth: " + (long) between(1, 4);
             if (kind.isOfMessage()) {
-                long late = kind == FaultKind.DROP_MESSAGE ? 0 : lateness();
+                long late = delayOf(kind);
                 String how = kind == FaultKind.DROP_MESSAGE ? "" : ", delay: " + text(late);
                 add(
                         kind,
@@ -211,22 +220,22 @@ final class SwarmFaults {
     }
 
     private String manyMessages(FaultKind kind) {
-        double most = kind == FaultKind.DELAY_MESSAGE ? 0.4 : 0.2;
+        boolean isCopy = kind == FaultKind.DUPLICATE_MESSAGE;
+        double most = kind == FaultKind.DROP_MESSAGE ? 0.2 : 0.4;
         double count = census.allMessages().mean();
-        double probability = between(most / 15, most);
+        double probability = between(most / (isCopy ? 5 : 15), most);
         Set<String> types = new TreeSet<>();
         String servers = arena.allServers();
-        String from = kind == FaultKind.DUPLICATE_MESSAGE || chance(0.2) ? "all" : servers;
+        String from = isCopy || !census.hasMessages() || chance(0.2) ? "all" : servers;
         String to = servers;
-        if (isGuided && chance(kind == FaultKind.DUPLICATE_MESSAGE ? 0.4 : 0.65)) {
+        if (isGuided && chance(isCopy ? 0.5 : 0.65)) {
             count = 0;
             do {
                 Census.Tally type = census.drawMessage();
                 count += types.add(type.name) ? type.mean() : 0;
             } while (chance(0.35));
             // The other types keep the protocol going, so these can be struck on their way to most of a quorum.
-            probability =
-                    kind == FaultKind.DUPLICATE_MESSAGE ? between(0.1, 0.5) : between(0.75 * most, 0.55 + most / 2);
+            probability = between(0.75 * most, 0.55 + most / 2);
         } else if (chance(0.3)) {
             // One slow or lossy node, as a low priority is in PCT (Burckhardt et al., ASPLOS 2010).
             if (stream.nextBoolean()) {
@@ -237,13 +246,27 @@ final class SwarmFaults {
             }
             probability = between(most / 2, 2 * most);
         }
-        long late = kind == FaultKind.DROP_MESSAGE ? 0 : lateness();
+        probability = Math.max(probability, Math.min(0.5, 1 / count)) * (isCopy ? copyRate : 1);
+        long late = delayOf(kind);
         long at = chance(0.75) ? 0 : time();
         return "{type: " + kind.word() + ", from: " + from + ", to: " + to + names("messages", types)
                 + ", probability: "
-                + text(Math.max(probability, Math.min(0.5, 1 / count)))
+                + text(probability)
                 + (kind == FaultKind.DROP_MESSAGE ? "" : ", max_delay: " + text(late))
                 + window(at, at == 0 ? end : length(), late) + "}";
+    }
+
+    /** A copy that comes at once is counted twice, and a late one revives the past. */
+    private long delayOf(FaultKind kind) {
+        if (kind == FaultKind.DUPLICATE_MESSAGE && stream.nextBoolean()) {
+            return rounded(between(delay / 10.0, delay));
+        }
+        return kind == FaultKind.DROP_MESSAGE ? 0 : lateness();
+    }
+
+    /** A run with these kinds has grown too long. If each copy of a message is answered, their number grows exponentially. */
+    void hadNoResult(List<FaultKind> kinds) {
+        copyRate = kinds.contains(FaultKind.DUPLICATE_MESSAGE) ? Math.max(0.01, copyRate / 2) : copyRate;
     }
 
     private long lateness() {
@@ -383,6 +406,9 @@ final class SwarmFaults {
     }
 
     private int server() {
+        if (focusNode >= 0 && chance(0.8)) {
+            return focusNode;
+        }
         return isGuided && stream.nextBoolean() ? census.drawActor() : stream.nextInt(arena.servers());
     }
 

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /**
@@ -54,7 +55,6 @@ final class SwarmSearch {
         }
     }
 
-    private final ScenarioDraft undisturbed;
     private final FaultModel model;
     private final Arena arena;
     private final boolean isGuided;
@@ -76,7 +76,6 @@ final class SwarmSearch {
             FirstRun first,
             FaultModel model,
             boolean isGuided) {
-        this.undisturbed = undisturbed;
         this.model = model.widened();
         this.arena = Arena.of(scenario, wholeNanos, model);
         this.isGuided = isGuided;
@@ -96,8 +95,12 @@ final class SwarmSearch {
         learn(new Parent(undisturbed, scenario.seed(), List.of(), first.targets));
     }
 
-    /** Makes one run. */
-    void next(AimedSearch.Runner runner) {
+    /**
+     * Makes one run.
+     *
+     * @param base gives the scenario to which new faults are added
+     */
+    void next(Supplier<ScenarioDraft> base, AimedSearch.Runner runner) {
         if (isGuided && ++runs % (model.isUnlimited() ? RUNS_PER_REPEAT : 2) == 0 && !parents.isEmpty()) {
             if (!restarts.next(runner)) {
                 repeat(runner);
@@ -105,7 +108,7 @@ final class SwarmSearch {
             return;
         }
         SwarmFaults.Schedule schedule = swarm.next();
-        ScenarioDraft draft = undisturbed;
+        ScenarioDraft draft = base.get();
         for (String fault : schedule.faults()) {
             draft = draft.adding("faults", fault);
         }
@@ -153,6 +156,8 @@ final class SwarmSearch {
         });
         if (hasResult) {
             learn(new Parent(draft, seed, kinds, targets));
+        } else {
+            swarm.hadNoResult(kinds);
         }
     }
 
