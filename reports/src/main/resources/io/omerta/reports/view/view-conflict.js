@@ -61,7 +61,7 @@ var conflict = {
     c.operations.forEach((o) => times.push(o.called, o.ended < 0 ? c.end : o.ended));
     c.messages.forEach((m) => times.push(m.sent, conflict.ends(c, m) ? m.end : c.end));
     const barEnd = (o) => (o.ended >= 0 ? o.ended : (conflict.next(c, o) || { called: c.end }).called);
-    const spans = c.operations.map((o) => ({ from: o.called, until: barEnd(o), width: conflict.title(o).length * 7.6 + 12 }));
+    const spans = c.operations.map((o) => ({ from: o.called, until: barEnd(o), width: conflict.title(o).length * 8.4 + 12 }));
     const last = new Map();
     labels.forEach((label) => {
       const before = last.get(label.node + " " + label.below);
@@ -158,7 +158,7 @@ var conflict = {
       const made = group(o, conflict.colour(o.place), data.nodes[o.client] + ": " + o.text);
       // One whose outcome is unknown never ends, and its client goes on with others.
       const next = conflict.next(c, o);
-      const until = o.ended >= 0 ? x(o.ended) : Math.min(x(o.called) + conflict.title(o).length * 7.6 + 12, next ? x(next.called) - 2 : width);
+      const until = o.ended >= 0 ? x(o.ended) : Math.min(x(o.called) + conflict.title(o).length * 8.4 + 12, next ? x(next.called) - 2 : width);
       if (o.ended < 0) made.append(svg("rect", { class: "bar open", x: x(o.called), y: y(o.client) - 4, width: width - x(o.called), height: 8 }));
       made.append(svg("rect", { class: "bar", x: x(o.called), y: y(o.client) - 11, width: Math.max(3, until - x(o.called)), height: 22, rx: 4 }));
       made.append(svg("text", { class: "call", x: x(o.called) + 6, y: y(o.client) + 4.5 }, conflict.title(o)));
@@ -225,7 +225,7 @@ var conflict = {
       const sent = new Set(c.messages.filter((m) => m.from === line.thing.node && m.sent === line.at).map((m) => "sends " + m.kind));
       line.text = data.nodes[line.thing.node] + " " + [...line.did, ...sent].join(", ");
     });
-    c.messages.forEach((m) => m.fate === "arrived" || lines.push({ at: m.sent, thing: m, style: "harm", text: conflict.about(data, m) }));
+    c.messages.forEach((m) => m.fate === "arrived" || lines.push({ at: m.fate === "dropped" && conflict.ends(c, m) ? m.end : m.sent, thing: m, style: "harm", text: conflict.about(data, m) }));
     return lines.sort((a, b) => a.at - b.at);
   },
 
