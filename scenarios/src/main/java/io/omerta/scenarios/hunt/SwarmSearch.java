@@ -37,8 +37,9 @@ final class SwarmSearch {
 
         FirstRun(Scenario scenario, FaultModel model) {
             RandomStreams streams = new RandomStreams(scenario.seed());
-            this.targets = new Targets(0, model.healedNanos(), streams.stream("hunt.first"));
-            this.census = new Census(Arena.of(scenario, 0, model).servers(), streams.stream("hunt.census"));
+            Arena arena = Arena.of(scenario, Long.MAX_VALUE, model);
+            this.targets = new Targets(0, arena.endNanos(), arena.servers(), streams.stream("hunt.first"));
+            this.census = new Census(arena.servers(), streams.stream("hunt.census"));
         }
 
         @Override
@@ -141,7 +142,7 @@ final class SwarmSearch {
     }
 
     private void run(ScenarioDraft draft, long seed, List<FaultKind> kinds, long fromNanos, AimedSearch.Runner runner) {
-        Targets targets = new Targets(fromNanos, arena.endNanos(), stream);
+        Targets targets = new Targets(fromNanos, arena.endNanos(), arena.servers(), stream);
         runner.run(draft, seed, new ScenarioReplication.TraceWatch() {
             @Override
             public void watchNetwork(Network network) {

@@ -63,6 +63,7 @@ final class Targets implements ScenarioReplication.TraceWatch {
 
     private final long fromNanos;
     private final long untilNanos;
+    private final int servers;
     private final RandomStream stream;
     private final Map<Behaviour, Reservoir> groups = new LinkedHashMap<>();
     private final List<Reservoir> weighted = new ArrayList<>();
@@ -75,6 +76,12 @@ final class Targets implements ScenarioReplication.TraceWatch {
 
     /** Steps outside the two times are ignored. */
     Targets(long fromNanos, long untilNanos, RandomStream stream) {
+        this(fromNanos, untilNanos, Integer.MAX_VALUE, stream);
+    }
+
+    /** So are those of the nodes from the number {@code servers} on. */
+    Targets(long fromNanos, long untilNanos, int servers, RandomStream stream) {
+        this.servers = servers;
         this.fromNanos = fromNanos;
         this.untilNanos = untilNanos;
         this.stream = stream;
@@ -100,7 +107,7 @@ final class Targets implements ScenarioReplication.TraceWatch {
             delayNanos += step.nanos() - received.sentNanos();
             messages++;
         }
-        if (step.nanos() < fromNanos || step.nanos() >= untilNanos) {
+        if (step.nanos() < fromNanos || step.nanos() >= untilNanos || step.node() >= servers) {
             return;
         }
         List<NodeObserver.Message> sent = step.sent();
@@ -122,7 +129,7 @@ final class Targets implements ScenarioReplication.TraceWatch {
         int partner = !sent.isEmpty()
                 ? sent.get(stream.nextInt(sent.size())).to()
                 : received != null ? received.from() : step.node();
-        Target target = new Target(step.nanos(), step.node(), partner);
+        Target target = new Target(step.nanos(), step.node(), partner < servers ? partner : step.node());
         group.offer(target, stream);
         if (received != null) {
             Reception last = lastReceptions.put(step.node(), new Reception(received.from(), behaviour, target));
