@@ -209,6 +209,10 @@ public final class Exchange {
         }
     }
 
+    public void reconcileWithListed(long nowMillis) {
+        links.keySet().stream().filter(isListed).toList().forEach(peer -> reconcile(peer, nowMillis));
+    }
+
     /** Acts on a message whose statements have been offered to the node. */
     public void receive(PeerId peer, Message message, long nowMillis) {
         Link link = requireNonNull(links.get(peer), "a message from a peer without a link");

@@ -59,6 +59,7 @@ public final class LedgerNode {
     private final Exchange exchange;
     private final Intake intake;
     private final Payer payer;
+    private final Splits splits;
     private final Steward steward;
     private final Map<Role, Duty> duties = new LinkedHashMap<>();
     private final Map<Role, Boolean> abstentions;
@@ -92,7 +93,8 @@ public final class LedgerNode {
         this.intake = new Intake(self, network, store, history, archive, newest::isListed, wiring);
         this.visitors = new Visitors(newest::isListed);
         this.payer = new Payer(author, store, history, archive, () -> !isSilent);
-        this.steward = new Steward(author, store, history, archive, this::maySign);
+        this.splits = new Splits(store, exchange::reconcileWithListed);
+        this.steward = new Steward(author, store, history, archive, splits, this::maySign);
         duties.put(Role.PAYER, payer);
         duties.put(Role.WITNESS, new Witness(author, store, history, this::maySign));
         duties.put(Role.STEWARD, steward);
@@ -128,7 +130,8 @@ public final class LedgerNode {
         } while (hasSigned);
         next = Math.min(next, Math.min(provider.act(nowMillis), intake.nextMillis()));
         wakeMillis = Math.min(next, exchange.act(nowMillis));
-        if (restore.follows(newest.numberInForce())) {
+        if (restore.follows(newest.numberInForce())
+                || (splits.hasNewAnswer() && !abstentions.containsKey(Role.STEWARD))) {
             // The last answer had waited for its turn, so the duties have not seen it.
             wakeMillis = nowMillis;
         }
@@ -624,6 +627,9 @@ public final class LedgerNode {
         public void reconciled(PeerId neighbour, boolean isComplete) {
             if (isComplete) {
                 restore.answered(neighbour, exchange.listNumberOf(neighbour));
+                if (newest.isListed(neighbour)) {
+                    splits.answered();
+                }
             }
             transport.reconciled(neighbour, isComplete);
         }

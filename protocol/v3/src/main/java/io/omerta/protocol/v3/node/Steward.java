@@ -32,33 +32,27 @@ import org.jspecify.annotations.Nullable;
 final class Steward implements Duty {
     static final long SEAL_PAUSE_MILLIS = Millis.DAY;
 
-    /** Honest restores can split the witnesses so that no quorum is possible. After this long without news, the winner is sealed. */
-    static final long SPLIT_MILLIS = 3 * Millis.DAY;
-
     /** A rank is ahead if it is so far beyond the steward's clock. */
     private static final long AHEAD_MILLIS = Millis.DAY;
 
     private static final String LAST = "last seal";
-
-    /** An undecided slot in which every witness has testified. */
-    record Split(int testimonies, long sinceMillis) {}
 
     private final Author author;
     private final History history;
     private final Archive archive;
     private final BooleanSupplier maySign;
     private final Map<String, Long> times;
-    private final Map<Slot, Split> splits;
+    private final Splits splits;
     private final Queue<Slot> changed;
     private final Set<Slot> decided = new LinkedHashSet<>();
 
-    Steward(Author author, Store store, History history, Archive archive, BooleanSupplier maySign) {
+    Steward(Author author, Store store, History history, Archive archive, Splits splits, BooleanSupplier maySign) {
         this.author = author;
         this.history = history;
         this.archive = archive;
         this.maySign = maySign;
         this.times = store.summary("steward.times", Codec.TEXT, Codec.LONG);
-        this.splits = store.summary("steward.splits", Codec.of(Slot.class), Codec.of(Split.class));
+        this.splits = splits;
         this.changed = new ArrayDeque<>(history.slots().unsealed());
     }
 
@@ -121,57 +115,45 @@ final class Steward implements Duty {
             return Millis.NEVER;
         }
         review(nowMillis);
-        if (splits.values().stream().anyMatch(split -> split.sinceMillis() > nowMillis)) {
-            // The clock was set back.
-            splits.replaceAll(
-                    (slot, split) -> new Split(split.testimonies(), Math.min(split.sinceMillis(), nowMillis)));
-        }
-        long dueMillis = decided.isEmpty() ? Millis.NEVER : nowMillis;
-        for (Split split : splits.values()) {
-            dueMillis = Math.min(dueMillis, split.sinceMillis() + SPLIT_MILLIS);
-        }
-        if (dueMillis == Millis.NEVER
+        long nextMillis = splits.listen(nowMillis);
+        if ((decided.isEmpty() && !splits.hasQuiet())
                 || !maySign.getAsBoolean()
                 || !history.terms().has(Rule.SEAL)) {
-            return Millis.NEVER;
+            return nextMillis;
         }
-        dueMillis = Math.max(dueMillis, Millis.pauseEnd(times.get(LAST), SEAL_PAUSE_MILLIS, nowMillis));
+        long dueMillis = Millis.pauseEnd(times.get(LAST), SEAL_PAUSE_MILLIS, nowMillis);
         if (nowMillis < dueMillis) {
-            return dueMillis;
+            return Math.min(dueMillis, nextMillis);
         }
         seal(publish, nowMillis);
-        return Millis.NEVER;
+        return nextMillis;
     }
 
     private void review(long nowMillis) {
         Slots slots = history.slots();
         for (Slot slot : changed) {
             decided.remove(slot);
-            Split before = splits.remove(slot);
             if (!slots.unsealed().contains(slot)) {
-                continue;
-            }
-            if (slots.decided(slot) != null) {
+                splits.forget(slot);
+            } else if (slots.decided(slot) != null) {
+                splits.forget(slot);
                 decided.add(slot);
             } else if (history.members().witnesses().stream().allMatch(witness -> slots.hasTestified(witness, slot))) {
-                int testimonies = slots.candidates(slot).stream()
-                        .mapToInt(slots::testimonies)
-                        .sum();
-                splits.put(
+                splits.note(
                         slot,
-                        before != null && before.testimonies() == testimonies
-                                ? before
-                                : new Split(testimonies, nowMillis));
+                        slots.candidates(slot).stream()
+                                .mapToInt(slots::testimonies)
+                                .sum(),
+                        nowMillis);
+            } else {
+                splits.forget(slot);
             }
         }
         changed.clear();
     }
 
     private void seal(Consumer<Statement> publish, long nowMillis) {
-        Stream<Slot> quiet = splits.entrySet().stream()
-                .filter(split -> nowMillis >= split.getValue().sinceMillis() + SPLIT_MILLIS)
-                .map(Map.Entry::getKey);
-        List<Hash> winners = Stream.concat(decided.stream(), quiet)
+        List<Hash> winners = Stream.concat(decided.stream(), splits.quiet())
                 .map(slot -> requireNonNull(history.slots().winner(slot)).id())
                 .toList();
         if (!winners.isEmpty() && history.terms().has(Rule.SEAL)) {

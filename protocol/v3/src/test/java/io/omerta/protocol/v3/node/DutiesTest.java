@@ -144,11 +144,38 @@ class DutiesTest {
         }
         club.linkAll(club.members);
 
-        club.run(3 * Millis.DAY - Millis.MINUTE);
+        club.run(3 * Millis.DAY + 9 * Millis.MINUTE);
         assertNull(payee.firm().head(cheat.id));
         club.run(2 * Millis.MINUTE);
 
         assertNotNull(payee.firm().head(cheat.id));
+    }
+
+    @Test
+    void aStewardThatWasAwayListensBeforeItSealsASplit() {
+        Identity cheat = Clubs.funded(club, true);
+        club.members.forEach(club::isolate);
+        List<Statement> rivals = IntStream.of(1, 2)
+                .mapToObj(amount -> cheat.author.payment(null, payee.id, amount, club.now()))
+                .sorted(Comparator.comparing(Statement::id))
+                .toList();
+        for (int i = 0; i < 4; i++) {
+            club.get(i).tell(cheat.id, List.of(rivals.get(i % 2)));
+        }
+        club.linkAll(club.members);
+        club.run(Club.HOUR);
+        club.isolate(steward);
+        // The tie would go to the first rival, but a witness of that one completes a quorum for the second.
+        Hash second = rivals.get(1).id();
+        club.get(2).submit(club.get(2).identity.author.testimony(List.of(second)));
+        club.run(4 * Millis.DAY);
+        assertTrue(payee.firm().counts(second));
+
+        club.linkAll(club.members);
+        club.run(Millis.DAY);
+
+        assertEquals(Set.of(), payee.slots().unsealed());
+        assertTrue(payee.firm().counts(second));
     }
 
     @Test
