@@ -36,7 +36,7 @@ class Disk(dict[Any, Any]):
             try:
                 self._stored[key] = _fingerprint(value)
                 self._credit -= len(self._stored[key])
-            except Exception:  # noqa: BLE001 - a cycle, a lambda, or whatever an object's own __reduce__ raises
+            except Exception:  # a cycle, a lambda, or whatever an object's own __reduce__ raises
                 self._unwatched.add(key)
 
     def setdefault(self, key: Any, default: Any = None, /) -> Any:
@@ -48,7 +48,7 @@ class Disk(dict[Any, Any]):
         for key, value in dict(*others, **named).items():
             self[key] = value
 
-    def __ior__(self, other: Any) -> Self:  # type: ignore[override,misc]
+    def __ior__(self, other: Any) -> Self:  # type: ignore[misc]
         self.update(other)
         return self
 
@@ -63,6 +63,6 @@ class Disk(dict[Any, Any]):
 
 def _is_still(value: object, stored: bytes) -> bool:
     try:
-        return _fingerprint(value) == stored or bool(pickle.loads(stored) == value)  # noqa: S301 - our own bytes
-    except Exception:  # noqa: BLE001 - as above; it could be copied before, so it has changed
+        return _fingerprint(value) == stored or bool(pickle.loads(stored) == value)  # our own bytes
+    except Exception:  # as above; it could be copied before, so it has changed
         return False

@@ -13,7 +13,7 @@ Value = TypeVar("Value")
 Callbacks = dict[int, tuple[Callable[..., object], tuple[Any, ...]]]
 
 
-class derived(Generic[Value]):  # noqa: N801 - a decorator, like property
+class derived(Generic[Value]):  # a decorator, like property
     """A property that gives way to a model's own attribute of the same name."""
 
     def __init__(self, getter: Callable[[Any], Value]) -> None:
@@ -51,7 +51,10 @@ class Timer:
 
 
 class Node:
-    """One simulated node. Override `start` and `receive`. A restart creates a new object; only `storage` and `disk` survive."""
+    """One simulated node. Override `start` and `receive`.
+
+    A restart creates a new object; only `storage` and `disk` survive.
+    """
 
     messages: ClassVar[Sequence[str]] = ()
     """The types of message that it sends."""
@@ -88,7 +91,7 @@ class Node:
         raise NotImplementedError(f"{self.__class__.__name__} needs a method receive(self, sender, type, body)")
 
     def disconnected(self, peer: int, reason: str, /) -> None:
-        """Called when a connection of the reliable transport has failed: "reset", "refused", "timed_out" or "overflow"."""
+        """Called when a reliable connection has failed: "reset", "refused", "timed_out" or "overflow"."""
 
     def end(self) -> None:
         """Called for every node, crashed or not, when the run ends. It may `sample` and `check`."""

@@ -117,8 +117,8 @@ class Host:
         if not node._sim_up:
             for key in node.disk.changed_in_place() if isinstance(node.disk, Disk) else ():
                 self.warn_once(
-                    f"disk[{key!r}] was changed in place and not assigned again, yet the change survived a crash; a real"
-                    " disk would have lost it. Assign it after each change, or use self.storage"
+                    f"disk[{key!r}] was changed in place and not assigned again, yet the change survived a crash;"
+                    " a real disk would have lost it. Assign it after each change, or use self.storage"
                 )
             node = self.nodes[event["node"]] = self.create(event["node"], node.random, node.disk)
         node.name, node.now_ns = event["name"], event["now"]
@@ -160,7 +160,7 @@ class Host:
 
 
 class Unattended(io.StringIO):
-    """Standard input while Omerta runs the model. A debugger that asks is told to go on, and the user how to get one."""
+    """Standard input during a run. A debugger that asks is told to go on, and the user how to get one."""
 
     def __init__(self, host: Host) -> None:
         super().__init__()
@@ -191,7 +191,10 @@ def debug(host: Host, path: str) -> None:
 
 
 def serve(node_class: type[Node]) -> None:
-    """Answers Omerta's events until it closes standard input, or those in the file `OMERTA_EVENTS`. `print` goes to standard error."""
+    """Answers Omerta's events until it closes standard input, or those in the file `OMERTA_EVENTS`.
+
+    From here on, `print` goes to standard error.
+    """
     sys.set_int_max_str_digits(0)
     host = Host(node_class)
     if INPUTS is None and "OMERTA_EVENTS" in os.environ:

@@ -32,7 +32,10 @@ def _key(key: str) -> str:
 
 
 class Storage:
-    """Values and logs by key, stored as JSON. The node reads its writes at once; a crash may undo those that no flush has covered."""
+    """Values and logs by key, stored as JSON.
+
+    The node reads its writes at once; a crash may undo those that no flush has covered.
+    """
 
     def __init__(
         self, act: Callable[[str], None], await_flush: Callable[[Callable[..., object], tuple[Any, ...]], None]
@@ -66,7 +69,7 @@ class Storage:
         self._logs.pop(key, None)
 
     def flush(self, callback: Callable[[*Arguments], object] | None = None, *arguments: *Arguments) -> None:
-        """Makes the writes so far durable, and then calls `callback(*arguments)`. It returns at once: the node goes on meanwhile."""
+        """Makes the writes so far durable, and then calls `callback(*arguments)`. The node goes on meanwhile."""
         self._await_flush(callback or (lambda: None), arguments)
 
     def read(self, key: str, default: Any = None) -> Any:

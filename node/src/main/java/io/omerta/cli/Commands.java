@@ -28,6 +28,7 @@ import io.omerta.cli.scenario.SchemaCommand;
 import io.omerta.cli.scenario.ValidateCommand;
 import io.omerta.cli.swarm.SwarmCommand;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.cli.view.EventsCommand;
 import io.omerta.cli.view.ViewCommand;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -72,6 +73,7 @@ final class Commands {
         add("schema", () -> new SchemaCommand(terminal));
         add("report", () -> new ReportCommand(terminal));
         add("view", () -> new ViewCommand(terminal));
+        add("events", () -> new EventsCommand(terminal));
         add("replay", () -> new ReplayCommand(terminal));
         add("diff", () -> new DiffCommand(terminal));
         add("check", () -> new CheckCommand(terminal));

@@ -17,7 +17,7 @@ final class HelpLayout {
     private static final List<Audience> AUDIENCES = List.of(
             new Audience("Run simulations", List.of("run", "sweep", "search", "merge", "paper")),
             new Audience("Write scenarios and models", List.of("list", "validate", "explain", "schema", "new")),
-            new Audience("Inspect results", List.of("report", "view", "replay", "diff")),
+            new Audience("Inspect results", List.of("report", "view", "events", "replay", "diff")),
             new Audience(
                     "Test protocols", List.of("suite", "hunt", "fuzz", "redteam", "tasks", "minimize", "check", "omt")),
             new Audience("Operate nodes", List.of("node", "devnet")),

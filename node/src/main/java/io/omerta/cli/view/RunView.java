@@ -52,7 +52,7 @@ public record RunView(Path run, String variant, int replication) {
         new ViewFile(folder, name).write(seen.recording(), showing);
     }
 
-    private ReplicationRecord chosen(List<ReplicationRecord> records) throws IOException {
+    ReplicationRecord chosen(List<ReplicationRecord> records) throws IOException {
         Optional<Verdict> violated = replication >= 0 ? Optional.empty() : violated();
         String from = violated.isEmpty() ? variant : subject(violated.get());
         int wanted = violated.map(RunView::place).orElse(Math.max(0, replication));

@@ -9,14 +9,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.cli.process.ThisProgram;
 import io.omerta.scenarios.load.yaml.Confinement;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
-import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -87,6 +85,7 @@ class ProgramIT {
             echo '[{"do":"wake","in":1}]' => 3 => allowed: after, id
             printf [; yes '{"do":"cancel"},' | head -100001 | tr -d '\\n'; echo => 3 => more than 100,000 effects
             cat /dev/zero => 3 => longer than 16 MiB
+            echo '[{"do":"write","key":"k"}]' => 3 => needs "uses":["storage"]
             exit 7 => 1 => exited with status 7
             sleep 600 & echo $! >> ../pids; sleep 0.1; exit => 1 => exited with status 0
             printf []; sleep 600 & echo $! >> ../pids; wait => 1 => did not answer within 3 s
@@ -113,6 +112,48 @@ class ProgramIT {
     }
 
     @Test
+    void aProgramThatAsksForNothingNewMeetsOnlyWhatItKnows() throws IOException {
+        program(
+                "start",
+                "echo '[{\"do\":\"send\",\"to\":1,\"type\":\"ping\"},{\"do\":\"wake\",\"after\":3e9}]';;"
+                        + " *disconnect*|*monotonic*|*true_time*|*storage*|*'\"now\":-'*) exit 9");
+        assertSays(
+                user.omerta(
+                        0,
+                        "run ~/m/s.yaml",
+                        "network.transport=reliable",
+                        "faults=[{type: crash, at: 1 s, duration: 1 s, nodes: [node_1]}, {type: clock, at: 1 s, nodes: all, offset: -20 s}]"),
+                "the clock of node_1 was set back to before the start, and stood still at 0");
+    }
+
+    @Test
+    void eachPrintedLineHasItsNodeAndTime() throws IOException {
+        program(
+                "start",
+                "echo one >&2; printf two >&2; echo '[{\"do\":\"wake\",\"after\":2e9}]';;"
+                        + " *wake*) yes $(printf %0999d 0) | head -100 >&2; echo [];; *end*) echo bye >&2; echo []");
+        user.omerta(0, "run ~/m/s.yaml --replications 2");
+        List<String> expected = new ArrayList<>(List.of("0,0,one", "0,0,two", "0,1,one", "0,1,two"));
+        expected.addAll(Collections.nCopies(100, "2,0," + "0".repeat(999)));
+        expected.addAll(Collections.nCopies(100, "2,1," + "0".repeat(999)));
+        expected.add("2,,bye");
+        expected.addAll(List.copyOf(expected));
+        assertEquals(expected, user.rows("log"));
+    }
+
+    @Test
+    void aFloodIsRefusedBeforeItFillsTheHeap() throws Exception {
+        String send =
+                "{\"do\":\"send\",\"to\":0,\"type\":\"ping\",\"bytes\":1,\"body\":\"" + "b".repeat(50_000) + "\"}";
+        program("node", "echo '[" + String.join(",", Collections.nCopies(10, send)) + "]'");
+        assertEquals(
+                3,
+                child(List.of("-Xmx128m"), "run", "m/s.yaml", "--replications=2", "--threads=1")
+                        .waitFor());
+        assertSays(user.read("log"), "after a step of node_0", "every receiver forwards again, such as \"ping\"");
+    }
+
+    @Test
     void onlyARunStartsTheProgramAndKnowsItsMetrics() throws IOException {
         program("end", "x=3; " + SAMPLE + "; exit");
         user.write("m/s.yaml", SCENARIO + "warm_up: 1 s\nexpect: [{metric: program.x, at_most: 4 ms}]");
@@ -136,16 +177,7 @@ class ProgramIT {
                 "start\",\"node\":0,\"now",
                 "echo '[" + String.join(",", work.formatted(1, 1), work.formatted(1, 2), work.formatted(9, 3)) + "]'");
         user.omerta(0, "run ~/m/s.yaml", "faults=[{type: " + fault + ", at: " + at + ", duration: 1 s, nodes: all}]");
-        try (InputStream table =
-                new GZIPInputStream(Files.newInputStream(user.folder().resolve("out/latest/samples-x.csv.gz")))) {
-            assertEquals(
-                    List.of(rows.split(" ")),
-                    new String(table.readAllBytes(), StandardCharsets.UTF_8)
-                            .lines()
-                            .skip(1)
-                            .map(row -> row.split(",", 5)[4])
-                            .toList());
-        }
+        assertEquals(List.of(rows.split(" ")), user.rows("samples-x"));
     }
 
     @Test

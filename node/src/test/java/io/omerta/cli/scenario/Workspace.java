@@ -7,12 +7,15 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import java.io.IOException;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
+import java.util.zip.GZIPInputStream;
 
 /** A user's folder. Commands run in this JVM, and {@code ~} stands for the folder in their arguments and output. */
 record Workspace(Path folder) {
@@ -38,6 +41,18 @@ record Workspace(Path folder) {
         String output = (transcript.out() + transcript.err()).replace(folder.toString(), "~");
         assertEquals(status, exit, output);
         return output;
+    }
+
+    /** The rows of a table of the latest run, without the columns that name the replication. */
+    List<String> rows(String table) throws IOException {
+        try (InputStream rows =
+                new GZIPInputStream(Files.newInputStream(folder.resolve("out/latest/" + table + ".csv.gz")))) {
+            return new String(rows.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .skip(1)
+                    .map(row -> row.split(",", 5)[4])
+                    .toList();
+        }
     }
 
     /** Compares output with the lines that a page shows below a command, where "..." stands for any text. */

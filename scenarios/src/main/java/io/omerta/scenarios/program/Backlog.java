@@ -1,9 +1,11 @@
 package io.omerta.scenarios.program;
 
+import io.omerta.sim.kernel.BeyondLimit;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.DropReason;
 import io.omerta.sim.network.MessageHandler;
 import io.omerta.sim.network.Network;
+import io.omerta.sim.network.NetworkObserver;
 import io.omerta.sim.network.Traffic;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -13,8 +15,9 @@ import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
 
 /** Counts what Omerta holds for a program, to refuse a flood before it fills the heap. */
-final class Backlog {
+final class Backlog implements NetworkObserver {
     private static final int PENDING_MAX = 5_000_000;
+    private static final int INSTANT_MAX = 100_000;
 
     /** About what a pending event takes, with a body of up to {@link #SMALL_BYTES}. */
     private static final int EVENT_BYTES = 160;
@@ -32,11 +35,37 @@ final class Backlog {
 
     private final Network network;
     private final Map<Long, Copies> large = new HashMap<>();
+
+    /** By node, the messages that it has received in no time at {@link #instantNanos}. */
+    private final Map<Integer, Integer> instant = new HashMap<>();
+
+    private long instantNanos;
     private long messages;
     private long bodyBytes;
 
     Backlog(Network network) {
         this.network = network;
+        network.addObserver(this);
+    }
+
+    /** Messages that take no time can answer each other for ever, like timers of no length. */
+    @Override
+    public void onDelivered(long timeNanos, int kind, int from, int to, int sizeBytes, long delayNanos) {
+        if (delayNanos > 0) {
+            return;
+        }
+        if (timeNanos != instantNanos) {
+            instantNanos = timeNanos;
+            instant.clear();
+        }
+        if (instant.merge(to, 1, Integer::sum) > INSTANT_MAX) {
+            throw new BeyondLimit("time stands still at " + VirtualTime.format(timeNanos) + ": "
+                    + network.population().id(to)
+                    + " has received more than 100,000 messages that took no time, the limit for one"
+                    + " instant, the last of the type \""
+                    + network.traffic().get(kind).kind()
+                    + "\"; look for messages that answer each other, or give the network a delay");
+        }
     }
 
     /** Runs a replication with its share of the heap. */

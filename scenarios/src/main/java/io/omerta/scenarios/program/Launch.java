@@ -64,7 +64,8 @@ public record Launch(
                 : "install it, add its folder to PATH, or give its path";
     }
 
-    private Path original() {
+    /** The working directory with the user's own files. */
+    public Path original() {
         return folder.path().resolve(directory).toAbsolutePath();
     }
 
@@ -97,7 +98,7 @@ public record Launch(
     }
 
     /** The Python package of this installation or checkout, so that a model runs without installing it. */
-    private static Optional<Path> pythonSources() {
+    public static Optional<Path> pythonSources() {
         String home = System.getProperty("omerta.home");
         Path start = home != null
                 ? Path.of(home)

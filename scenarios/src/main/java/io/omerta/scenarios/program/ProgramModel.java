@@ -397,6 +397,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                         warnings.stream(),
                         metrics.values().stream().flatMap(Samples::notice),
                         clocks.notice(),
+                        storage.notice(context.faults()),
                         log.notice(),
                         history.notices(),
                         liars.notices().stream())

@@ -112,7 +112,7 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
         return program != null && !program.listsFiles;
     }
 
-    Launch launch() {
+    public Launch launch() {
         return launch;
     }
 

@@ -1,15 +1,20 @@
 package io.omerta.scenarios.program;
 
 import io.omerta.sim.network.Disks;
+import io.omerta.sim.network.disk.DiskFault;
+import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.study.Notice;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.StringJoiner;
+import java.util.stream.Stream;
 
 /** Carries out a program's writes, and tells it what a crash has left of them. */
 final class ProgramStorage {
     private static final int KEY_LENGTH_MAX = 1_000;
 
     private final Disks disks;
+    private boolean isUsed;
 
     ProgramStorage(Disks disks) {
         this.disks = disks;
@@ -20,6 +25,7 @@ final class ProgramStorage {
         if (key.length() > KEY_LENGTH_MAX) {
             throw new InvalidAnswer("a key has " + key.length() + " characters; the limit is 1,000");
         }
+        isUsed = true;
         Body body = effect.body();
         switch (effect.kind()) {
             case APPEND -> disks.append(node, key, body, body.json.length);
@@ -67,6 +73,13 @@ final class ProgramStorage {
             }
         }
         return ",\"storage\":{\"values\":" + values + ",\"logs\":" + logs + ",\"torn\":" + torn + "}";
+    }
+
+    Stream<Notice> notice(List<Fault> faults) {
+        return isUsed || faults.stream().noneMatch(DiskFault.class::isInstance)
+                ? Stream.empty()
+                : Stream.of(Notice.unused(
+                        "the fault disk", "no node wrote to its storage; Python's self.disk is durable at once"));
     }
 
     private static String json(Object value) {

@@ -36,6 +36,15 @@ class ScenarioErrorsTest {
                 Arguments.of("  \n# nothing\n", "test.yaml: error: the scenario is empty"),
                 Arguments.of("a: b: c\n", "test.yaml:1:5: error: YAML syntax: mapping values are not allowed here"),
                 Arguments.of("a:\n\tb: 1\n", "test.yaml:2:1: error: a tab is used for indentation"),
+                Arguments.of(
+                        "a:\u00a0 1\nb: 2\n",
+                        "test.yaml:1:3: error: YAML does not take a no-break space (U+00A0) for a space"),
+                Arguments.of(
+                        "a:\n  b: 1\n  c:\u202f2\n  d: 3\n",
+                        "test.yaml:3:5: error: YAML does not take an unusual space (U+202F) for a space"),
+                Arguments.of(
+                        "t: x\u00a0y\na: b: c\n",
+                        "test.yaml:2:5: error: YAML syntax: mapping values are not allowed here"),
                 Arguments.of("a: \u0007\n", "test.yaml:1:4: error: character U+0007 is not allowed in YAML"),
                 Arguments.of("a: 1\n---\nb: 2\n", "test.yaml:2:1: error: a second document begins here"),
                 Arguments.of("a: *x\n", "test.yaml:1:4: error: there is no anchor \"&x\" before this"),

@@ -5,7 +5,10 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.ObjectMapper;
+import io.omerta.sim.random.RandomStream;
+import io.omerta.sim.random.RandomStreams;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
@@ -13,6 +16,9 @@ import java.util.Arrays;
 import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.Set;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class EffectTest {
@@ -55,6 +61,51 @@ class EffectTest {
             assertTrue(Effect.areAlike(send(body), send(body)));
             assertFalse(Effect.areAlike(send(body), send("7")));
         }
+    }
+
+    @Test
+    void aHugeBodyIsKeptOrMeetsAStatedLimit() {
+        for (String body :
+                List.of("9".repeat(5_000_000), "{\"" + "k".repeat(100_000) + "\":0." + "1".repeat(9_000) + "}")) {
+            assertEquals(body, new String(Effect.parse(send(body)).get(0).body().json, StandardCharsets.UTF_8));
+        }
+        assertRefused("more than 1,000 deep", send("[".repeat(1_001) + "]".repeat(1_001)));
+        assertRefused("more than 1,000 digits", send("1,\"bytes\":" + "9".repeat(5_000_000)));
+    }
+
+    private static void assertRefused(String message, byte[] line) {
+        String refusal =
+                assertThrows(InvalidAnswer.class, () -> Effect.parse(line)).getMessage();
+        assertTrue(refusal.contains(message), refusal);
+    }
+
+    @Test
+    void anAlteredBodyIsOtherJsonUnlessItHoldsOnlyNull() throws IOException {
+        ObjectMapper reference = new ObjectMapper().enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS);
+        RandomStream stream = new RandomStreams(1).stream("lies");
+        for (int i = 0; i < 2_000; i++) {
+            String json = json(3);
+            Body altered = JsonAlteration.of(new Body(json.getBytes(StandardCharsets.UTF_8)), stream);
+            assertEquals(
+                    json.matches("(\\{\"body\":)*null}*"),
+                    reference.readTree(json).equals(reference.readTree(altered.json)),
+                    json);
+        }
+    }
+
+    @Test
+    void aLiarChangesExactlyOneValue() {
+        RandomStream stream = new RandomStreams(1).stream("lies");
+        Body body = new Body("{\"n\":0,\"v\":[true,\"a\"],\"e\":[]}".getBytes(StandardCharsets.UTF_8));
+        assertEquals(
+                Set.of(
+                        "{\"n\":1,\"v\":[true,\"a\"],\"e\":[]}",
+                        "{\"n\":0,\"v\":[false,\"a\"],\"e\":[]}",
+                        "{\"n\":0,\"v\":[true,\"a'\"],\"e\":[]}",
+                        "{\"n\":0,\"v\":[true],\"e\":[]}"),
+                Stream.generate(() -> JsonAlteration.of(body, stream).toString())
+                        .limit(100)
+                        .collect(Collectors.toSet()));
     }
 
     @Test

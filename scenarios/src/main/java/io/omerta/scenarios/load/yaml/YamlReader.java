@@ -1,6 +1,7 @@
 package io.omerta.scenarios.load.yaml;
 
 import io.omerta.sim.schema.text.NearestMatch;
+import io.omerta.sim.schema.text.OddSpace;
 import io.omerta.sim.schema.text.Problem;
 import io.omerta.sim.schema.text.Problems;
 import io.omerta.sim.schema.text.Source;
@@ -11,6 +12,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.yaml.snakeyaml.LoaderOptions;
 import org.yaml.snakeyaml.error.Mark;
@@ -76,7 +79,7 @@ public final class YamlReader {
         try {
             return new YamlReader(source, text, problems).document(what);
         } catch (MarkedYAMLException e) {
-            problems.add(syntaxProblem(source, e));
+            problems.add(oddSpace(source, text, e).orElseGet(() -> syntaxProblem(source, e)));
         } catch (ReaderException e) {
             int[] characters = text.codePoints().limit(e.getPosition()).toArray();
             int line = 1;
@@ -96,6 +99,33 @@ public final class YamlReader {
             return null;
         }
         return null;
+    }
+
+    /** The last odd space up to a syntax error, if the error is gone with ordinary spaces. */
+    private static Optional<Problem> oddSpace(Source source, String text, MarkedYAMLException e) {
+        Mark mark = e.getProblemMark();
+        if (mark == null || !isWellFormedBeyond(OddSpace.replaced(text), mark.getIndex())) {
+            return Optional.empty();
+        }
+        return IntStream.iterate(mark.getLine() + 1, line -> line > 0, line -> line - 1)
+                .mapToObj(line -> OddSpace.in(source, line))
+                .flatMap(Optional::stream)
+                .findFirst()
+                .map(space -> new Problem(
+                        space.span(), "YAML does not take " + space.name() + " for a space", "type an ordinary space"));
+    }
+
+    private static boolean isWellFormedBeyond(String text, int index) {
+        try {
+            ParserImpl parser = new ParserImpl(new StreamReader(text), new LoaderOptions());
+            Event event = parser.getEvent();
+            while (!event.is(Event.ID.StreamEnd) && event.getStartMark().getIndex() <= index) {
+                event = parser.getEvent();
+            }
+            return true;
+        } catch (YAMLException e) {
+            return false;
+        }
     }
 
     private static Problem syntaxProblem(Source source, MarkedYAMLException e) {

@@ -20,7 +20,12 @@ public final class Problems {
 
     /** Adds a problem; the same one again changes nothing. */
     public void add(Span span, String message, String hint) {
-        add(new Problem(span, message, hint));
+        String odd = OddSpace.in(span.source(), span.line())
+                .filter(space -> space.span().column() >= span.column()
+                        && space.span().column() <= span.column() + span.length())
+                .map(space -> "column " + space.span().column() + " has " + space.name() + ", which counts as text")
+                .orElse("");
+        add(new Problem(span, message, odd.isEmpty() || hint.isEmpty() ? odd + hint : odd + "; " + hint));
     }
 
     /** Adds a problem; the same one again changes nothing. */
