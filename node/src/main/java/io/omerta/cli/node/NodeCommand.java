@@ -31,6 +31,7 @@ public final class NodeCommand extends CommandGroup {
                 .addSubcommand(new NodeAdmitCommand(terminal))
                 .addSubcommand(new NodeExpelCommand(terminal))
                 .addSubcommand(new NodeMoneyCommand(terminal))
+                .addSubcommand(new NodeMigrateCommand(terminal))
                 .addSubcommand(new NodeMachinesCommand(terminal))
                 .addSubcommand(OfferPauseCommand.pause(terminal))
                 .addSubcommand(OfferPauseCommand.resume(terminal))

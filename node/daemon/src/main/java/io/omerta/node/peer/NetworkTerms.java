@@ -1,5 +1,6 @@
 package io.omerta.node.peer;
 
+import io.omerta.protocol.v3.statement.BaseDocument;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.health.Beacon;
@@ -31,7 +32,8 @@ import org.jspecify.annotations.Nullable;
  * @param grantsMicros money of version 1 and whom it was given to
  * @param start the beacon of version 1 from which all others follow, or null if there is none
  * @param metered what sessions of version 2 are by; null if those that begin are still of version 1
- * @param v3 null unless the network runs the ledger of protocol v3
+ * @param v3 null unless the node runs the ledger of protocol v3
+ * @param base null unless the network has moved from v2 to v3. A node that lacks this base runs v2 until it has fetched it.
  */
 public record NetworkTerms(
         SortedMap<String, Value> parameters,
@@ -39,16 +41,22 @@ public record NetworkTerms(
         SortedMap<PeerId, Long> grantsMicros,
         @Nullable FirstBeacon start,
         @Nullable Metered metered,
-        @Nullable V3 v3) {
+        @Nullable V3 v3,
+        @Nullable Hash base) {
     /**
      * What a network of protocol v3 begins with.
      *
      * @param id binds statements to this network
      * @param founder its first steward
      * @param grantMicros of its first member list
+     * @param migrated what follows from the base; null for a created network
      */
-    public record V3(Hash id, PeerId founder, long grantMicros) {
+    public record V3(Hash id, PeerId founder, long grantMicros, @Nullable Network migrated) {
         private static final HashDomain ID = HashDomain.of("omerta.network");
+
+        public V3(Hash id, PeerId founder, long grantMicros) {
+            this(id, founder, grantMicros, null);
+        }
 
         /** Of a new network. The appointment names its first key, so no two have the same id. */
         public static V3 created(Appointment first, long grantMicros) {
@@ -124,7 +132,7 @@ public record NetworkTerms(
             SortedMap<PeerId, Long> grantsMicros,
             @Nullable FirstBeacon start,
             @Nullable Metered metered) {
-        this(parameters, transactions, grantsMicros, start, metered, null);
+        this(parameters, transactions, grantsMicros, start, metered, null, null);
     }
 
     /**
@@ -138,13 +146,27 @@ public record NetworkTerms(
         }
         List<TransactionSpec> compiled = new ArrayList<>(transactions(1, parameters));
         compiled.addAll(transactions(3, metered.parameters()));
-        NetworkTerms terms = new NetworkTerms(parameters, compiled, grantsMicros, start, metered, beginning);
+        NetworkTerms terms = new NetworkTerms(parameters, compiled, grantsMicros, start, metered, beginning, base);
         var unused = terms.network();
         return terms;
     }
 
+    /** The same terms of protocol v2, in a network that has moved to v3 with a base. */
+    public NetworkTerms expecting(Hash id) {
+        return new NetworkTerms(parameters, transactions, grantsMicros, start, metered, v3, id);
+    }
+
+    /** The terms of a node that has switched with this base. */
+    public NetworkTerms on(BaseDocument document) {
+        Network network = document.network(new Sha256Hasher());
+        return expecting(network.id()).withV3(new V3(network.id(), document.steward(), 0, network));
+    }
+
     /** As the ledger of protocol v3 wants them; only if {@link #v3} is there. */
     public Network network() {
+        if (v3 != null && v3.migrated() != null) {
+            return v3.migrated();
+        }
         MoneyTerms locks =
                 MoneyTerms.of(Map.of()).withGrace((long) grace().days() * MoneyTerms.DAY, grace().fromSeconds());
         return new Network(Objects.requireNonNull(v3).id(), locks, LedgerTerms.STANDARD);
@@ -156,6 +178,9 @@ public record NetworkTerms(
     }
 
     public GracePeriod grace() {
+        if (v3 != null && v3.migrated() != null) {
+            return new GracePeriod((int) (v3.migrated().locks().graceSeconds() / MoneyTerms.DAY), 0);
+        }
         return metered == null ? GracePeriod.NONE : metered.grace();
     }
 
@@ -163,7 +188,7 @@ public record NetworkTerms(
     public NetworkTerms withGrace(GracePeriod grace) {
         return metered == null
                 ? this
-                : new NetworkTerms(parameters, transactions, grantsMicros, start, metered.withGrace(grace), v3);
+                : new NetworkTerms(parameters, transactions, grantsMicros, start, metered.withGrace(grace), v3, base);
     }
 
     /** Of a network that begins with this money, and changes nothing else. */

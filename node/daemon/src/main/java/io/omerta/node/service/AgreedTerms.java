@@ -106,7 +106,7 @@ public final class AgreedTerms {
             throw new NodeRefusedException(folder.root() + ": the node runs; stop it first, with \"omerta node stop\"");
         }
         NetworkTerms terms = folder.networkTerms();
-        if (terms.v3() != null) {
+        if (terms.v3() != null || terms.base() != null) {
             throw new NodeRefusedException(
                     "this network runs protocol v3, whose terms do not change; \"omerta node admit\" creates money, and \"omerta node pay\" gives it");
         }

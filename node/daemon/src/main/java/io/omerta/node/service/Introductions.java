@@ -7,12 +7,15 @@ import java.util.HexFormat;
 import java.util.Map;
 import java.util.SortedMap;
 
-/** Whom a node trusts before it has traded, by its terms and its invite. */
+/** Whom a node trusts before it has traded, by its terms and its invite; after a migration, those whom it trusted under protocol v2. */
 final class Introductions {
     private Introductions() {}
 
     /** Inviters that are given without a full key are not trusted. */
     static SortedMap<PeerId, Long> of(PeerId self, NetworkTerms terms, NodeFolder folder) {
+        if (terms.base() != null && terms.v3() != null) {
+            return new MigrationFiles(folder).carried().trustMicros();
+        }
         NetworkTerms.Metered metered = terms.metered();
         return Anchors.introductions(
                 self,

@@ -37,7 +37,8 @@ interface LedgerServices {
             Consumer<AutoCloseable> opened) {}
 
     /** The one place that decides which ledger a folder runs. Neither its journal nor its store is open yet. */
-    static LedgerServices of(RunningNode.Start start) {
+    static LedgerServices of(RunningNode.Start start) throws IOException {
+        V2Switch.finish(start, step -> {});
         return start.folder().networkTerms().v3() == null ? new V2Services(start) : new V3Services(start);
     }
 

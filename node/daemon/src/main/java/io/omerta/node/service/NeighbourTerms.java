@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import io.omerta.protocol.wire.Hash;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.udp.UdpMesh;
@@ -88,6 +89,12 @@ final class NeighbourTerms {
     boolean isSteward(PeerId peer) {
         return answers.getOrDefault(peer, Optional.empty())
                 .filter(TermsSummary::isSteward)
+                .isPresent();
+    }
+
+    boolean hasBase(PeerId peer, Hash base) {
+        return answers.getOrDefault(peer, Optional.empty())
+                .filter(terms -> base.equals(terms.base()))
                 .isPresent();
     }
 

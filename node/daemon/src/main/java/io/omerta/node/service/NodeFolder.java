@@ -446,7 +446,9 @@ public record NodeFolder(Path root) {
     }
 
     NetworkTerms networkTerms() {
-        return TermsFile.read(terms());
+        NetworkTerms terms = TermsFile.read(terms());
+        MigrationFiles files = new MigrationFiles(this);
+        return terms.base() != null && files.hasSwitched() ? terms.on(files.requireBase(terms.base())) : terms;
     }
 
     Chain chainOf(NodeIdentity identity) {

@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import io.omerta.protocol.wire.Hash;
+import org.jspecify.annotations.Nullable;
 import io.omerta.node.peer.GracePeriod;
 import java.util.Optional;
 
@@ -19,6 +21,10 @@ record TermsDifference(String text, boolean blocksPayments) {
     /** @param answer the neighbour's terms; empty if its program is too old to tell them */
     static Optional<TermsDifference> between(
             TermsSummary own, Optional<TermsSummary> answer, String name, long nowSeconds) {
+        Hash base = answer.map(TermsSummary::base).orElse(null);
+        if (own.base() != null || base != null) {
+            return betweenBases(own.base(), base, name);
+        }
         GracePeriod grace = own.grace();
         if (answer.isEmpty()) {
             return grace.days() == 0
@@ -48,6 +54,25 @@ record TermsDifference(String text, boolean blocksPayments) {
                         name + " has another list of protocol v1 balances; "
                                 + nextStep(theirs.carriedFromSeconds() > own.carriedFromSeconds()),
                         false);
+    }
+
+    private static Optional<TermsDifference> betweenBases(@Nullable Hash own, @Nullable Hash theirs, String name) {
+        if (theirs == null) {
+            return of(name + " still runs protocol v2, and this node v3, so they do not trade; its owner must upgrade omerta, and it then switches by itself once its rentals have ended", true);
+        } else if (own == null) {
+            return of(name + " has switched to protocol v3, and this node has not, so they do not trade; this node switches by itself once it has the steward's list and its rentals have ended. If it follows no steward, run \"omerta node rekey INVITE\" with an invite from the steward", true);
+        }
+        return own.equals(theirs) ? Optional.empty() : of(twoBases(name + " has", theirs, own), true);
+    }
+
+    /** @param subject who or what names the other base, with its verb */
+    static String twoBases(String subject, Hash other, Hash own) {
+        return "the network was moved to protocol v3 twice: " + subject + " base " + name(other) + ", and this node has "
+                + name(own) + ". No money moves between them. Agree on one; see \"Two bases\" in migrating.md";
+    }
+
+    static String name(Hash base) {
+        return base.toHex().substring(0, 16);
     }
 
     private static String nextStep(boolean isBehind) {

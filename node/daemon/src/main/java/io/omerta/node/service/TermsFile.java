@@ -43,6 +43,10 @@ final class TermsFile {
     private static final StructShape V3_SHAPE = StructShape.of(
             "NETWORK_TERMS", "parameters", "grants", "start", "metered", "carried_from", "carried", "v3");
 
+    /** The same for a network that has moved to v3. It keeps its terms of v2, with which a member reads its old journal. */
+    private static final StructShape BASE_SHAPE = StructShape.of(
+            "NETWORK_TERMS", "parameters", "grants", "start", "metered", "carried_from", "carried", "base");
+
     private static final StructShape V3 = StructShape.of("V3", "id", "founder", "grant");
     private static final StructShape PAIR = StructShape.of("PAIR", "key", "value");
     private static final StructShape START = StructShape.of("START", "beacon", "anchor_chain");
@@ -79,11 +83,15 @@ final class TermsFile {
                         ? Value.Absent.INSTANCE
                         : Struct.of(METERED, pairs(parametersWithGrace(metered)), amounts(metered.accountsMicros()))));
         NetworkTerms.V3 v3 = terms.v3();
-        if (metered == null || (v3 == null && metered.carried().equals(CarriedBalances.NONE))) {
+        if (metered == null || (v3 == null && terms.base() == null && metered.carried().equals(CarriedBalances.NONE))) {
             return CanonicalEncoder.encode(Struct.of(SHAPE, values));
         }
         values.add(new Value.Int(metered.carried().fromSeconds()));
         values.add(amounts(metered.carried().changesMicros()));
+        if (terms.base() != null) {
+            values.add(terms.base());
+            return CanonicalEncoder.encode(Struct.of(BASE_SHAPE, values));
+        }
         if (v3 == null) {
             return CanonicalEncoder.encode(Struct.of(CARRYING_SHAPE, values));
         }
@@ -148,7 +156,7 @@ final class TermsFile {
         if (new CanonicalDecoder().decode(bytes) instanceof Decoded.Accepted accepted
                 && accepted.value() instanceof Struct terms
                 && terms.shape().name().equals(SHAPE.name())) {
-            if (!List.of(FIRST_SHAPE, SHAPE, CARRYING_SHAPE, V3_SHAPE).contains(terms.shape())) {
+            if (!List.of(FIRST_SHAPE, SHAPE, CARRYING_SHAPE, V3_SHAPE, BASE_SHAPE).contains(terms.shape())) {
                 throw new IllegalArgumentException(
                         "holds terms of a newer program; upgrade omerta to use this network");
             }
@@ -180,7 +188,8 @@ final class TermsFile {
             metered = terms.get(3) instanceof Struct of2 ? metered(of2, carried) : null;
         }
         if (!terms.shape().equals(V3_SHAPE)) {
-            return NetworkTerms.of(parameters(terms.get(0)), grants, start, metered);
+            NetworkTerms ofV2 = NetworkTerms.of(parameters(terms.get(0)), grants, start, metered);
+            return terms.shape().equals(BASE_SHAPE) ? ofV2.expecting((Hash) terms.get(6)) : ofV2;
         }
         Struct v3 = (Struct) terms.get(6);
         return new NetworkTerms(parameters(terms.get(0)), List.of(), grants, start, metered)

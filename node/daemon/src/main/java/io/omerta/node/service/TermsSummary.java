@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import org.jspecify.annotations.Nullable;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.crypto.HashDomain;
@@ -20,11 +21,12 @@ import java.util.Optional;
  * @param founding hash of the terms without what can be added later
  * @param carriedFromSeconds identifies the list of protocol v1 balances
  * @param isSteward whether the node holds a reserve
+ * @param base null unless the node has left protocol v2 for v3. It is part of {@code founding}, so programs without v3 see a difference.
  */
-record TermsSummary(Hash founding, long carriedFromSeconds, GracePeriod grace, boolean isSteward) {
+record TermsSummary(Hash founding, long carriedFromSeconds, GracePeriod grace, boolean isSteward, @Nullable Hash base) {
     private static final HashDomain DOMAIN = HashDomain.of("omerta.terms");
     private static final StructShape SHAPE =
-            StructShape.of("TERMS_SUMMARY", "founding", "carried_from", "grace", "grace_from", "steward");
+            StructShape.of("TERMS_SUMMARY", "founding", "carried_from", "grace", "grace_from", "steward", "base");
 
     static TermsSummary of(NetworkTerms terms) {
         NetworkTerms.Metered metered = terms.metered();
@@ -34,16 +36,16 @@ record TermsSummary(Hash founding, long carriedFromSeconds, GracePeriod grace, b
                 terms.grantsMicros(),
                 terms.start(),
                 metered == null ? null : new NetworkTerms.Metered(metered.parameters(), metered.accountsMicros()),
-                terms.v3());
+                terms.v3(), terms.base());
         return new TermsSummary(
                 new Sha256Hasher().hash(DOMAIN, ByteString.of(TermsFile.encode(founded))),
                 metered == null ? 0 : metered.carried().fromSeconds(),
                 terms.grace(),
-                false);
+                false, terms.base());
     }
 
     TermsSummary asSteward(boolean hasReserve) {
-        return new TermsSummary(founding, carriedFromSeconds, grace, hasReserve);
+        return new TermsSummary(founding, carriedFromSeconds, grace, hasReserve, base);
     }
 
     byte[] encode() {
@@ -53,7 +55,7 @@ record TermsSummary(Hash founding, long carriedFromSeconds, GracePeriod grace, b
                 new Value.Int(carriedFromSeconds),
                 new Value.Int(grace.days()),
                 new Value.Int(grace.fromSeconds()),
-                new Value.Bool(isSteward)));
+                new Value.Bool(isSteward), base == null ? Value.Absent.INSTANCE : base));
     }
 
     /** Empty for any other answer, which is what older programs give. Later ones may add fields. */
@@ -70,7 +72,7 @@ record TermsSummary(Hash founding, long carriedFromSeconds, GracePeriod grace, b
                         founding,
                         carried.value(),
                         new GracePeriod(Math.toIntExact(days.value()), from.value()),
-                        steward.value()));
+                        steward.value(), read.get("base") instanceof Hash base ? base : null));
             }
             return Optional.empty();
         } catch (IllegalArgumentException | ArithmeticException outOfRange) {

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
 final class V2Services implements LedgerServices {
     private final RunningNode.Start start;
     private volatile @Nullable Community community;
+    private volatile @Nullable V2Migration migration;
+    private volatile @Nullable V2BaseWatch base;
 
     V2Services(RunningNode.Start start) {
         this.start = start;
@@ -78,6 +80,9 @@ final class V2Services implements LedgerServices {
         community = new Community(node.peer(), mesh, node.neighbourTerms(), start.folder(), start.log());
         opened.accept(community());
         ReserveStatus.measure(node);
+        migration = new V2Migration(node);
+        base = new V2BaseWatch(node, mesh, start.log());
+        opened.accept(new Recurring("base", V2BaseWatch.PERIOD, V2BaseWatch.PERIOD, base::step));
     }
 
     @Override
@@ -116,6 +121,7 @@ final class V2Services implements LedgerServices {
                                     request.path("covers_split").asBoolean());
                     case "payment" -> new NodeMoney(node)
                             .payment(request.path("session").asText());
+                    case "migrate" -> Objects.requireNonNull(migration).answer(request);
                     case "restore" -> new NodeRestore(node).answer(request);
                     default -> null;
                 });
@@ -140,6 +146,6 @@ final class V2Services implements LedgerServices {
 
     @Override
     public List<String> warnings(RunningNode node) {
-        return new NodeSupply(node).warning().stream().toList();
+        return Stream.of(Objects.requireNonNull(base).warning(), new NodeSupply(node).warning()).flatMap(Optional::stream).toList();
     }
 }

@@ -21,6 +21,7 @@ final class V3Commands {
                     case "grace" -> new V3Supply(node).grace(request);
                     case "carry" -> new V3Supply(node).carry();
                     case "restore" -> new V3Restore(node).answer(request);
+                    case "migrate" -> V3Migration.answer(node, request);
                     default -> null;
                 });
     }

@@ -29,6 +29,7 @@ final class V3Services implements LedgerServices {
     private final RunningNode.Start start;
     private final V3Folder folder;
     private volatile @Nullable LiveLedger ledger;
+    private volatile Optional<V3Migration> migration = Optional.empty();
 
     V3Services(RunningNode.Start start) {
         this.start = start;
@@ -37,6 +38,11 @@ final class V3Services implements LedgerServices {
 
     V3Folder folder() {
         return folder;
+    }
+
+    /** Empty in a network that was created with protocol v3. */
+    Optional<V3Migration> migration() {
+        return migration;
     }
 
     LiveLedger ledger() {
@@ -90,6 +96,8 @@ final class V3Services implements LedgerServices {
     public void prepare(RunningNode node) {
         new NodeMembers(node).follow();
         new V3Admissions(node).found();
+        migration = Optional.ofNullable(node.peer().terms().base()).map(base -> new V3Migration(node, base));
+        migration.ifPresent(V3Migration::publish);
     }
 
     @Override
@@ -97,6 +105,7 @@ final class V3Services implements LedgerServices {
         node.metrics().register(new V3Metrics(node));
         opened.accept(node.invariants().watch(node.peer(), LedgerWatch.PERIOD));
         ledger().listen(new LimitLog(node.names(), start.log()));
+        migration.ifPresent(moved -> opened.accept(moved.serve(mesh)));
         opened.accept(new Recurring("terms", Duration.ofSeconds(1), POLL, () -> node.neighbourTerms()
                 .poll(false)));
     }

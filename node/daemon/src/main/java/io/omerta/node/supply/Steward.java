@@ -1,5 +1,6 @@
 package io.omerta.node.supply;
 
+import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.node.peer.Gift;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.members.MemberCommand;
@@ -73,9 +74,9 @@ public final class Steward {
         notes.save();
     }
 
-    /** Does what is due now. */
+    /** Does what is due now. Nothing is once the network has a base, which has completed the grants and left out the reserve. */
     public synchronized void step() throws IOException {
-        if (peer.listening().isPresent() || !hasReserve()) {
+        if (peer.listening().isPresent() || !hasReserve() || LedgerList.base(look(Peer::members).extension()).isPresent()) {
             return;
         }
         followMemberList();

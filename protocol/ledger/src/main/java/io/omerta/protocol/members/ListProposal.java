@@ -32,6 +32,9 @@ public record ListProposal(
 
     /** The answer of a ledger whose lists name no witnesses. */
     public Answer withoutLedgerPart() {
+        if (command instanceof MemberCommand.Amend amend) {
+            return new Amended(grantMicros, amend.extension());
+        }
         return command instanceof MemberCommand.SetWitnesses
                 ? new Refused("only the member lists of protocol v3 name witnesses")
                 : new Unchanged();

@@ -116,6 +116,16 @@ public sealed interface MemberCommand {
         }
     }
 
+    /** A steward of protocol v2 sets the ledger's part of the list, which names the base of a migration. */
+    record Amend(ByteString extension) implements MemberCommand {
+        private static final String NAME = "members-amend";
+
+        @Override
+        public Input.Command toInput() {
+            return new Input.Command(NAME, extension.toByteArray());
+        }
+    }
+
     /** The host passes on the {@link Membership#notice} of a peer that is no neighbour. */
     record Notice(ByteString list) implements MemberCommand {
         private static final String NAME = "members-notice";
@@ -146,6 +156,7 @@ public sealed interface MemberCommand {
                             ByteBuffer.wrap(argument).getLong(),
                             decode(Arrays.copyOfRange(argument, Long.BYTES, argument.length)))
                     : null;
+            case Amend.NAME -> new Amend(ByteString.of(argument));
             case Notice.NAME -> new Notice(ByteString.of(argument));
             default -> null;
         };

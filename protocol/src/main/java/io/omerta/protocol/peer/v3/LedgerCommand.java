@@ -1,5 +1,6 @@
 package io.omerta.protocol.peer.v3;
 
+import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.statement.Statement;
@@ -47,6 +48,30 @@ public sealed interface LedgerCommand {
         @Override
         public Input.Command toInput() {
             return input(NAME, member, new Value.Int(micros));
+        }
+    }
+
+    /** The steward raises what it has added to a member's balance in the base to a total. */
+    record Add(PeerId member, long totalMicros) implements LedgerCommand {
+        private static final String NAME = "ledger-add";
+
+        @Override
+        public Input.Command toInput() {
+            return input(NAME, member, new Value.Int(totalMicros));
+        }
+    }
+
+    /** The node takes locks, closings and its own receipts of protocol v2, each after what it names. Repeating this changes nothing. */
+    record Carry(List<Struct> statements) implements LedgerCommand {
+        private static final String NAME = "ledger-carry";
+
+        public Carry {
+            statements = List.copyOf(statements);
+        }
+
+        @Override
+        public Input.Command toInput() {
+            return input(NAME, ValueList.of(statements));
         }
     }
 
@@ -148,6 +173,13 @@ public sealed interface LedgerCommand {
                     : null;
             case Grant.NAME -> first instanceof PeerId member && second instanceof Value.Int micros
                     ? new Grant(member, micros.value())
+                    : null;
+            case Add.NAME -> first instanceof PeerId member && second instanceof Value.Int micros
+                    ? new Add(member, micros.value())
+                    : null;
+            case Carry.NAME -> first instanceof ValueList statements
+                            && statements.elements().stream().allMatch(Struct.class::isInstance)
+                    ? new Carry(statements.elements(Struct.class))
                     : null;
             case ConfirmRestore.NAME -> new ConfirmRestore();
             case AbandonLostHeads.NAME -> new AbandonLostHeads();

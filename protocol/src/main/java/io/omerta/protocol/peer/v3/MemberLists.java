@@ -1,5 +1,6 @@
 package io.omerta.protocol.peer.v3;
 
+import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.members.ListProposal;
 import io.omerta.protocol.members.MemberCommand;
@@ -26,6 +27,7 @@ final class MemberLists {
     private final LedgerNode node;
     private final InputTime clock;
     private final V3Observer observer;
+    private final Network network;
 
     /** The newest readable list. It stays when a new steward is appointed, until that one has signed its first. */
     private final Map<String, LedgerList> followed;
@@ -42,6 +44,7 @@ final class MemberLists {
         this.node = node;
         this.clock = clock;
         this.observer = setup.observer();
+        this.network = setup.reader().network();
         this.followed = setup.store().summary("host.list", Codec.TEXT, Codec.of(LedgerList.class));
         this.seenMillis = setup.store().summary("host.seen", Codec.PEER, Codec.LONG);
     }
@@ -61,7 +64,9 @@ final class MemberLists {
 
     /** Gives the node what was set. */
     void follow() {
-        if (members.number() > 0) {
+        if (members.number() > 0 && !LedgerList.base(members.extension()).equals(network.baseId())) {
+            observer.refused("the ledger keeps its witnesses and grant: the member list is not for its base");
+        } else if (members.number() > 0) {
             Parsed<LedgerList> parsed =
                     LedgerList.read(members.steward().orElseThrow(), members.grantMicros(), members.extension());
             if (parsed instanceof Parsed.Read<LedgerList> read) {
@@ -138,7 +143,7 @@ final class MemberLists {
         try {
             return new ListProposal.Amended(
                     grantMicros,
-                    node.nextList(witnesses, grantMicros, clock.millis()).extension());
+                    node.nextList(witnesses, grantMicros, clock.millis()).extension(network));
         } catch (IllegalStateException | IllegalArgumentException refusal) {
             return new ListProposal.Refused(String.valueOf(refusal.getMessage()));
         }

@@ -53,6 +53,7 @@ public final class V3Ledger implements PeerLedger {
     private final Deals deals;
     private final MemberLists lists;
     private final Restoring restoring;
+    private final Migrating migrating;
     private final Sales sales;
     private final V3Natives natives;
     private final Readings readings;
@@ -73,6 +74,7 @@ public final class V3Ledger implements PeerLedger {
         this.deals = new Deals(setup.store());
         this.lists = new MemberLists(self, node, setup, clock);
         this.restoring = new Restoring(self, node, setup.store(), clock);
+        this.migrating = new Migrating(setup.reader(), identity, node);
         this.sales = new Sales(setup, node, deals, trust, observer, clock);
         this.natives = new V3Natives(identity, sales);
         this.readings = new Readings(self, node, deals, trust, setup.store());
@@ -131,6 +133,10 @@ public final class V3Ledger implements PeerLedger {
             setup.observer().paid(pay.payee(), pay.micros(), readings.requests().pay(pay, nowMillis));
         } else if (command instanceof LedgerCommand.Grant grant) {
             node.admit(grant.member(), grant.micros(), nowMillis);
+        } else if (command instanceof LedgerCommand.Add add) {
+            migrating.add(add, nowMillis);
+        } else if (command instanceof LedgerCommand.Carry carry) {
+            migrating.carry(carry, nowMillis);
         } else if (command instanceof LedgerCommand.ConfirmRestore) {
             restoring.end();
             node.confirmRestore(nowMillis);

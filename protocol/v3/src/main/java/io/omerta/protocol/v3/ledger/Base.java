@@ -1,5 +1,6 @@
 package io.omerta.protocol.v3.ledger;
 
+import org.apiguardian.api.API;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -12,6 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The money with which a network comes from protocol v2. Each account's chain is cut after one lock, and the base has the sums up to
  * there. It is a term of the network and no statement, so it is known before the first statement and never changes.
  */
+@API(status = API.Status.INTERNAL)
 public final class Base {
     /** Of all its money together, as in protocol v2. */
     public static final long MICROS_MAX = 1L << 60;

@@ -1,0 +1,154 @@
+package io.omerta.node.service;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.migration.Carried;
+import io.omerta.node.peer.LiveLedger;
+import io.omerta.node.udp.UdpMesh;
+import io.omerta.node.wallet.Amount;
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.v3.statement.BaseDocument;
+import io.omerta.protocol.v3.statement.LedgerList;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import java.time.Duration;
+import java.time.Instant;
+import java.time.ZoneOffset;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+
+/** What a node of protocol v3 still does because its network comes from v2: it publishes what it has carried, and lets the steward settle differences. */
+final class V3Migration {
+    private static final Duration PERIOD = Duration.ofSeconds(3);
+
+    /** Of one command. */
+    private static final int BATCH_BYTES = 256 << 10;
+
+    private final RunningNode node;
+    private final LiveLedger ledger;
+    private final BaseDocument base;
+    private final Carried carried;
+    private final Set<Carried.Deal> unpublished;
+
+    /** Of the ledger when {@link #unpublished} were last looked at. */
+    private Optional<Hash> digest = Optional.empty();
+
+    V3Migration(RunningNode node, Hash id) {
+        MigrationFiles files = new MigrationFiles(node.folder());
+        this.node = node;
+        this.ledger = node.v3().ledger();
+        this.base = files.requireBase(id);
+        this.carried = files.carried();
+        this.unpublished = new LinkedHashSet<>(carried.deals());
+    }
+
+    /** Passes the base on, and publishes each deal when what it needs has arrived. */
+    Recurring serve(UdpMesh mesh) {
+        BasePages.serve(mesh, base);
+        return new Recurring("carried", PERIOD, PERIOD, () -> {
+            try {
+                publish();
+            } catch (IllegalStateException busy) {
+                // The next round tries again.
+            }
+        });
+    }
+
+    /**
+     * Gives the ledger the deals that it can take. The first call comes before the node has a link or an owner, so the node signs nothing
+     * without them. Each start gives them again, which needs no record of how far the last one came.
+     */
+    synchronized void publish() {
+        Optional<Hash> now = unpublished.isEmpty() ? digest : Optional.of(ledger.read(own -> own.node().archive().digest()));
+        if (now.equals(digest)) {
+            return;
+        }
+        List<Carried.Deal> ready =
+                ledger.read(own -> Carried.takeable(List.copyOf(unpublished), own.node().archive()::holds));
+        List<Struct> batch = new ArrayList<>();
+        int bytes = 0;
+        for (Carried.Deal deal : ready) {
+            if (bytes > BATCH_BYTES) {
+                ledger.order(new LedgerCommand.Carry(batch));
+                batch.clear();
+                bytes = 0;
+            }
+            batch.addAll(deal.statements());
+            bytes += deal.statements().stream().mapToInt(Struct::encodedBytes).sum();
+        }
+        if (!batch.isEmpty()) {
+            ledger.order(new LedgerCommand.Carry(batch));
+        }
+        ready.forEach(unpublished::remove);
+        digest = now;
+    }
+
+    // ---- The owner's command
+
+    static ObjectNode answer(RunningNode node, JsonNode request) {
+        return node.v3().migration()
+                .orElseThrow(() -> new NodeRefusedException("this network was created with protocol v3, so there is nothing to move or to settle"))
+                .settle(request);
+    }
+
+    private ObjectNode settle(JsonNode request) {
+        if (!request.has("settle")) {
+            throw new NodeRefusedException("this network has moved to protocol v3 already, on " + day(base.takenSeconds())
+                    + ", so nothing was changed; \"omerta node status\" compares the old balance with the new one");
+        }
+        String text = request.path("settle").asText();
+        int equals = text.indexOf('=');
+        if (equals < 0) {
+            throw new NodeRefusedException("--settle takes PEER=AMOUNT, as that member's \"omerta node status\" shows it");
+        }
+        String name = text.substring(0, equals).strip();
+        // The steward's own balance can differ too.
+        boolean isSelf = List.of(ShortPeerId.of(node.peerId()).hex(), node.peerId().toHex()).contains(name);
+        PeerId member = isSelf ? node.peerId() : new PeerLookup(node).find(name);
+        try {
+            long totalMicros = Amount.micros(text.substring(equals + 1));
+            long before = addedMicros(member);
+            if (totalMicros > before) {
+                ledger.order(new LedgerCommand.Add(member, totalMicros));
+            }
+            return JsonNodeFactory.instance
+                    .objectNode()
+                    .put("member", node.names().text(member))
+                    .put("created_credits", Amount.text(addedMicros(member) - before))
+                    .put("added_in_all_credits", Amount.text(addedMicros(member)));
+        } catch (IllegalArgumentException | IllegalStateException e) {
+            throw new NodeRefusedException("nothing was added, because " + e.getMessage(), e);
+        }
+    }
+
+    long addedMicros(PeerId member) {
+        return ledger.read(own -> own.node().history().addedMicros(member));
+    }
+
+    // ---- For the status
+
+    BaseDocument base() {
+        return base;
+    }
+
+    Optional<Carried.OldBalance> oldBalance() {
+        return Optional.ofNullable(carried.old());
+    }
+
+    /** See {@link Carried#newMicros}. */
+    long newMicros() {
+        return ledger.read(own -> carried.newMicros(node.peerId(), base, own.node().history()));
+    }
+
+    static String day(long seconds) {
+        return Instant.ofEpochSecond(seconds).atOffset(ZoneOffset.UTC).toLocalDate().toString();
+    }
+}

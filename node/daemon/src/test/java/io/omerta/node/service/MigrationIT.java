@@ -1,0 +1,265 @@
+package io.omerta.node.service;
+
+import java.nio.file.StandardCopyOption;
+import io.omerta.node.identity.InviteLink;
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.peer.GracePeriod;
+import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.store.FileJournal;
+import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.security.SecureRandom;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HexFormat;
+import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Ann is the steward of a network of protocol v2, in which she, Bob and Carol have begun with 100 credits each. */
+class MigrationIT {
+    private static final long CREDIT = 1_000_000;
+    private static final long FEE = 1_000;
+
+    @TempDir
+    private Path temporary;
+
+    private MovingNetwork net;
+
+    @BeforeEach
+    void found() throws Exception {
+        net = new MovingNetwork(temporary, Instant.now().plusSeconds(60));
+        Map<PeerId, Long> money = new TreeMap<>();
+        for (String name : List.of("ann", "bob", "carol")) {
+            money.put(net.folder(name).prepare(null, new SecureRandom()), 100 * CREDIT);
+        }
+        NetworkKey key = new NetworkKey(new byte[NetworkKey.BYTES]);
+        net.folder("ann").make(key, null, List.of(), self -> {
+            new StewardFile(net.folder("ann")).appoint(self, key);
+            return NetworkTerms.founded(money).withGrace(GracePeriod.DEFAULT);
+        });
+        net.start("ann");
+        for (String name : List.of("bob", "carol")) {
+            net.join(name, "ann");
+            net.ask("ann", "admit", "peer", net.id(name).toHex());
+        }
+        net.await("they are listed", () -> net.node("bob").look(Peer::members).isListed(net.id("carol")) && net.node("carol").look(Peer::members).isListed(net.id("carol")));
+    }
+
+    @AfterEach
+    void stop() {
+        net.close();
+    }
+
+    @Test
+    void aCrashAndAFailedWriteAtEachStepLoseNothingAndPayNothingTwice() throws Exception {
+        net.stop("carol");
+        net.payUnderV2("ann", "bob", "7");
+        net.payUnderV2("bob", "ann", "2");
+        Map<String, Path> blocked = Map.of("ann", block("ann", "terms"), "bob", block("bob", "base"));
+
+        Path base = block("ann", "base");
+        assertTrue(assertThrows(NodeRefusedException.class, () -> net.migrate("ann")).getMessage().contains("base: cannot be written"));
+        unblock(base);
+        // A crash between the base and the list that names it.
+        Files.writeString(temporary.resolve("ann/base"), "a base that no list names");
+        crash("ann");
+        assertTrue(V2BaseWatch.named(net.node("ann")).isEmpty());
+        net.migrate("ann");
+        crash("ann");
+        assertTrue(refusal("ann").contains("has a base already"));
+
+        net.await("Bob cannot keep the base", () -> net.warnings("bob").contains("base: cannot be written"));
+        crash("bob");
+        Path bobsTerms = block("bob", "terms");
+        unblock(blocked.get("bob"));
+        for (String name : List.of("bob", "ann")) {
+            net.await(name + " cannot decide", () -> net.warnings(name).contains("terms: cannot be written"));
+            crash(name);
+        }
+        net.payUnderV2("bob", "ann", "1");
+        switchThroughEveryFault("bob", bobsTerms);
+        switchThroughEveryFault("ann", blocked.get("ann"));
+
+        for (String at : List.of("ann", "bob")) {
+            net.await("the sums at " + at, () -> net.balanceMicros(at, "ann") == 96 * CREDIT - FEE && net.balanceMicros(at, "bob") == 104 * CREDIT - 2 * FEE);
+        }
+    }
+
+    private void switchThroughEveryFault(String name, Path blockedTerms) throws Exception {
+        unblock(blockedTerms);
+        TestNodes.await(net.node(name)::isToRestart);
+        net.halt(name);
+        List<String> old = entries(net.folder(name).journal());
+        List<String> written = List.of("journal.v2", "journal", "carried");
+        for (V2Switch.Step last : V2Switch.Step.values()) {
+            Path draft = block(name, written.get(last.ordinal()));
+            assertTrue(assertThrows(NodeRefusedException.class, () -> net.start(name)).getMessage().contains(name));
+            unblock(draft);
+            assertThrows(InterruptedByCrash.class, () -> V2Switch.finish(net.setup(name), step -> {
+                if (step == last) {
+                    throw new InterruptedByCrash();
+                }
+            }));
+        }
+        net.start(name);
+        crash(name);
+        assertTrue(net.hasSwitched(name));
+        assertEquals(old, entries(temporary.resolve(name + "/journal.v2")));
+    }
+
+    @Test
+    void incomeThatTheBaseLacksIsShownAndTheStewardSettlesItOnce() throws Exception {
+        // Dave joins after the base was taken, so v3 does not know his chain.
+        net.folder("dave").joinNetwork(InviteLink.parse(net.invite("bob"), Instant.now()), null);
+        net.stop("bob", "carol");
+        net.migrate("ann");
+        net.awaitSwitch("ann");
+        net.stop("ann");
+        net.start("bob", "carol", "dave");
+        net.await("they meet", () -> net.node("dave").connected().size() == 2);
+        net.payUnderV2("carol", "dave", "10");
+        net.await("it counts", Duration.ofMinutes(1), () -> net.balanceMicros("dave", "dave") == 10 * CREDIT && net.balanceMicros("bob", "dave") == 10 * CREDIT);
+        net.payUnderV2("dave", "bob", "3");
+        net.start("ann");
+        net.awaitSwitch("bob", "carol");
+
+        String order = ShortPeerId.of(net.id("bob")).hex() + "=3";
+        assertEquals("-3", net.ask("bob", "status").path("old_balance_difference_credits").asText());
+        assertTrue(net.warnings("bob").contains("omerta node migrate --settle " + order), () -> net.warnings("bob"));
+        assertTrue(assertThrows(NodeRefusedException.class, () -> net.ask("bob", "migrate", "settle", order)).getMessage().contains("only the steward"));
+        assertEquals("3", net.ask("ann", "migrate", "settle", order).path("created_credits").asText());
+        assertEquals("0", net.ask("ann", "migrate", "settle", order).path("created_credits").asText());
+
+        net.await("Bob has it", () -> net.balanceMicros("bob", "bob") == 103 * CREDIT);
+        assertTrue(net.ask("bob", "status").path("old_balance").asText().endsWith("in full"));
+        net.await("Carol sees it", () -> net.ask("carol", "status").path("added_by_steward").asText().startsWith("3 credits for"));
+    }
+
+    @Test
+    void aRestoredStewardSwitchesWithTheOthersInsteadOfTakingASecondBase() throws Exception {
+        NodeBackup.write(net.folder("ann"), temporary.resolve("backup"), null, null);
+        net.payUnderV2("ann", "bob", "7");
+        net.migrate("ann");
+        net.awaitSwitch("ann", "bob", "carol");
+        net.ask("ann", "pay", "peer", net.id("carol").toHex(), "amount", "5");
+        net.await("Carol is paid", () -> net.balanceMicros("carol", "carol") == 105 * CREDIT);
+        restoreAnn();
+
+        assertThrows(NodeRefusedException.class, () -> net.migrate("ann"));
+        net.awaitSwitch("ann");
+        net.await("her payments are back", () -> net.balanceMicros("ann", "ann") == 88 * CREDIT - 2 * FEE);
+        assertEquals(107 * CREDIT, net.balanceMicros("ann", "bob"));
+        assertEquals(net.ask("bob", "status").path("base"), net.ask("ann", "status").path("base"));
+    }
+
+    @Test
+    void twoBasesAreReportedAndNoMoneyMovesBetweenThem() throws Exception {
+        net.stop("carol");
+        net.stop("ann");
+        copy(temporary.resolve("ann"), temporary.resolve("snapshot"));
+        net.start("ann");
+        net.migrate("ann");
+        net.awaitSwitch("ann", "bob");
+        net.stop("ann", "bob");
+        Files.move(temporary.resolve("ann"), temporary.resolve("lost"));
+        Files.move(temporary.resolve("snapshot"), temporary.resolve("ann"));
+        net.skip(Duration.ofMinutes(5));
+        net.start("ann", "carol");
+        net.migrate("ann");
+        net.awaitSwitch("ann", "carol");
+        net.ask("carol", "pay", "peer", net.id("ann").toHex(), "amount", "5");
+        net.start("bob");
+
+        for (String name : List.of("bob", "carol")) {
+            net.await(name + " is told", () -> net.warnings(name).contains("moved to protocol v3 twice"));
+        }
+        assertTrue(assertThrows(NodeRefusedException.class, () -> net.ask("bob", "pay", "peer", net.id("carol").toHex(), "amount", "1")).getMessage().contains("twice"));
+        assertEquals(100 * CREDIT, net.balanceMicros("bob", "ann"));
+        assertEquals(100 * CREDIT, net.balanceMicros("bob", "bob"));
+    }
+
+    @Test
+    void theBaseCompletesGrantsAndAnAdmissionCreatesOnlyTheExcess() throws Exception {
+        net.ask("ann", "supply", "reserve", "50", "grant", "130");
+        net.await("Bob and Carol have a portion", Duration.ofSeconds(20), () -> net.ask("ann", "migrate").path("reserves_left_out_credits").asInt() == 10);
+        JsonNode shown = net.migrate("ann");
+        assertEquals(300 - 10 + 2 * 10, shown.path("total_credits").asInt());
+        net.awaitSwitch("ann", "bob", "carol");
+        net.await("the grants are whole", () -> net.balanceMicros("bob", "bob") == 130 * CREDIT && net.balanceMicros("bob", "carol") == 130 * CREDIT);
+        assertEquals(50 * CREDIT - 2 * FEE, net.balanceMicros("bob", "ann"));
+
+        net.ask("ann", "admit", "peer", net.id("bob").toHex());
+        assertEquals(130 * CREDIT, net.balanceMicros("ann", "bob"));
+        net.ask("ann", "supply", "grant", "150");
+        net.await("the rise arrives", () -> net.balanceMicros("carol", "bob") == 150 * CREDIT);
+    }
+
+    @Test
+    void aBaseThatWasNotShownIsRefused() {
+        net.ask("ann", "migrate");
+        assertTrue(assertThrows(NodeRefusedException.class, () -> net.ask("ann", "migrate", "base", "00")).getMessage().startsWith("nothing was changed"));
+        assertTrue(V2BaseWatch.named(net.node("ann")).isEmpty());
+        assertFalse(Files.exists(temporary.resolve("ann/base")));
+    }
+
+    private static final class InterruptedByCrash extends RuntimeException {
+        private static final long serialVersionUID = 1;
+    }
+
+    private void restoreAnn() throws Exception {
+        net.stop("ann");
+        Files.move(temporary.resolve("ann"), temporary.resolve("lost"));
+        NodeBackup.restore(temporary.resolve("backup"), net.folder("ann"), List.of(), null, null, null);
+        net.start("ann");
+    }
+
+    /** As a snapshot of the whole disk, which a node cannot tell from its original. */
+    private static void copy(Path from, Path to) throws IOException {
+        Files.createDirectory(to);
+        try (var files = Files.list(from)) {
+            for (Path file : files.filter(Files::isRegularFile).toList()) {
+                Files.copy(file, to.resolve(file.getFileName()), StandardCopyOption.COPY_ATTRIBUTES);
+            }
+        }
+        Files.delete(to.resolve(FolderOrigin.FILE));
+    }
+
+    private void crash(String name) throws Exception {
+        net.halt(name);
+        net.start(name);
+        net.await(name + " is back", () -> net.node(name).troubles().isEmpty());
+    }
+
+    /** Makes every write of a file fail, by taking the name of its draft. */
+    private Path block(String name, String file) throws IOException {
+        return Files.createDirectories(temporary.resolve(name).resolve(file + ".next/taken"));
+    }
+
+    private static void unblock(Path taken) throws IOException {
+        Files.delete(taken);
+        Files.deleteIfExists(taken.getParent());
+    }
+
+    private static List<String> entries(Path journal) {
+        return FileJournal.read(journal).stream().map(HexFormat.of()::formatHex).toList();
+    }
+
+    private String refusal(String name) {
+        return assertThrows(NodeRefusedException.class, () -> net.ask(name, "migrate")).getMessage();
+    }
+}
