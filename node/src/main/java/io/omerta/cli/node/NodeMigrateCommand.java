@@ -3,9 +3,9 @@ package io.omerta.cli.node;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
+import io.omerta.cli.terminal.Terminal;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -45,7 +45,8 @@ final class NodeMigrateCommand implements Callable<Integer> {
     @Option(
             names = "--settle",
             paramLabel = "PEER=AMOUNT",
-            description = "After the move, add to a member's balance. AMOUNT is its total of all additions, so repeating this adds nothing.")
+            description =
+                    "After the move, add to a member's balance. AMOUNT is its total of all additions, so repeating this adds nothing.")
     private @Nullable String settlement;
 
     @Mixin
@@ -64,7 +65,8 @@ final class NodeMigrateCommand implements Callable<Integer> {
             throw new InvalidInputException("--dry-run changes nothing, so it goes with neither --yes nor --settle");
         }
         if (json && !isDryRun && !isConfirmed && settlement == null) {
-            throw new InvalidInputException("--json cannot ask; add --dry-run to see the base, or --yes to move the network");
+            throw new InvalidInputException(
+                    "--json cannot ask; add --dry-run to see the base, or --yes to move the network");
         }
         ObjectNode request = JsonNodeFactory.instance.objectNode().put("command", "migrate");
         if (settlement != null) {
@@ -87,7 +89,8 @@ final class NodeMigrateCommand implements Callable<Integer> {
     }
 
     private void ask() throws IOException {
-        terminal.err().stream().print("Move the network to protocol v3 with these balances? There is no way back. [y/N] ");
+        terminal.err().stream()
+                .print("Move the network to protocol v3 with these balances? There is no way back. [y/N] ");
         terminal.err().stream().flush();
         String line = new BufferedReader(new InputStreamReader(System.in, StandardCharsets.UTF_8)).readLine();
         if (line == null) {

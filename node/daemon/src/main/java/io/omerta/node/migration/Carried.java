@@ -80,7 +80,8 @@ public record Carried(List<Deal> deals, List<Limit> trust, @Nullable OldBalance 
             if (history.fact(deal.lock()) instanceof Fact.Lock lock) {
                 Base.OpenLock open = history.terms().openLock(lock.id());
                 long before = open == null ? 0 : open.paidMicros();
-                long owed = Objects.requireNonNullElse(deal.owedMicros(), Math.max(before, ledger.promisedMicros(lock.id())));
+                long owed = Objects.requireNonNullElse(
+                        deal.owedMicros(), Math.max(before, ledger.promisedMicros(lock.id())));
                 if (lock.payee().equals(self)) {
                     micros += Math.min(owed, ledger.paidMicros(lock.id())) - before;
                 }

@@ -51,12 +51,18 @@ public final class V2Departure {
         this.books = ledger.books();
         this.self = identity.peerId();
         this.writer = new StatementWriter(identity.signer(), identity.hasher());
-        this.base = Objects.requireNonNull(document.network(identity.hasher()).ledger().base());
+        this.base = Objects.requireNonNull(
+                document.network(identity.hasher()).ledger().base());
         this.held = new V2Statements(ledger, new StatementReader(identity.hasher(), identity.verifier()));
         this.wasRestored = mayHaveForgotten(ledger, document);
-        held.locks().stream().map(V2Statements.Lock::fields).filter(this::isParty).forEach(lock -> own.add(lock.id()));
+        held.locks().stream()
+                .map(V2Statements.Lock::fields)
+                .filter(this::isParty)
+                .forEach(lock -> own.add(lock.id()));
         long recentMillis = 1_000 * (document.takenSeconds() - RECENT_SECONDS);
-        blocks.forEach(block -> held.add(block).filter(lock -> block.timeMillis() >= recentMillis).ifPresent(own::add));
+        blocks.forEach(block -> held.add(block)
+                .filter(lock -> block.timeMillis() >= recentMillis)
+                .ifPresent(own::add));
         document.locks().forEach(open -> held.add(open.signed()));
     }
 
@@ -85,7 +91,8 @@ public final class V2Departure {
     /** The base's open locks, all that follows the cuts, and own deals that may follow a lock which this node lacks. */
     private List<Carried.Deal> deals() {
         Map<Hash, Carried.Deal> deals = new LinkedHashMap<>();
-        base.locks().forEach(open -> deals.put(open.lock().id(), deal(open.lock().id(), null)));
+        base.locks()
+                .forEach(open -> deals.put(open.lock().id(), deal(open.lock().id(), null)));
         Map<Hash, List<MoneyLock>> successors = new LinkedHashMap<>();
         held.locks().forEach(lock -> successors
                 .computeIfAbsent(before(lock), none -> new ArrayList<>())
@@ -128,7 +135,8 @@ public final class V2Departure {
             }
             statements.add(0, lock.signed());
         }
-        return new Carried.Deal(id, needs, statements, books.lock(id).map(this::owedMicros).orElse(null));
+        return new Carried.Deal(
+                id, needs, statements, books.lock(id).map(this::owedMicros).orElse(null));
     }
 
     /**
@@ -136,13 +144,15 @@ public final class V2Departure {
      * release. A restored provider does not close for nothing, since that would compete with a closing that it has forgotten.
      */
     private Optional<Struct> lastWord(MoneyLock lock) {
-        Optional<SignedClaim> receipt = held.highestReceipt(lock).filter(found -> found.claim().totalMicros() > 0);
+        Optional<SignedClaim> receipt =
+                held.highestReceipt(lock).filter(found -> found.claim().totalMicros() > 0);
         if (!lock.provider().equals(self)) {
             return receipt.filter(found -> lock.account().equals(self)).map(SignedClaim::struct);
         }
         return receipt.map(found -> writer.closing(lock.id(), found.claim().totalMicros(), found.struct()))
                 .or(() -> Optional.of(lock.id())
-                        .filter(id -> books.isKnown(id) && !RestoredAccount.of(ledger).wasRestored())
+                        .filter(id ->
+                                books.isKnown(id) && !RestoredAccount.of(ledger).wasRestored())
                         .map(id -> writer.closing(id, 0, null)));
     }
 
@@ -157,7 +167,11 @@ public final class V2Departure {
         if (confirmed.counts(id) || books.isUncontested(id)) {
             long signed = Math.max(
                     held.closedMicros(id),
-                    held.closings(id).isEmpty() ? held.highestReceipt(lock).map(found -> found.claim().totalMicros()).orElse(0L) : 0);
+                    held.closings(id).isEmpty()
+                            ? held.highestReceipt(lock)
+                                    .map(found -> found.claim().totalMicros())
+                                    .orElse(0L)
+                            : 0);
             micros = Math.max(micros, Math.max(confirmed.paidMicros(id), Math.min(signed, confirmed.capMicros(id))));
         }
         return micros;
@@ -179,7 +193,8 @@ public final class V2Departure {
                 micros += owedMicros(lock) - (confirmed.counts(id) ? confirmed.paidMicros(id) : 0);
             }
         }
-        return new Carried.OldBalance(micros, Math.min(books.nowSeconds(), online.get(online.size() - 1)[1]), wasRestored);
+        return new Carried.OldBalance(
+                micros, Math.min(books.nowSeconds(), online.get(online.size() - 1)[1]), wasRestored);
     }
 
     // ---- Trust

@@ -75,7 +75,9 @@ final class V2Statements {
             return Optional.of(addLock((Struct) Objects.requireNonNull(body.get("lock")), signature));
         }
         boolean hasClosing = block.type().equals("MONEY_PAID") || block.type().equals("MONEY_CLOSED");
-        return hasClosing && body.get("closing") instanceof Struct closing ? Optional.of(add(closing)) : Optional.empty();
+        return hasClosing && body.get("closing") instanceof Struct closing
+                ? Optional.of(add(closing))
+                : Optional.empty();
     }
 
     Hash add(Struct statement) {
@@ -90,7 +92,8 @@ final class V2Statements {
     private Hash addLock(Struct fields, Value signature) {
         MoneyLock lock = reader.lock(fields);
         locks.putIfAbsent(
-                lock.id(), new Lock(lock, Struct.of(MoneyForms.SIGNED_LOCK.shape(), fields, signature, ValueList.EMPTY)));
+                lock.id(),
+                new Lock(lock, Struct.of(MoneyForms.SIGNED_LOCK.shape(), fields, signature, ValueList.EMPTY)));
         return lock.id();
     }
 
@@ -130,7 +133,8 @@ final class V2Statements {
         Map<PeerId, Long> deposits = new TreeMap<>();
         books.openings()
                 .forEach(opening -> deposits.put(
-                        opening.name(), opening.ownStampDays().size() * books.terms().stampMicros()));
+                        opening.name(),
+                        opening.ownStampDays().size() * books.terms().stampMicros()));
         for (Lock held : locks()) {
             MoneyLock lock = held.fields();
             if (books.own().counts(lock.id())) {

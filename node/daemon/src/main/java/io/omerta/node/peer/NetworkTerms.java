@@ -1,6 +1,5 @@
 package io.omerta.node.peer;
 
-import io.omerta.protocol.v3.statement.BaseDocument;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.health.Beacon;
@@ -10,6 +9,7 @@ import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.statement.BaseDocument;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;

@@ -24,7 +24,8 @@ final class BasePages {
     static void serve(UdpMesh mesh, BaseDocument base) {
         byte[] bytes = base.bytes().toByteArray();
         mesh.onRequest(TOPIC, (from, content, answer) -> {
-            int offset = content.length == Integer.BYTES ? ByteBuffer.wrap(content).getInt() : -1;
+            int offset =
+                    content.length == Integer.BYTES ? ByteBuffer.wrap(content).getInt() : -1;
             if (offset >= 0 && offset <= bytes.length) {
                 answer.accept(Arrays.copyOfRange(bytes, offset, Math.min(bytes.length, offset + PAGE_BYTES)));
             }
@@ -37,7 +38,8 @@ final class BasePages {
         try {
             byte[] page;
             do {
-                byte[] offset = ByteBuffer.allocate(Integer.BYTES).putInt(bytes.size()).array();
+                byte[] offset =
+                        ByteBuffer.allocate(Integer.BYTES).putInt(bytes.size()).array();
                 page = mesh.request(neighbour, TOPIC, offset, PATIENCE).join();
                 bytes.writeBytes(page);
             } while (page.length == PAGE_BYTES && bytes.size() < BaseDocument.BYTES_MAX);

@@ -4,7 +4,6 @@ import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.migration.Carried;
 import io.omerta.protocol.chain.Parsed;
-import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.v3.statement.BaseDocument;
 import io.omerta.protocol.v3.store.Codec;
@@ -68,8 +67,8 @@ record MigrationFiles(NodeFolder folder) {
         }
         byte[] row = Arrays.copyOfRange(bytes, Math.min(HEADER_BYTES, bytes.length), bytes.length);
         if (row.length == 0 || ByteBuffer.wrap(bytes).getInt(1) != checksum(row)) {
-            throw new NodeRefusedException(file(CARRIED)
-                    + ": is damaged; put a backup into an empty folder with \"omerta node restore\"");
+            throw new NodeRefusedException(
+                    file(CARRIED) + ": is damaged; put a backup into an empty folder with \"omerta node restore\"");
         }
         return CODEC.decode(row);
     }

@@ -1,9 +1,9 @@
 package io.omerta.node.service;
 
-import io.omerta.node.wallet.StatusLine;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.migration.Carried;
 import io.omerta.node.wallet.Amount;
+import io.omerta.node.wallet.StatusLine;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.v3.statement.BaseDocument;
 import io.omerta.protocol.v3.statement.LedgerList;
@@ -39,16 +39,22 @@ final class MigrationStatus {
 
     static List<StatusLine> lines(RunningNode node) {
         return node.ledger() instanceof V3Services v3
-                ? v3.migration().map(moved -> new MigrationStatus(node, moved).lines).orElse(List.of())
+                ? v3.migration()
+                        .map(moved -> new MigrationStatus(node, moved).lines)
+                        .orElse(List.of())
                 : List.of();
     }
 
     private void describeBase() {
         Hash id = Objects.requireNonNull(node.peer().terms().base());
-        lines.add(StatusLine.field("base", TermsDifference.name(id) + " of " + V3Migration.day(migration.base().takenSeconds())));
+        lines.add(StatusLine.field(
+                "base",
+                TermsDifference.name(id) + " of "
+                        + V3Migration.day(migration.base().takenSeconds())));
         LedgerList.base(node.look(Peer::members).extension())
                 .filter(named -> !named.equals(id))
-                .ifPresent(other -> lines.add(StatusLine.warning(TermsDifference.twoBases("the member list names", other, id))));
+                .ifPresent(other ->
+                        lines.add(StatusLine.warning(TermsDifference.twoBases("the member list names", other, id))));
     }
 
     private void compare(Carried.OldBalance old) {
@@ -60,10 +66,13 @@ final class MigrationStatus {
                         + (lacking == 0 ? "in full" : "as " + Amount.text(newMicros) + "; " + cause(old, lacking))));
         lines.add(StatusLine.field("old_balance_difference_credits", Amount.text(-lacking)));
         long sinceSeconds = Math.max(old.onlineSeconds(), migration.base().takenSeconds());
-        if (lacking >= NOTABLE_MICROS && !old.wasRestored() && node.peer().nowMillis() < 1_000 * sinceSeconds + WARNING.toMillis()) {
+        if (lacking >= NOTABLE_MICROS
+                && !old.wasRestored()
+                && node.peer().nowMillis() < 1_000 * sinceSeconds + WARNING.toMillis()) {
             lines.add(StatusLine.warning("this node has " + Amount.text(lacking)
                     + " credits less than it had under protocol v2. If that stays once its payers have switched, the steward can add them with \"omerta node migrate --settle "
-                    + ShortPeerId.of(node.peerId()).hex() + "=" + Amount.text(lacking + migration.addedMicros(node.peerId())) + "\""));
+                    + ShortPeerId.of(node.peerId()).hex() + "="
+                    + Amount.text(lacking + migration.addedMicros(node.peerId())) + "\""));
         }
     }
 
@@ -88,9 +97,12 @@ final class MigrationStatus {
         });
         added.values().removeIf(micros -> micros == 0);
         if (!added.isEmpty()) {
-            lines.add(StatusLine.field("added_by_steward", added.entrySet().stream()
-                    .map(each -> Amount.text(each.getValue()) + " credits for " + node.names().text(each.getKey()))
-                    .collect(Collectors.joining(", "))));
+            lines.add(StatusLine.field(
+                    "added_by_steward",
+                    added.entrySet().stream()
+                            .map(each -> Amount.text(each.getValue()) + " credits for "
+                                    + node.names().text(each.getKey()))
+                            .collect(Collectors.joining(", "))));
         }
     }
 }

@@ -1,13 +1,14 @@
 package io.omerta.node.service;
 
-import io.omerta.protocol.wire.Hash;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.udp.UdpMesh;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -94,7 +95,7 @@ final class NeighbourTerms {
 
     boolean hasBase(PeerId peer, Hash base) {
         return answers.getOrDefault(peer, Optional.empty())
-                .filter(terms -> base.equals(terms.base()))
+                .filter(terms -> Objects.equals(base, terms.base()))
                 .isPresent();
     }
 

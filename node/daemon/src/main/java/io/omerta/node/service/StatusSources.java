@@ -7,7 +7,8 @@ import java.util.function.Function;
 
 /** The parts of a node that add lines to {@code status}, whichever ledger it runs. Each says nothing while it has no news. */
 final class StatusSources {
-    private static final List<Function<RunningNode, List<StatusLine>>> ALL = List.of(V3Status::lines, MigrationStatus::lines);
+    private static final List<Function<RunningNode, List<StatusLine>>> ALL =
+            List.of(V3Status::lines, MigrationStatus::lines);
 
     private StatusSources() {}
 

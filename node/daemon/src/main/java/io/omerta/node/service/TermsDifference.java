@@ -1,9 +1,9 @@
 package io.omerta.node.service;
 
-import io.omerta.protocol.wire.Hash;
-import org.jspecify.annotations.Nullable;
 import io.omerta.node.peer.GracePeriod;
+import io.omerta.protocol.wire.Hash;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * How a neighbour's terms differ from this node's.
@@ -58,17 +58,24 @@ record TermsDifference(String text, boolean blocksPayments) {
 
     private static Optional<TermsDifference> betweenBases(@Nullable Hash own, @Nullable Hash theirs, String name) {
         if (theirs == null) {
-            return of(name + " still runs protocol v2, and this node v3, so they do not trade; its owner must upgrade omerta, and it then switches by itself once its rentals have ended", true);
+            return of(
+                    name
+                            + " still runs protocol v2, and this node v3, so they do not trade; its owner must upgrade omerta, and it then switches by itself once its rentals have ended",
+                    true);
         } else if (own == null) {
-            return of(name + " has switched to protocol v3, and this node has not, so they do not trade; this node switches by itself once it has the steward's list and its rentals have ended. If it follows no steward, run \"omerta node rekey INVITE\" with an invite from the steward", true);
+            return of(
+                    name
+                            + " has switched to protocol v3, and this node has not, so they do not trade; this node switches by itself once it has the steward's list and its rentals have ended. If it follows no steward, run \"omerta node rekey INVITE\" with an invite from the steward",
+                    true);
         }
         return own.equals(theirs) ? Optional.empty() : of(twoBases(name + " has", theirs, own), true);
     }
 
     /** @param subject who or what names the other base, with its verb */
     static String twoBases(String subject, Hash other, Hash own) {
-        return "the network was moved to protocol v3 twice: " + subject + " base " + name(other) + ", and this node has "
-                + name(own) + ". No money moves between them. Agree on one; see \"Two bases\" in migrating.md";
+        return "the network was moved to protocol v3 twice: " + subject + " base " + name(other)
+                + ", and this node has " + name(own)
+                + ". No money moves between them. Agree on one; see \"Two bases\" in migrating.md";
     }
 
     static String name(Hash base) {

@@ -83,7 +83,8 @@ final class TermsFile {
                         ? Value.Absent.INSTANCE
                         : Struct.of(METERED, pairs(parametersWithGrace(metered)), amounts(metered.accountsMicros()))));
         NetworkTerms.V3 v3 = terms.v3();
-        if (metered == null || (v3 == null && terms.base() == null && metered.carried().equals(CarriedBalances.NONE))) {
+        if (metered == null
+                || (v3 == null && terms.base() == null && metered.carried().equals(CarriedBalances.NONE))) {
             return CanonicalEncoder.encode(Struct.of(SHAPE, values));
         }
         values.add(new Value.Int(metered.carried().fromSeconds()));
@@ -156,7 +157,8 @@ final class TermsFile {
         if (new CanonicalDecoder().decode(bytes) instanceof Decoded.Accepted accepted
                 && accepted.value() instanceof Struct terms
                 && terms.shape().name().equals(SHAPE.name())) {
-            if (!List.of(FIRST_SHAPE, SHAPE, CARRYING_SHAPE, V3_SHAPE, BASE_SHAPE).contains(terms.shape())) {
+            if (!List.of(FIRST_SHAPE, SHAPE, CARRYING_SHAPE, V3_SHAPE, BASE_SHAPE)
+                    .contains(terms.shape())) {
                 throw new IllegalArgumentException(
                         "holds terms of a newer program; upgrade omerta to use this network");
             }

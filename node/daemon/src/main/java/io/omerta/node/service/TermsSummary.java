@@ -1,6 +1,5 @@
 package io.omerta.node.service;
 
-import org.jspecify.annotations.Nullable;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.crypto.HashDomain;
@@ -14,6 +13,7 @@ import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
 import io.omerta.protocol.wire.Value;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What a node tells others about the terms with which it runs.
@@ -36,12 +36,14 @@ record TermsSummary(Hash founding, long carriedFromSeconds, GracePeriod grace, b
                 terms.grantsMicros(),
                 terms.start(),
                 metered == null ? null : new NetworkTerms.Metered(metered.parameters(), metered.accountsMicros()),
-                terms.v3(), terms.base());
+                terms.v3(),
+                terms.base());
         return new TermsSummary(
                 new Sha256Hasher().hash(DOMAIN, ByteString.of(TermsFile.encode(founded))),
                 metered == null ? 0 : metered.carried().fromSeconds(),
                 terms.grace(),
-                false, terms.base());
+                false,
+                terms.base());
     }
 
     TermsSummary asSteward(boolean hasReserve) {
@@ -55,7 +57,8 @@ record TermsSummary(Hash founding, long carriedFromSeconds, GracePeriod grace, b
                 new Value.Int(carriedFromSeconds),
                 new Value.Int(grace.days()),
                 new Value.Int(grace.fromSeconds()),
-                new Value.Bool(isSteward), base == null ? Value.Absent.INSTANCE : base));
+                new Value.Bool(isSteward),
+                base == null ? Value.Absent.INSTANCE : base));
     }
 
     /** Empty for any other answer, which is what older programs give. Later ones may add fields. */
@@ -72,7 +75,8 @@ record TermsSummary(Hash founding, long carriedFromSeconds, GracePeriod grace, b
                         founding,
                         carried.value(),
                         new GracePeriod(Math.toIntExact(days.value()), from.value()),
-                        steward.value(), read.get("base") instanceof Hash base ? base : null));
+                        steward.value(),
+                        read.get("base") instanceof Hash base ? base : null));
             }
             return Optional.empty();
         } catch (IllegalArgumentException | ArithmeticException outOfRange) {

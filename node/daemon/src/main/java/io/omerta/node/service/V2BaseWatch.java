@@ -10,6 +10,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.time.Duration;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -63,7 +64,8 @@ final class V2BaseWatch {
         } catch (RuntimeException e) {
             why = "it has tried, and tries again: " + e.getMessage();
         }
-        String text = why.isEmpty() ? "" : "the network has moved to protocol v3, and this node has not switched yet; " + why;
+        String text =
+                why.isEmpty() ? "" : "the network has moved to protocol v3, and this node has not switched yet; " + why;
         if (!text.isEmpty() && !text.equals(obstacle)) {
             log.info(text);
         }
@@ -72,26 +74,30 @@ final class V2BaseWatch {
 
     /** Returns what the switch waits for. */
     private Optional<String> advance(Hash id) {
-        if (!id.equals(held)) {
+        if (!Objects.equals(id, held)) {
             Optional<BaseDocument> base = files.base(id).or(() -> fetch(id));
             if (base.isEmpty()) {
-                return Optional.of("it needs the base, which it fetches from any neighbour that has upgraded and has it");
+                return Optional.of(
+                        "it needs the base, which it fetches from any neighbour that has upgraded and has it");
             }
             BasePages.serve(mesh, base.get());
             held = id;
         }
         Membership list = node.look(Peer::members);
         if (list.hasConflict() && node.peer().terms().base() == null) {
-            return Optional.of("it waits until the conflict between two member lists is resolved, since they may name two bases");
+            return Optional.of(
+                    "it waits until the conflict between two member lists is resolved, since they may name two bases");
         }
         if (node.peer().listening().isPresent()) {
             return Optional.of("it first asks its neighbours what it has signed");
         }
         if (node.machines() > 0 || hasOpen(transaction -> transaction.startsWith("01"))) {
             settlingSteps = 0;
-            return Optional.of("it switches when its running rentals have ended, and until then trades only with members that have not switched either");
+            return Optional.of(
+                    "it switches when its running rentals have ended, and until then trades only with members that have not switched either");
         }
-        if (hasOpen(transaction -> transaction.startsWith("00") || transaction.startsWith("02")) && settlingSteps++ < SETTLING_STEPS) {
+        if (hasOpen(transaction -> transaction.startsWith("00") || transaction.startsWith("02"))
+                && settlingSteps++ < SETTLING_STEPS) {
             return Optional.of("it first lets its last payments finish");
         }
         V2Switch.decide(node.folder(), id);
@@ -105,7 +111,9 @@ final class V2BaseWatch {
         if (neighbours.isEmpty()) {
             return Optional.empty();
         }
-        List<PeerId> switched = neighbours.stream().filter(peer -> node.neighbourTerms().hasBase(peer, id)).toList();
+        List<PeerId> switched = neighbours.stream()
+                .filter(peer -> node.neighbourTerms().hasBase(peer, id))
+                .toList();
         List<PeerId> sources = switched.isEmpty() || asked % 2 == 1 ? neighbours : switched;
         Optional<BaseDocument> base = BasePages.fetch(mesh, sources.get(asked++ / 2 % sources.size()), id);
         base.ifPresent(files::write);
@@ -115,7 +123,8 @@ final class V2BaseWatch {
     private boolean hasOpen(Predicate<String> isTransaction) {
         return node.peer().book().machines().entrySet().stream()
                 .anyMatch(each -> isTransaction.test(each.getKey().transaction())
-                        && List.of("Consumer", "Provider", "Meter").contains(each.getKey().role())
+                        && List.of("Consumer", "Provider", "Meter")
+                                .contains(each.getKey().role())
                         && !each.getValue().state().initial()
                         && !each.getValue().state().terminal());
     }

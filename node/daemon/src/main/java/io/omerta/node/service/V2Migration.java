@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.migration.V2Base;
 import io.omerta.node.supply.ReserveWatch;
+import io.omerta.node.supply.Steward;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.members.MemberCommand;
@@ -24,7 +25,6 @@ import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.node.supply.Steward;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
@@ -65,35 +65,43 @@ final class V2Migration {
             }
             BaseDocument base = shown;
             if (base == null
-                    || !base.id(new Sha256Hasher()).toHex().equals(request.path("base").asText())
+                    || !base.id(new Sha256Hasher())
+                            .toHex()
+                            .equals(request.path("base").asText())
                     || !supply(base).equals(supply(now))) {
-                throw new NodeRefusedException(UNCHANGED
-                        + ", because members, grants or reserves are no longer those that were shown; run \"omerta node migrate\" again");
+                throw new NodeRefusedException(
+                        UNCHANGED
+                                + ", because members, grants or reserves are no longer those that were shown; run \"omerta node migrate\" again");
             }
             publish(base);
             return describe(base)
                     .put("migrated", true)
-                    .put("next", "this node switches when its rentals have ended, and so does every member that has upgraded omerta; \"omerta node status\" shows it");
+                    .put(
+                            "next",
+                            "this node switches when its rentals have ended, and so does every member that has upgraded omerta; \"omerta node status\" shows it");
         }
     }
 
     private void requireAllowed() {
         Membership list = members.membership();
         if (V2BaseWatch.named(node).isPresent()) {
-            throw new NodeRefusedException(
-                    "this network has a base already, so " + UNCHANGED + "; this node switches by itself, and \"omerta node status\" says what it waits for");
+            throw new NodeRefusedException("this network has a base already, so " + UNCHANGED
+                    + "; this node switches by itself, and \"omerta node status\" says what it waits for");
         }
         if (list.steward().isEmpty()) {
-            throw new NodeRefusedException("this network has no steward, so " + UNCHANGED
-                    + "; agree on one, run \"omerta node rekey\" and \"omerta node admit\" there, and then this command");
+            throw new NodeRefusedException(
+                    "this network has no steward, so " + UNCHANGED
+                            + "; agree on one, run \"omerta node rekey\" and \"omerta node admit\" there, and then this command");
         }
         if (!members.isSteward(list)) {
-            throw new NodeRefusedException("only the steward " + node.names().text(list.steward().orElseThrow())
-                    + " moves the network, so " + UNCHANGED
-                    + "; ask its owner to run this command, or replace a lost steward with \"omerta node rekey\". Other members only upgrade omerta");
+            throw new NodeRefusedException(
+                    "only the steward " + node.names().text(list.steward().orElseThrow())
+                            + " moves the network, so " + UNCHANGED
+                            + "; ask its owner to run this command, or replace a lost steward with \"omerta node rekey\". Other members only upgrade omerta");
         }
         new NodeMoney(node).terms();
-        if (Objects.requireNonNull(node.peer().terms().metered()).carried().fromSeconds() > node.peer().nowMillis() / 1_000) {
+        if (Objects.requireNonNull(node.peer().terms().metered()).carried().fromSeconds()
+                > node.peer().nowMillis() / 1_000) {
             throw new NodeRefusedException("the balances of protocol v1 do not count yet, so " + UNCHANGED
                     + "; repeat this command when they do");
         }
@@ -108,9 +116,11 @@ final class V2Migration {
             var unused = base.network(self.hasher());
             return base;
         } catch (IllegalArgumentException tooLarge) {
-            throw new NodeRefusedException(UNCHANGED + ", because a base of " + base.accounts().size() + " accounts and "
-                    + base.locks().size() + " open locks exceeds a limit (" + tooLarge.getMessage()
-                    + "); repeat this command when fewer locks are open", tooLarge);
+            throw new NodeRefusedException(
+                    UNCHANGED + ", because a base of " + base.accounts().size() + " accounts and "
+                            + base.locks().size() + " open locks exceeds a limit (" + tooLarge.getMessage()
+                            + "); repeat this command when fewer locks are open",
+                    tooLarge);
         }
     }
 
@@ -122,7 +132,13 @@ final class V2Migration {
         // Portions count towards a grant even if the network has none so far.
         GrantBook book = watch.grants(peer)
                 .orElseGet(() -> new GrantBook(
-                        new Reserves(1, known.stewards(), known.isListed(), known.foundingMicros(), known.known(), known.partial()),
+                        new Reserves(
+                                1,
+                                known.stewards(),
+                                known.isListed(),
+                                known.foundingMicros(),
+                                known.known(),
+                                known.partial()),
                         node.peerId(),
                         List.of(),
                         holder -> false));
@@ -146,7 +162,8 @@ final class V2Migration {
     /** Later payments follow the cuts and are carried over. Later portions would be paid twice. */
     private static List<List<Object>> supply(BaseDocument base) {
         return base.accounts().stream()
-                .map(row -> List.<Object>of(row.account(), row.reserveMicros(), row.grantHadMicros(), row.grantRestMicros()))
+                .map(row -> List.<Object>of(
+                        row.account(), row.reserveMicros(), row.grantHadMicros(), row.grantRestMicros()))
                 .toList();
     }
 
@@ -162,13 +179,16 @@ final class V2Migration {
     private ObjectNode describe(BaseDocument base) {
         Network network = base.network(new Sha256Hasher());
         Base sums = Objects.requireNonNull(network.ledger().base());
-        ObjectNode answer = JsonNodeFactory.instance.objectNode().put("base", network.id().toHex());
+        ObjectNode answer =
+                JsonNodeFactory.instance.objectNode().put("base", network.id().toHex());
         ArrayNode accounts = answer.putArray("accounts");
         for (BaseDocument.Row row : base.accounts()) {
             accounts.addObject()
                     .put("peer", node.names().text(row.account()))
                     .put("balance", credits(row.balanceMicros()))
-                    .put("locked", credits(sums.moneyMicros(row.account()) - row.balanceMicros() - row.grantRestMicros()))
+                    .put(
+                            "locked",
+                            credits(sums.moneyMicros(row.account()) - row.balanceMicros() - row.grantRestMicros()))
                     .put("rest_of_grant", credits(row.grantRestMicros()))
                     .put("reserve_left_out", credits(row.reserveMicros()));
         }
@@ -184,7 +204,8 @@ final class V2Migration {
         List<String> warnings = new ArrayList<>();
         V2Status.of(node).ifPresent(ledger -> {
             if (!ledger.summary().equals("no known gaps")) {
-                warnings.add("this node's ledger is " + ledger.summary() + ". The base is taken from it, so it is better to wait");
+                warnings.add("this node's ledger is " + ledger.summary()
+                        + ". The base is taken from it, so it is better to wait");
             }
             ledger.warning().ifPresent(warnings::add);
         });
@@ -192,17 +213,21 @@ final class V2Migration {
                 ? List.<PeerId>of()
                 : node.community().reserves().reserves(peer).unread());
         if (!unread.isEmpty()) {
-            warnings.add("the chains of these holders are not read, so a reserve may stay in their balances and no grant is completed: "
-                    + members.names(unread) + "; wait until they are online");
+            warnings.add(
+                    "the chains of these holders are not read, so a reserve may stay in their balances and no grant is completed: "
+                            + members.names(unread) + "; wait until they are online");
         }
         Membership list = members.membership();
         List<PeerId> unlisted = base.accounts().stream()
-                .filter(row -> row.balanceMicros() > 0 && !list.isListed(row.account()) && !list.expelled().contains(row.account()))
+                .filter(row -> row.balanceMicros() > 0
+                        && !list.isListed(row.account())
+                        && !list.expelled().contains(row.account()))
                 .map(BaseDocument.Row::account)
                 .toList();
         if (!unlisted.isEmpty()) {
-            warnings.add("these accounts are not on the member list; they keep their money, but providers treat them as strangers: "
-                    + members.names(unlisted) + "; \"omerta node admit PEER...\" lists them");
+            warnings.add(
+                    "these accounts are not on the member list; they keep their money, but providers treat them as strangers: "
+                            + members.names(unlisted) + "; \"omerta node admit PEER...\" lists them");
         }
         return warnings;
     }

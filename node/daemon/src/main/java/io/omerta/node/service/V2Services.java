@@ -146,6 +146,8 @@ final class V2Services implements LedgerServices {
 
     @Override
     public List<String> warnings(RunningNode node) {
-        return Stream.of(Objects.requireNonNull(base).warning(), new NodeSupply(node).warning()).flatMap(Optional::stream).toList();
+        return Stream.of(Objects.requireNonNull(base).warning(), new NodeSupply(node).warning())
+                .flatMap(Optional::stream)
+                .toList();
     }
 }

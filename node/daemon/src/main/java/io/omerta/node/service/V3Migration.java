@@ -3,16 +3,13 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.migration.Carried;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.wallet.Amount;
-import io.omerta.node.identity.ShortPeerId;
-import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.v3.statement.BaseDocument;
-import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
@@ -67,12 +64,14 @@ final class V3Migration {
      * without them. Each start gives them again, which needs no record of how far the last one came.
      */
     synchronized void publish() {
-        Optional<Hash> now = unpublished.isEmpty() ? digest : Optional.of(ledger.read(own -> own.node().archive().digest()));
+        Optional<Hash> now = unpublished.isEmpty()
+                ? digest
+                : Optional.of(ledger.read(own -> own.node().archive().digest()));
         if (now.equals(digest)) {
             return;
         }
-        List<Carried.Deal> ready =
-                ledger.read(own -> Carried.takeable(List.copyOf(unpublished), own.node().archive()::holds));
+        List<Carried.Deal> ready = ledger.read(
+                own -> Carried.takeable(List.copyOf(unpublished), own.node().archive()::holds));
         List<Struct> batch = new ArrayList<>();
         int bytes = 0;
         for (Carried.Deal deal : ready) {
@@ -94,24 +93,30 @@ final class V3Migration {
     // ---- The owner's command
 
     static ObjectNode answer(RunningNode node, JsonNode request) {
-        return node.v3().migration()
-                .orElseThrow(() -> new NodeRefusedException("this network was created with protocol v3, so there is nothing to move or to settle"))
+        return node.v3()
+                .migration()
+                .orElseThrow(() -> new NodeRefusedException(
+                        "this network was created with protocol v3, so there is nothing to move or to settle"))
                 .settle(request);
     }
 
     private ObjectNode settle(JsonNode request) {
         if (!request.has("settle")) {
-            throw new NodeRefusedException("this network has moved to protocol v3 already, on " + day(base.takenSeconds())
-                    + ", so nothing was changed; \"omerta node status\" compares the old balance with the new one");
+            throw new NodeRefusedException(
+                    "this network has moved to protocol v3 already, on " + day(base.takenSeconds())
+                            + ", so nothing was changed; \"omerta node status\" compares the old balance with the new one");
         }
         String text = request.path("settle").asText();
         int equals = text.indexOf('=');
         if (equals < 0) {
-            throw new NodeRefusedException("--settle takes PEER=AMOUNT, as that member's \"omerta node status\" shows it");
+            throw new NodeRefusedException(
+                    "--settle takes PEER=AMOUNT, as that member's \"omerta node status\" shows it");
         }
         String name = text.substring(0, equals).strip();
         // The steward's own balance can differ too.
-        boolean isSelf = List.of(ShortPeerId.of(node.peerId()).hex(), node.peerId().toHex()).contains(name);
+        boolean isSelf = List.of(
+                        ShortPeerId.of(node.peerId()).hex(), node.peerId().toHex())
+                .contains(name);
         PeerId member = isSelf ? node.peerId() : new PeerLookup(node).find(name);
         try {
             long totalMicros = Amount.micros(text.substring(equals + 1));
@@ -145,10 +150,14 @@ final class V3Migration {
 
     /** See {@link Carried#newMicros}. */
     long newMicros() {
-        return ledger.read(own -> carried.newMicros(node.peerId(), base, own.node().history()));
+        return ledger.read(
+                own -> carried.newMicros(node.peerId(), base, own.node().history()));
     }
 
     static String day(long seconds) {
-        return Instant.ofEpochSecond(seconds).atOffset(ZoneOffset.UTC).toLocalDate().toString();
+        return Instant.ofEpochSecond(seconds)
+                .atOffset(ZoneOffset.UTC)
+                .toLocalDate()
+                .toString();
     }
 }

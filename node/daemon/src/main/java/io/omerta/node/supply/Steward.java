@@ -1,6 +1,5 @@
 package io.omerta.node.supply;
 
-import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.node.peer.Gift;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.members.MemberCommand;
@@ -18,6 +17,7 @@ import io.omerta.protocol.steward.SupplyBlocks;
 import io.omerta.protocol.supply.Admitted;
 import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.supply.SupplyPolicy;
+import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import java.io.IOException;
@@ -76,7 +76,9 @@ public final class Steward {
 
     /** Does what is due now. Nothing is once the network has a base, which has completed the grants and left out the reserve. */
     public synchronized void step() throws IOException {
-        if (peer.listening().isPresent() || !hasReserve() || LedgerList.base(look(Peer::members).extension()).isPresent()) {
+        if (peer.listening().isPresent()
+                || !hasReserve()
+                || LedgerList.base(look(Peer::members).extension()).isPresent()) {
             return;
         }
         followMemberList();

@@ -1,9 +1,5 @@
 package io.omerta.node.migration;
 
-import io.omerta.protocol.money.Claim;
-import io.omerta.protocol.money.statement.StatementReader;
-import io.omerta.protocol.v3.ledger.Fact;
-import io.omerta.protocol.wire.Value;
 import static io.omerta.node.migration.DrawnV2History.CREDIT;
 import static io.omerta.node.migration.DrawnV2History.GRANT;
 import static org.junit.jupiter.api.Assertions.assertEquals;
@@ -12,15 +8,18 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.node.migration.DrawnV2History.Deal;
 import io.omerta.node.migration.DrawnV2History.End;
 import io.omerta.protocol.chain.Parsed;
+import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.money.statement.StatementReader;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.peer.v3.V3Setup;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.ledger.Audit;
+import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.statement.BaseDocument;
 import io.omerta.protocol.v3.statement.Reader;
@@ -29,6 +28,7 @@ import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.HeapStore;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
@@ -58,7 +58,15 @@ class DrawnMigrationsTest {
                 throw new AssertionError("seed " + seed + ": " + failure.getMessage(), failure);
             }
         }
-        for (String kind : List.of("open lock", "open lock that has paid", "later lock", "pruned later lock", "lapsed lock", "restored member", "member that never switches", "equal old balance")) {
+        for (String kind : List.of(
+                "open lock",
+                "open lock that has paid",
+                "later lock",
+                "pruned later lock",
+                "lapsed lock",
+                "restored member",
+                "member that never switches",
+                "equal old balance")) {
             assertTrue(seen.containsKey(kind), "no history has a " + kind);
         }
     }
@@ -87,15 +95,21 @@ class DrawnMigrationsTest {
                     books, old.chain(index, rememberedSeconds).history(), index == 0 ? RESERVE : 0, identity, base)));
             this.unpublished = new ArrayList<>(carried.deals());
             Reader reader = new Reader(base.network(old.hasher), old.hasher, identity.verifier());
-            this.ledger = V3Setup.of(reader, new HeapStore(), base.steward(), CREDIT).open(identity, MoneyObserver.none());
+            this.ledger =
+                    V3Setup.of(reader, new HeapStore(), base.steward(), CREDIT).open(identity, MoneyObserver.none());
             ledger.start(List.of(), 1_000 * base.takenSeconds());
-            see("pruned later lock", carried.deals().stream()
-                    .filter(deal -> deal.needs() == null && !books.books().isKnown(deal.lock()) && reader.network().ledger().openLock(deal.lock()) == null)
-                    .count());
+            see(
+                    "pruned later lock",
+                    carried.deals().stream()
+                            .filter(deal -> deal.needs() == null
+                                    && !books.books().isKnown(deal.lock())
+                                    && reader.network().ledger().openLock(deal.lock()) == null)
+                            .count());
         }
 
         boolean remembers(MoneyLock lock) {
-            return (lock.account().equals(id) || lock.provider().equals(id)) && books.books().isKnown(lock.id());
+            return (lock.account().equals(id) || lock.provider().equals(id))
+                    && books.books().isKnown(lock.id());
         }
 
         Archive archive() {
@@ -140,21 +154,29 @@ class DrawnMigrationsTest {
             random = new Random(~seed * 0x9E3779B97F4A7C15L);
             isRestored = random.nextBoolean();
             forgetful = IntStream.range(1, old.members.size())
-                    .filter(i -> old.leftSeconds[i] <= old.leftSeconds[0] && old.leftSeconds[i] > old.baseSeconds - 2 * HOUR)
+                    .filter(i ->
+                            old.leftSeconds[i] <= old.leftSeconds[0] && old.leftSeconds[i] > old.baseSeconds - 2 * HOUR)
                     .findFirst()
                     .orElse(-1);
-            BaseDocument taken = V2Base.take(old.ledger(0, old.baseSeconds), old.members.get(0), List.of(), account -> account.equals(old.id(0))
-                    ? new V2Base.Supply(RESERVE, GRANT, 0)
-                    : new V2Base.Supply(0, 0, account.equals(old.id(1)) ? REST_OF_GRANT : 0));
+            BaseDocument taken = V2Base.take(
+                    old.ledger(0, old.baseSeconds),
+                    old.members.get(0),
+                    List.of(),
+                    account -> account.equals(old.id(0))
+                            ? new V2Base.Supply(RESERVE, GRANT, 0)
+                            : new V2Base.Supply(0, 0, account.equals(old.id(1)) ? REST_OF_GRANT : 0));
             base = ((Parsed.Read<BaseDocument>) BaseDocument.read(taken.bytes())).record();
             see("open lock", base.locks().size());
-            see("open lock that has paid", base.locks().stream().filter(open -> open.paidMicros() > 0).count());
+            see(
+                    "open lock that has paid",
+                    base.locks().stream().filter(open -> open.paidMicros() > 0).count());
         }
 
         void check() {
             long created = old.members.size() * GRANT - RESERVE + REST_OF_GRANT;
             assertEquals(created, base.network(old.hasher).ledger().base().totalMicros(), "the base's total");
-            List<Integer> order = new ArrayList<>(IntStream.range(0, old.members.size()).boxed().toList());
+            List<Integer> order = new ArrayList<>(
+                    IntStream.range(0, old.members.size()).boxed().toList());
             Collections.shuffle(order, random);
             long now = old.baseSeconds + 31 * MoneyTerms.DAY;
             for (int index : order) {
@@ -170,7 +192,9 @@ class DrawnMigrationsTest {
             }
             // What the base has settled pays nothing again, whoever shows it to whom.
             List<Struct> settled = old.published.stream()
-                    .filter(statement -> StatementReader.isLock(statement) && ((Value.Timestamp) ((Struct) statement.get(0)).get("start")).millis() / 1_000 + HOUR <= old.baseSeconds)
+                    .filter(statement -> StatementReader.isLock(statement)
+                            && ((Value.Timestamp) ((Struct) statement.get(0)).get("start")).millis() / 1_000 + HOUR
+                                    <= old.baseSeconds)
                     .toList();
             switched.forEach(member -> member.take(settled));
             for (int day = 1; day <= 3; day++) {
@@ -182,9 +206,14 @@ class DrawnMigrationsTest {
             }
             for (Member member : switched) {
                 History history = member.ledger.node().history();
-                assertEquals(created, Audit.of(history.ledger(), history.terms()).grantsMicros().longValueExact());
+                assertEquals(
+                        created,
+                        Audit.of(history.ledger(), history.terms())
+                                .grantsMicros()
+                                .longValueExact());
                 Audit.recompute(history, new HeapStore());
-                assertTrue(history.ledger().hasAccountsOf(switched.get(0).ledger.node().history().ledger()));
+                assertTrue(history.ledger()
+                        .hasAccountsOf(switched.get(0).ledger.node().history().ledger()));
                 assertTrue(history.ledger().hasAccountsOf(history.firm()), "all is firm");
                 checkBalance(member, history);
             }
@@ -208,27 +237,46 @@ class DrawnMigrationsTest {
                 MoneyLock lock = deal.lock();
                 long paid = paidMicros(deal);
                 if (history.fact(lock.id()) != null) {
-                    assertEquals(paid, history.ledger().paidMicros(lock.id()), () -> deal.end() + " lock " + (lock.startSeconds() - old.baseSeconds) + " s after the base");
+                    assertEquals(
+                            paid,
+                            history.ledger().paidMicros(lock.id()),
+                            () -> deal.end() + " lock " + (lock.startSeconds() - old.baseSeconds)
+                                    + " s after the base");
                 }
-                long fees = old.terms.feeMicros() * (Collections.frequency(lock.witnesses(), self) + lock.begunHours() * Collections.frequency(lock.meters(), self))
+                long fees = old.terms.feeMicros()
+                                * (Collections.frequency(lock.witnesses(), self)
+                                        + lock.begunHours() * Collections.frequency(lock.meters(), self))
                         - (lock.account().equals(self) ? lock.feesMicros(old.terms) : 0);
                 boolean isLater = lock.startSeconds() + HOUR > old.baseSeconds;
-                sum += (lock.provider().equals(self) ? paid : 0) - (lock.account().equals(self) ? paid : 0) + (isLater ? 0 : fees);
+                sum += (lock.provider().equals(self) ? paid : 0)
+                        - (lock.account().equals(self) ? paid : 0)
+                        + (isLater ? 0 : fees);
                 laterLocks += isLater && lock.account().equals(self) ? 1 : 0;
                 laterFees += isLater ? Math.abs(fees) : 0;
             }
             see("later lock", laterLocks);
             // A consumer tops up what it has released for less.
             long entries = history.ledger().account(self).length();
-            assertEquals(laterLocks, history.ledger().chain(self, entries).stream().filter(item -> !(item.entry() instanceof Fact.TopUp)).count());
+            assertEquals(
+                    laterLocks,
+                    history.ledger().chain(self, entries).stream()
+                            .filter(item -> !(item.entry() instanceof Fact.TopUp))
+                            .count());
             assertEquals(sum - FEE * entries, history.ledger().balanceMicros(self), "member " + member.index);
 
             // A ledger that was online at the base agrees with it, unless it has let a receipt lapse and pruned it.
-            boolean hasPrunedReceipt = old.deals.stream().anyMatch(deal -> deal.end() == End.KEPT && deal.lock().releaseSeconds() > old.baseSeconds
-                    && List.of(deal.lock().account(), deal.lock().provider()).contains(self) && !member.remembers(deal.lock()));
+            boolean hasPrunedReceipt = old.deals.stream()
+                    .anyMatch(deal -> deal.end() == End.KEPT
+                            && deal.lock().releaseSeconds() > old.baseSeconds
+                            && List.of(deal.lock().account(), deal.lock().provider())
+                                    .contains(self)
+                            && !member.remembers(deal.lock()));
             if (member.index != forgetful && !hasPrunedReceipt && old.leftSeconds[member.index] >= old.baseSeconds) {
-                long difference = member.carried.newMicros(self, base, history) - member.carried.old().micros();
-                assertTrue(Math.abs(difference) <= laterFees, "member " + member.index + " sees a difference of " + difference);
+                long difference = member.carried.newMicros(self, base, history)
+                        - member.carried.old().micros();
+                assertTrue(
+                        Math.abs(difference) <= laterFees,
+                        "member " + member.index + " sees a difference of " + difference);
                 see("equal old balance", difference == 0 ? 1 : 0);
             }
         }
@@ -239,12 +287,16 @@ class DrawnMigrationsTest {
             if (deal.end() != End.KEPT) {
                 return deal.totalMicros();
             }
-            long inBase = lock.startSeconds() + HOUR <= old.baseSeconds ? new Claim(lock.id(), deal.claimedMicros(), false).worthMicros(lock.amountMicros()) : 0;
+            long inBase = lock.startSeconds() + HOUR <= old.baseSeconds
+                    ? new Claim(lock.id(), deal.claimedMicros(), false).worthMicros(lock.amountMicros())
+                    : 0;
             if (lock.releaseSeconds() <= old.baseSeconds) {
                 see("lapsed lock", 1);
                 return inBase;
             }
-            return remembers(lock.provider(), lock) ? deal.totalMicros() : remembers(lock.account(), lock) ? deal.claimedMicros() : inBase;
+            return remembers(lock.provider(), lock)
+                    ? deal.totalMicros()
+                    : remembers(lock.account(), lock) ? deal.claimedMicros() : inBase;
         }
 
         private boolean remembers(PeerId party, MoneyLock lock) {

@@ -1,11 +1,9 @@
 package io.omerta.node.migration;
 
-import io.omerta.protocol.wire.ValueList;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
-import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyObserver;
@@ -25,6 +23,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.StructShape;
+import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -83,18 +82,20 @@ final class DrawnV2History {
         SimulatedIdentities identities = new SimulatedIdentities(seed);
         Map<PeerId, Long> grants = new TreeMap<>();
         for (int i = 3 + random.nextInt(6); i > 0; i--) {
-            members.add(new NodeIdentity(identities.signer(i), hasher, identities.verifier(), ByteString.of(new byte[] {1})));
+            members.add(new NodeIdentity(
+                    identities.signer(i), hasher, identities.verifier(), ByteString.of(new byte[] {1})));
             grants.put(identities.signer(i).peerId(), GRANT);
         }
         reader = new StatementReader(hasher, identities.verifier());
         terms = MoneyTerms.of(grants).withGrace(List.of(0, 3, 14, 14).get(random.nextInt(4)) * DAY, 0);
         baseSeconds = START + DAY + random.nextLong(50 * DAY);
         leftSeconds = IntStream.range(0, members.size())
-                .mapToLong(i -> baseSeconds + switch (i == 0 ? 0 : random.nextInt(4)) {
-                    case 0 -> random.nextLong(3 * HOUR);
-                    case 1 -> -random.nextLong(Math.min(30 * DAY, baseSeconds - START));
-                    default -> random.nextLong(30 * DAY);
-                })
+                .mapToLong(i -> baseSeconds
+                        + switch (i == 0 ? 0 : random.nextInt(4)) {
+                            case 0 -> random.nextLong(3 * HOUR);
+                            case 1 -> -random.nextLong(Math.min(30 * DAY, baseSeconds - START));
+                            default -> random.nextLong(30 * DAY);
+                        })
                 .toArray();
         // A third of the trade is in the hours around the base.
         IntStream.range(0, 60)
@@ -116,12 +117,24 @@ final class DrawnV2History {
         long amount = CREDIT + random.nextLong(9 * CREDIT);
         MoneyLock before = last.get(id(payer));
         List<PeerId> five = members.size() > 5 && random.nextInt(3) == 0
-                ? IntStream.range(0, 6).filter(i -> i != Math.min(payer, 5)).mapToObj(this::id).toList()
+                ? IntStream.range(0, 6)
+                        .filter(i -> i != Math.min(payer, 5))
+                        .mapToObj(this::id)
+                        .toList()
                 : List.of();
         boolean areWitnesses = random.nextBoolean();
-        Struct fields = writer(payer).lock(
-                before == null ? null : before.id(), id(payee), amount, CREDIT, now, now + length + terms.graceSeconds(),
-                areWitnesses ? five : List.of(), now + DAY, areWitnesses ? List.of() : five, Hash.ofWords(now, 0, 0, 0));
+        Struct fields = writer(payer)
+                .lock(
+                        before == null ? null : before.id(),
+                        id(payee),
+                        amount,
+                        CREDIT,
+                        now,
+                        now + length + terms.graceSeconds(),
+                        areWitnesses ? five : List.of(),
+                        now + DAY,
+                        areWitnesses ? List.of() : five,
+                        Hash.ofWords(now, 0, 0, 0));
         MoneyLock lock = reader.lock(fields);
         last.put(lock.account(), lock);
         List<Struct> witnessed = IntStream.range(0, members.size())
@@ -130,7 +143,8 @@ final class DrawnV2History {
                 .toList();
         Struct signed = writer(payer).signed(fields, witnessed);
         gossip(now, signed);
-        blocks.add(new Noted(payer, now, Struct.of(StructShape.of("MONEY_LOCK", "lock", "signature"), fields, signed.get(1))));
+        blocks.add(new Noted(
+                payer, now, Struct.of(StructShape.of("MONEY_LOCK", "lock", "signature"), fields, signed.get(1))));
 
         End end = End.values()[Math.max(0, random.nextInt(6) - 2)];
         long total = end == End.UNUSED ? 0 : 1 + random.nextLong(amount);
@@ -147,7 +161,8 @@ final class DrawnV2History {
                 Struct closing = writer(payee).closing(lock.id(), total, receipt);
                 gossip(now + length, closing);
                 blocks.add(new Noted(payer, now + length, Struct.of(StructShape.of("MONEY_PAID", "closing"), closing)));
-                blocks.add(new Noted(payee, now + length, Struct.of(StructShape.of("MONEY_CLOSED", "closing"), closing)));
+                blocks.add(
+                        new Noted(payee, now + length, Struct.of(StructShape.of("MONEY_CLOSED", "closing"), closing)));
             } else {
                 end = End.KEPT;
             }
@@ -156,7 +171,10 @@ final class DrawnV2History {
     }
 
     private void gossip(long seconds, Struct statement) {
-        published.add(StatementReader.isLock(statement) ? Struct.of(statement.shape(), statement.get(0), statement.get(1), ValueList.EMPTY) : statement);
+        published.add(
+                StatementReader.isLock(statement)
+                        ? Struct.of(statement.shape(), statement.get(0), statement.get(1), ValueList.EMPTY)
+                        : statement);
         for (int i = 0; i < members.size(); i++) {
             notes.add(new Note(i, new LedgerEntry.Received(seconds, bytes(statement), LedgerEntry.Backing.UNSETTLED)));
         }
@@ -171,7 +189,11 @@ final class DrawnV2History {
                 .sorted(Comparator.comparingLong(JournalEntry::seconds))
                 .forEach(entries::add);
         entries.add(new OnlineEntry.StillOnline(seconds));
-        return started(member, started(member, entries.stream().map(EntryCodec::encode).toList(), seconds).checkpoint(), seconds);
+        return started(
+                member,
+                started(member, entries.stream().map(EntryCodec::encode).toList(), seconds)
+                        .checkpoint(),
+                seconds);
     }
 
     private MoneyNode started(int member, List<byte[]> journal, long seconds) {
@@ -183,9 +205,14 @@ final class DrawnV2History {
 
     Chain chain(int member, long seconds) {
         Chain chain = Chain.begin(0, members.get(member).signer(), hasher);
-        for (Noted block : blocks.stream().sorted(Comparator.comparingLong(Noted::seconds)).toList()) {
+        for (Noted block :
+                blocks.stream().sorted(Comparator.comparingLong(Noted::seconds)).toList()) {
             if (block.member() == member && block.seconds() <= seconds) {
-                chain = chain.append(block.body(), 1_000 * block.seconds(), members.get(member).signer(), hasher);
+                chain = chain.append(
+                        block.body(),
+                        1_000 * block.seconds(),
+                        members.get(member).signer(),
+                        hasher);
             }
         }
         return chain;

@@ -1,6 +1,5 @@
 package io.omerta.node.service;
 
-import java.util.stream.Stream;
 import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -16,6 +15,7 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -42,7 +42,13 @@ class MigratedFoldersIT {
         "0.4, member-list,  2027-01-04T02:50:19Z, 392.5,  27.5,  80, 0.098"
     })
     void everyMemberHasItsOldBalanceWithoutTheReservePlusWhatHappenedSince(
-            String release, String stored, Instant copied, String consumer, String provider, String reserve, String rent)
+            String release,
+            String stored,
+            Instant copied,
+            String consumer,
+            String provider,
+            String reserve,
+            String rent)
             throws Exception {
         StoredFolders.unpack(stored, temporary);
         Files.move(temporary.resolve(STEWARD + "/swarms"), temporary.resolve("jobs that would rent again"));
@@ -50,7 +56,8 @@ class MigratedFoldersIT {
             net.start(STEWARD);
             net.join("carol", STEWARD);
             net.await("it acts", () -> net.node(STEWARD).peer().listening().isEmpty());
-            boolean needsSteward = net.node(STEWARD).look(Peer::members).steward().isEmpty();
+            boolean needsSteward =
+                    net.node(STEWARD).look(Peer::members).steward().isEmpty();
             if (needsSteward) {
                 assertTrue(refusal(net, STEWARD).contains("omerta node rekey"));
                 net.ask(STEWARD, "rekey");
@@ -62,8 +69,13 @@ class MigratedFoldersIT {
                 net.ask(STEWARD, "admit", "peer", net.id(name).toHex(), "no_grant", true);
             }
             long portion = reserve.equals("0") ? 0 : 20 * CREDIT;
-            net.await("the gifts count", Duration.ofMinutes(1), () -> ALL.subList(0, 3).stream()
-                    .allMatch(at -> net.balanceMicros(at, "carol") >= 30 * CREDIT && net.balanceMicros(at, "dave") >= 30 * CREDIT) && Stream.of("carol", "dave").allMatch(name -> portions(net, name) == portion));
+            net.await(
+                    "the gifts count",
+                    Duration.ofMinutes(1),
+                    () -> ALL.subList(0, 3).stream()
+                                    .allMatch(at -> net.balanceMicros(at, "carol") >= 30 * CREDIT
+                                            && net.balanceMicros(at, "dave") >= 30 * CREDIT)
+                            && Stream.of("carol", "dave").allMatch(name -> portions(net, name) == portion));
             assertTrue(refusal(net, "carol").contains("only the steward"));
             NodeBackup.write(net.folder("dave"), temporary.resolve("dave.backup"), null, null);
             net.ask("dave", "trust", "peer", net.id("carol").toHex() + "=7");
@@ -74,7 +86,9 @@ class MigratedFoldersIT {
 
             JsonNode shown = net.migrate(STEWARD);
             assertEquals(1, shown.path("open_locks").asInt(), shown::toString);
-            assertEquals(leftOut, Amount.micros(shown.path("reserves_left_out_credits").asText()));
+            assertEquals(
+                    leftOut,
+                    Amount.micros(shown.path("reserves_left_out_credits").asText()));
             assertEquals("14 days", shown.path("grace_period").asText());
             net.await("the steward switches", Duration.ofMinutes(1), () -> net.hasSwitched(STEWARD));
             assertTrue(refusal(net, STEWARD).contains("already"));
@@ -82,7 +96,10 @@ class MigratedFoldersIT {
             net.stop(STEWARD);
 
             net.start("carol", "dave");
-            net.await("they meet", () -> net.node("carol").troubles().isEmpty() && net.node("dave").troubles().isEmpty());
+            net.await(
+                    "they meet",
+                    () -> net.node("carol").troubles().isEmpty()
+                            && net.node("dave").troubles().isEmpty());
             net.payUnderV2("carol", "dave", "5");
             net.stop("carol", "dave");
             Files.move(temporary.resolve("dave"), temporary.resolve("lost"));
@@ -98,18 +115,29 @@ class MigratedFoldersIT {
             net.awaitSwitch("erin");
 
             Map<String, Long> expected = Map.of(
-                    STEWARD, Amount.micros(consumer) - 60 * CREDIT - Amount.micros(rent),
-                    AWAY, Amount.micros(provider) + Amount.micros(rent),
-                    "carol", (30 + 2 - 5) * CREDIT + portion - FEE,
-                    "dave", (30 - 2 + 5) * CREDIT + portion - FEE);
+                    STEWARD,
+                    Amount.micros(consumer) - 60 * CREDIT - Amount.micros(rent),
+                    AWAY,
+                    Amount.micros(provider) + Amount.micros(rent),
+                    "carol",
+                    (30 + 2 - 5) * CREDIT + portion - FEE,
+                    "dave",
+                    (30 - 2 + 5) * CREDIT + portion - FEE);
             for (String at : List.of(STEWARD, AWAY, "carol", "dave", "erin")) {
-                net.await(at + " has " + expected, () -> ALL.stream().allMatch(name -> net.balanceMicros(at, name) == expected.get(name)));
-                assertEquals(List.of(), net.node(at).look(peer -> peer.money().orElseThrow().checkInvariants()));
+                net.await(at + " has " + expected, () -> ALL.stream()
+                        .allMatch(name -> net.balanceMicros(at, name) == expected.get(name)));
+                assertEquals(
+                        List.of(),
+                        net.node(at).look(peer -> peer.money().orElseThrow().checkInvariants()));
             }
             for (String name : List.of(STEWARD, "carol")) {
                 assertTrue(net.ask(name, "status").path("old_balance").asText().endsWith("carried over in full"));
             }
-            assertTrue(net.node("carol").look(peer -> peer.money().orElseThrow().belief().dealtMicros(net.id("dave"), net.wallNanos() / 1_000_000_000)) >= 7 * CREDIT / 2);
+            assertTrue(net.node("carol").look(peer -> peer.money()
+                            .orElseThrow()
+                            .belief()
+                            .dealtMicros(net.id("dave"), net.wallNanos() / 1_000_000_000))
+                    >= 7 * CREDIT / 2);
             assertArrayEquals(oldJournal, Files.readAllBytes(temporary.resolve(STEWARD + "/journal.v2")));
 
             net.ask("dave", "pay", "peer", net.id("erin").toHex(), "amount", "1");
@@ -126,6 +154,7 @@ class MigratedFoldersIT {
     }
 
     private static String refusal(MovingNetwork net, String name) {
-        return assertThrows(NodeRefusedException.class, () -> net.ask(name, "migrate")).getMessage();
+        return assertThrows(NodeRefusedException.class, () -> net.ask(name, "migrate"))
+                .getMessage();
     }
 }

@@ -1,13 +1,12 @@
 package io.omerta.node.service;
 
-import java.nio.file.StandardCopyOption;
-import io.omerta.node.identity.InviteLink;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.identity.InviteLink;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.peer.GracePeriod;
@@ -18,6 +17,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -57,7 +57,10 @@ class MigrationIT {
             net.join(name, "ann");
             net.ask("ann", "admit", "peer", net.id(name).toHex());
         }
-        net.await("they are listed", () -> net.node("bob").look(Peer::members).isListed(net.id("carol")) && net.node("carol").look(Peer::members).isListed(net.id("carol")));
+        net.await(
+                "they are listed",
+                () -> net.node("bob").look(Peer::members).isListed(net.id("carol"))
+                        && net.node("carol").look(Peer::members).isListed(net.id("carol")));
     }
 
     @AfterEach
@@ -73,7 +76,9 @@ class MigrationIT {
         Map<String, Path> blocked = Map.of("ann", block("ann", "terms"), "bob", block("bob", "base"));
 
         Path base = block("ann", "base");
-        assertTrue(assertThrows(NodeRefusedException.class, () -> net.migrate("ann")).getMessage().contains("base: cannot be written"));
+        assertTrue(assertThrows(NodeRefusedException.class, () -> net.migrate("ann"))
+                .getMessage()
+                .contains("base: cannot be written"));
         unblock(base);
         // A crash between the base and the list that names it.
         Files.writeString(temporary.resolve("ann/base"), "a base that no list names");
@@ -96,7 +101,10 @@ class MigrationIT {
         switchThroughEveryFault("ann", blocked.get("ann"));
 
         for (String at : List.of("ann", "bob")) {
-            net.await("the sums at " + at, () -> net.balanceMicros(at, "ann") == 96 * CREDIT - FEE && net.balanceMicros(at, "bob") == 104 * CREDIT - 2 * FEE);
+            net.await(
+                    "the sums at " + at,
+                    () -> net.balanceMicros(at, "ann") == 96 * CREDIT - FEE
+                            && net.balanceMicros(at, "bob") == 104 * CREDIT - 2 * FEE);
         }
     }
 
@@ -108,13 +116,17 @@ class MigrationIT {
         List<String> written = List.of("journal.v2", "journal", "carried");
         for (V2Switch.Step last : V2Switch.Step.values()) {
             Path draft = block(name, written.get(last.ordinal()));
-            assertTrue(assertThrows(NodeRefusedException.class, () -> net.start(name)).getMessage().contains(name));
+            assertTrue(assertThrows(NodeRefusedException.class, () -> net.start(name))
+                    .getMessage()
+                    .contains(name));
             unblock(draft);
-            assertThrows(InterruptedByCrash.class, () -> V2Switch.finish(net.setup(name), step -> {
-                if (step == last) {
-                    throw new InterruptedByCrash();
-                }
-            }));
+            assertThrows(
+                    InterruptedByCrash.class,
+                    () -> V2Switch.finish(net.setup(name), step -> {
+                        if (step == last) {
+                            throw new InterruptedByCrash();
+                        }
+                    }));
         }
         net.start(name);
         crash(name);
@@ -133,21 +145,40 @@ class MigrationIT {
         net.start("bob", "carol", "dave");
         net.await("they meet", () -> net.node("dave").connected().size() == 2);
         net.payUnderV2("carol", "dave", "10");
-        net.await("it counts", Duration.ofMinutes(1), () -> net.balanceMicros("dave", "dave") == 10 * CREDIT && net.balanceMicros("bob", "dave") == 10 * CREDIT);
+        net.await(
+                "it counts",
+                Duration.ofMinutes(1),
+                () -> net.balanceMicros("dave", "dave") == 10 * CREDIT
+                        && net.balanceMicros("bob", "dave") == 10 * CREDIT);
         net.payUnderV2("dave", "bob", "3");
         net.start("ann");
         net.awaitSwitch("bob", "carol");
 
         String order = ShortPeerId.of(net.id("bob")).hex() + "=3";
-        assertEquals("-3", net.ask("bob", "status").path("old_balance_difference_credits").asText());
+        assertEquals(
+                "-3",
+                net.ask("bob", "status").path("old_balance_difference_credits").asText());
         assertTrue(net.warnings("bob").contains("omerta node migrate --settle " + order), () -> net.warnings("bob"));
-        assertTrue(assertThrows(NodeRefusedException.class, () -> net.ask("bob", "migrate", "settle", order)).getMessage().contains("only the steward"));
-        assertEquals("3", net.ask("ann", "migrate", "settle", order).path("created_credits").asText());
-        assertEquals("0", net.ask("ann", "migrate", "settle", order).path("created_credits").asText());
+        assertTrue(assertThrows(NodeRefusedException.class, () -> net.ask("bob", "migrate", "settle", order))
+                .getMessage()
+                .contains("only the steward"));
+        assertEquals(
+                "3",
+                net.ask("ann", "migrate", "settle", order)
+                        .path("created_credits")
+                        .asText());
+        assertEquals(
+                "0",
+                net.ask("ann", "migrate", "settle", order)
+                        .path("created_credits")
+                        .asText());
 
         net.await("Bob has it", () -> net.balanceMicros("bob", "bob") == 103 * CREDIT);
         assertTrue(net.ask("bob", "status").path("old_balance").asText().endsWith("in full"));
-        net.await("Carol sees it", () -> net.ask("carol", "status").path("added_by_steward").asText().startsWith("3 credits for"));
+        net.await("Carol sees it", () -> net.ask("carol", "status")
+                .path("added_by_steward")
+                .asText()
+                .startsWith("3 credits for"));
     }
 
     @Test
@@ -164,7 +195,8 @@ class MigrationIT {
         net.awaitSwitch("ann");
         net.await("her payments are back", () -> net.balanceMicros("ann", "ann") == 88 * CREDIT - 2 * FEE);
         assertEquals(107 * CREDIT, net.balanceMicros("ann", "bob"));
-        assertEquals(net.ask("bob", "status").path("base"), net.ask("ann", "status").path("base"));
+        assertEquals(
+                net.ask("bob", "status").path("base"), net.ask("ann", "status").path("base"));
     }
 
     @Test
@@ -188,7 +220,11 @@ class MigrationIT {
         for (String name : List.of("bob", "carol")) {
             net.await(name + " is told", () -> net.warnings(name).contains("moved to protocol v3 twice"));
         }
-        assertTrue(assertThrows(NodeRefusedException.class, () -> net.ask("bob", "pay", "peer", net.id("carol").toHex(), "amount", "1")).getMessage().contains("twice"));
+        assertTrue(assertThrows(
+                        NodeRefusedException.class,
+                        () -> net.ask("bob", "pay", "peer", net.id("carol").toHex(), "amount", "1"))
+                .getMessage()
+                .contains("twice"));
         assertEquals(100 * CREDIT, net.balanceMicros("bob", "ann"));
         assertEquals(100 * CREDIT, net.balanceMicros("bob", "bob"));
     }
@@ -196,11 +232,20 @@ class MigrationIT {
     @Test
     void theBaseCompletesGrantsAndAnAdmissionCreatesOnlyTheExcess() throws Exception {
         net.ask("ann", "supply", "reserve", "50", "grant", "130");
-        net.await("Bob and Carol have a portion", Duration.ofSeconds(20), () -> net.ask("ann", "migrate").path("reserves_left_out_credits").asInt() == 10);
+        net.await(
+                "Bob and Carol have a portion",
+                Duration.ofSeconds(20),
+                () -> net.ask("ann", "migrate")
+                                .path("reserves_left_out_credits")
+                                .asInt()
+                        == 10);
         JsonNode shown = net.migrate("ann");
         assertEquals(300 - 10 + 2 * 10, shown.path("total_credits").asInt());
         net.awaitSwitch("ann", "bob", "carol");
-        net.await("the grants are whole", () -> net.balanceMicros("bob", "bob") == 130 * CREDIT && net.balanceMicros("bob", "carol") == 130 * CREDIT);
+        net.await(
+                "the grants are whole",
+                () -> net.balanceMicros("bob", "bob") == 130 * CREDIT
+                        && net.balanceMicros("bob", "carol") == 130 * CREDIT);
         assertEquals(50 * CREDIT - 2 * FEE, net.balanceMicros("bob", "ann"));
 
         net.ask("ann", "admit", "peer", net.id("bob").toHex());
@@ -212,7 +257,9 @@ class MigrationIT {
     @Test
     void aBaseThatWasNotShownIsRefused() {
         net.ask("ann", "migrate");
-        assertTrue(assertThrows(NodeRefusedException.class, () -> net.ask("ann", "migrate", "base", "00")).getMessage().startsWith("nothing was changed"));
+        assertTrue(assertThrows(NodeRefusedException.class, () -> net.ask("ann", "migrate", "base", "00"))
+                .getMessage()
+                .startsWith("nothing was changed"));
         assertTrue(V2BaseWatch.named(net.node("ann")).isEmpty());
         assertFalse(Files.exists(temporary.resolve("ann/base")));
     }
@@ -260,6 +307,7 @@ class MigrationIT {
     }
 
     private String refusal(String name) {
-        return assertThrows(NodeRefusedException.class, () -> net.ask(name, "migrate")).getMessage();
+        return assertThrows(NodeRefusedException.class, () -> net.ask(name, "migrate"))
+                .getMessage();
     }
 }

@@ -1,10 +1,5 @@
 package io.omerta.node.service;
 
-import java.util.concurrent.ConcurrentHashMap;
-import java.security.SecureRandom;
-import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.chain.Chain;
-import io.omerta.node.store.ChainFile;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -17,15 +12,20 @@ import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.ops.EventLog;
+import io.omerta.node.store.ChainFile;
+import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
 
@@ -74,8 +74,11 @@ final class MovingNetwork implements AutoCloseable, HostClock {
         NodeConfig config = NodeConfig.read(folder(name).config())
                 // A node that listens takes each step of the clock for an absence.
                 .with(ConfigKey.LISTENING_MILLIS, folder(name).origin().isCopy() ? 100L : 0L)
-                .with(ConfigKey.BOOTSTRAP, running.values().stream().map(TestNodes::address).toList());
-        return new RunningNode.Start(folder(name), config, null, this, new EventLog(System.err, LogLevel.ERROR, LogFormat.TEXT));
+                .with(
+                        ConfigKey.BOOTSTRAP,
+                        running.values().stream().map(TestNodes::address).toList());
+        return new RunningNode.Start(
+                folder(name), config, null, this, new EventLog(System.err, LogLevel.ERROR, LogFormat.TEXT));
     }
 
     void start(String... names) throws IOException {
@@ -103,9 +106,16 @@ final class MovingNetwork implements AutoCloseable, HostClock {
         folder(name).joinNetwork(InviteLink.parse(invite(inviter), Instant.now()), null);
         // A new chain begins by the computer's clock, which may be ahead of this one.
         Files.delete(folder(name).chain());
-        ChainFile.write(folder(name).chain(), Chain.begin(wallNanos() / 1_000_000, folder(name).identity(null, new SecureRandom()).signer(), new Sha256Hasher()));
+        ChainFile.write(
+                folder(name).chain(),
+                Chain.begin(
+                        wallNanos() / 1_000_000,
+                        folder(name).identity(null, new SecureRandom()).signer(),
+                        new Sha256Hasher()));
         start(name);
-        await(name + " is ready", () -> node(name).troubles().isEmpty() && node(inviter).isConnected(id(name)));
+        await(
+                name + " is ready",
+                () -> node(name).troubles().isEmpty() && node(inviter).isConnected(id(name)));
     }
 
     /** @param fields of the request, each name followed by its value */
@@ -128,7 +138,9 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     /** Returns what was shown. */
     JsonNode migrate(String steward) {
         JsonNode shown = ask(steward, "migrate");
-        assertTrue(ask(steward, "migrate", "base", shown.path("base").asText()).path("migrated").asBoolean());
+        assertTrue(ask(steward, "migrate", "base", shown.path("base").asText())
+                .path("migrated")
+                .asBoolean());
         return shown;
     }
 
@@ -172,8 +184,12 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     void await(String what, Duration skipped, BooleanSupplier condition) throws IOException, InterruptedException {
         long until = System.nanoTime() + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
-            assertTrue(System.nanoTime() - until < 0, () -> "this did not happen: " + what
-                    + running.keySet().stream().map(name -> "\n" + name + ": " + ask(name, "status")).toList());
+            assertTrue(
+                    System.nanoTime() - until < 0,
+                    () -> "this did not happen: " + what
+                            + running.keySet().stream()
+                                    .map(name -> "\n" + name + ": " + ask(name, "status"))
+                                    .toList());
             pass(skipped);
             Thread.sleep(40);
             for (String name : List.copyOf(running.keySet())) {

@@ -1,6 +1,5 @@
 package io.omerta.protocol.peer.v3;
 
-import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.v3.node.Role;
 import io.omerta.protocol.v3.statement.Statement;
@@ -10,6 +9,7 @@ import io.omerta.protocol.wire.CanonicalEncoder;
 import io.omerta.protocol.wire.Decoded;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
 import java.util.Collections;

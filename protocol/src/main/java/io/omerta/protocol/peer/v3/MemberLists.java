@@ -1,6 +1,5 @@
 package io.omerta.protocol.peer.v3;
 
-import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.members.ListProposal;
 import io.omerta.protocol.members.MemberCommand;
@@ -9,6 +8,7 @@ import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.node.LedgerNode;
 import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.protocol.v3.statement.LedgerList;
+import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.wire.PeerId;
 import java.util.Collections;

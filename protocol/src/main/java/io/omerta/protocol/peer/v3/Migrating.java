@@ -27,9 +27,12 @@ record Migrating(Reader reader, NodeIdentity identity, LedgerNode node) {
                 Hash lock = StatementReader.lockOf(signed);
                 if (node.history().fact(lock) instanceof Fact.Lock) {
                     claims.signedClaim(signed, node.archive().statement(lock).lock())
-                            .ifPresent(receipt -> node.receiptSigned(lock, receipt.claim().totalMicros()));
+                            .ifPresent(receipt ->
+                                    node.receiptSigned(lock, receipt.claim().totalMicros()));
                 }
-            } else if (reader.read(signed, refusal -> {}).filter(read -> node.archive().holds(read.id())).isEmpty()) {
+            } else if (reader.read(signed, refusal -> {})
+                    .filter(read -> node.archive().holds(read.id()))
+                    .isEmpty()) {
                 var unused = node.submit(signed, nowMillis);
             }
         }
@@ -48,7 +51,11 @@ record Migrating(Reader reader, NodeIdentity identity, LedgerNode node) {
                 .min(Comparator.comparingInt(node.archive()::rank))
                 .orElse(null);
         Author author = new Author(reader, identity.signer());
-        if (node.submit(author.addition(head, command.member(), command.totalMicros()).struct(), nowMillis).isEmpty()) {
+        if (node.submit(
+                        author.addition(head, command.member(), command.totalMicros())
+                                .struct(),
+                        nowMillis)
+                .isEmpty()) {
             throw new IllegalStateException("an addition is at most 2^60 micro-credits");
         }
     }

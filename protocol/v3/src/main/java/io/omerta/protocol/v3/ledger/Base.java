@@ -1,12 +1,12 @@
 package io.omerta.protocol.v3.ledger;
 
-import org.apiguardian.api.API;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
