@@ -22,7 +22,6 @@ import picocli.CommandLine.Option;
 @Command(
         name = "create",
         description = "Create a new network and its first node, which is its steward.",
-        footer = {"", "Example:", "  omerta node create --name ann --share 1 --start"},
         sortOptions = false)
 final class NodeCreateCommand implements Callable<Integer> {
     private final Terminal terminal;

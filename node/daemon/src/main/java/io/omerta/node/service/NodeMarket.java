@@ -42,7 +42,7 @@ final class NodeMarket {
         this.config = config;
         this.log = log;
         NetworkTerms.V3 v3 = folder.networkTerms().v3();
-        this.joinedGrantMicros = v3 == null ? new GrantFile(folder).micros() : v3.grantMicros();
+        this.joinedGrantMicros = Math.max(new GrantFile(folder).micros(), v3 == null ? 0 : v3.grantMicros());
         this.daily = new DailyPrice(folder.root().resolve("price"), log::warn);
     }
 

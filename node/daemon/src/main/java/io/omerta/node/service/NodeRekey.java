@@ -9,12 +9,15 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Changes the network key. The member that creates a key becomes the steward, and the others accept that with its invite. */
 final class NodeRekey {
@@ -70,11 +73,15 @@ final class NodeRekey {
     /** A ledger of protocol v3 is bound to its network, and would take nothing of another. */
     private void requireSameNetwork(Invite invite) {
         NetworkTerms.V3 own = node.peer().terms().v3();
-        NetworkTerms.V3 invited = own == null ? null : AgreedTerms.of(invite).v3();
-        if (own != null && (invited == null || !invited.id().equals(own.id()))) {
+        if (own != null && !Objects.equals(own.id(), networkOf(AgreedTerms.of(invite)))) {
             throw new NodeRefusedException(
                     "nothing was changed, because this invite is of another network, or of a member that has not switched to protocol v3; ask another member for one, or run \"omerta node join\" with another folder");
         }
+    }
+
+    private static @Nullable Hash networkOf(NetworkTerms terms) {
+        NetworkTerms.V3 created = terms.v3();
+        return created == null ? terms.base() : created.id();
     }
 
     /** The former list may be a thief's, so the new one has only those whom this node's owner has admitted. */
