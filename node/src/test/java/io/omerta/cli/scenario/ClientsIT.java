@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.machine.Guests;
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.sim.history.HistoryTable;
+import io.omerta.sim.network.client.ClientsSchema;
+import io.omerta.sim.network.client.ClientsSpec;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.BeforeAll;
@@ -17,6 +22,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Programs whose histories are checked. */
 class ClientsIT {
@@ -116,10 +122,84 @@ class ClientsIT {
                         .count());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"key-value, cas: true", "counter"})
+    void listedOperationsGiveTheSameHistoryAsDrawnOnes(String type) throws IOException {
+        List<String> changes = new ArrayList<>(List.of(
+                "replications=1",
+                FAULTS.replace(", node_4", "").replace("node_3", "node_2"),
+                "workload.clients={until: 4 s, type: " + type + "}",
+                "workload.settings={initial: " + (type.equals("counter") ? "0" : "null") + "}"));
+        user.omerta(0, "run ~/s.yaml", changes.toArray(String[]::new));
+        List<HistoryTable.Row> drawn = rows(false);
+        ClientsSpec spec = ClientsSpec.of(ScenarioLoader.load(user.folder().resolve("s.yaml"), changes)
+                .mesh()
+                .workload());
+
+        ClientsSchema.listing(spec, rows(true))
+                .forEach((key, yaml) -> changes.add("workload.clients." + key + "=" + yaml));
+        changes.add("workload.clients.until=1 ms");
+        user.omerta(0, "run ~/s.yaml", changes.toArray(String[]::new));
+
+        assertEquals(drawn, rows(false));
+        assertTrue(drawn.stream().anyMatch(row -> row.outcome().equals("unknown")));
+    }
+
+    private List<HistoryTable.Row> rows(boolean marksFinal) throws IOException {
+        return history().stream()
+                .skip(1)
+                .map(line -> line.split(",", -1))
+                .map(cells -> new HistoryTable.Row(
+                        Long.parseLong(cells[4]),
+                        Integer.parseInt(cells[5]),
+                        Integer.parseInt(cells[6]),
+                        Math.round(Double.parseDouble(cells[7]) * 1e9),
+                        Math.round(Double.parseDouble(cells[8]) * 1e9),
+                        cells[11],
+                        cells[12],
+                        cells[13],
+                        cells[14],
+                        cells[15],
+                        cells[16],
+                        marksFinal && cells[9].equals("1"),
+                        false))
+                .toList();
+    }
+
+    @Test
+    void thePluginOfTheManualHoldsUnderCrashesButNotUnderDuplicates() throws IOException {
+        String page = Files.readString(Path.of("../scenarios/docs/histories.md"));
+        String[] blocks = page.substring(page.indexOf("## In Java")).split("```\\w*\n");
+        user.write("Tally.java", blocks[1]);
+        user.write("s.yaml", "schema_version: 2\nreplications: 2\n" + blocks[3]);
+
+        assertSays(
+                user.omerta(0, "run ~/s.yaml", "faults=[{type: crash, at: 2 s, duration: 12 s, nodes: [node_0]}]"),
+                "held          the counter counts each addition once");
+        assertSays(
+                user.omerta(
+                        1,
+                        "run ~/s.yaml",
+                        "faults=[{type: duplicate, at: 2 s, duration: 2 s, nodes: all, probability: 1}]"),
+                "a read returned");
+    }
+
+    @Test
+    void aHuntKeepsTheLastPhaseAndMinimisesALostElementToItsAddition() throws IOException {
+        String output = user.omerta(
+                1,
+                "hunt ~/s.yaml --runs 200 --to ~/found.yaml",
+                "workload.clients={type: set, until: 2 s}",
+                "workload.settings={bug: forgets, initial: []}");
+        assertSays(output, "a final read lacks", "1 operation");
+        user.omerta(0, "run ~/found.yaml", "workload.settings.bug=none");
+    }
+
     @Test
     void serversThatNeverReplyAreInconclusive() throws IOException {
         model("def receive(self, sender, type, body): assert len(self.nodes) == 3 and max(self.neighbours) < 3");
         assertSays(user.omerta(2, "run ~/s.yaml"), "no operation succeeded");
+        assertSays(user.omerta(2, "run ~/s.yaml", "workload.clients.operations=[]"), "no operation was called");
     }
 
     @Test

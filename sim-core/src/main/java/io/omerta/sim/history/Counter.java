@@ -73,6 +73,7 @@ final class Counter {
     }
 
     private Judgement finalRead(Operation read) {
+        steps.take(additions.size() / 8);
         BigInteger certain = BigInteger.ZERO;
         List<BigInteger> open = new ArrayList<>();
         for (Operation addition : additions) {

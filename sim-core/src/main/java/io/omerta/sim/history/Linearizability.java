@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * Judges the operations on one register (Herlihy and Wing, 1990), and finds the few that conflict.
  *
- * <p>Deleting operations would make false witnesses: without its write, any read is wrong. So the others are only made uncertain. A
+ * <p>Deleting operations would make false witnesss: without its write, any read is wrong. So the others are only made uncertain. A
  * witness is a set of results that no order explains, whichever of the other operations took effect.
  */
 final class Linearizability {
@@ -63,9 +63,17 @@ final class Linearizability {
     }
 
     private Judgement judge(List<Operation> results) {
+        List<Operation> suspects = Zones.suspects(results, changes);
+        boolean isConfirmed = conflict(suspects, new Steps(steps, history.size()));
+        // Then the search only has to find out whether there was an earlier violation of another kind.
+        List<Operation> searched =
+                isConfirmed ? results.subList(0, results.indexOf(suspects.get(suspects.size() - 1))) : results;
         Steps budget = new Steps(steps, history.size());
-        if (conflict(results, budget)) {
-            return explained(witness(results));
+        if (conflict(searched, budget)) {
+            return explained(witness(searched));
+        }
+        if (isConfirmed) {
+            return explained(witness(suspects));
         }
         return budget.areSpent() ? Judgement.outOfSteps() : Judgement.HOLDS;
     }

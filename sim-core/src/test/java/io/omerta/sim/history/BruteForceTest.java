@@ -23,8 +23,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Compares each checker with its definition, tried in all ways, on small histories of services that are sometimes wrong. */
 class BruteForceTest {
-    private static final int SAMPLES = Integer.getInteger("omerta.histories.samples", 5_000);
-    private static final long SEED = Long.getLong("omerta.histories.seed", 1);
+    private static final int SAMPLES = Integer.getInteger("omerta.checkers.samples", 5_000);
+    private static final long SEED = Long.getLong("omerta.checkers.seed", 1);
 
     private static void compare(
             Checker checker, Function<Random, List<Operation>> draw, Predicate<List<Operation>> isValid) {

@@ -108,7 +108,8 @@ class CheckersTest {
             open.add(store.call(READ));
         }
         open.forEach(id -> store.end(id, Outcome.OK, (id - 1) / 2));
-        store.ok(READ, 99).ok(READ.at("other"), null);
+        store.ok(write(0), null).ok(READ, 0).ok(new Call(Call.CAS, null, 1, 0), false);
+        store.ok(READ.at("other"), null);
 
         Check check = store.history.judge(100).check();
         assertTrue(check.isUndecided() && !check.exercised(), check::toString);
@@ -131,7 +132,13 @@ class CheckersTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"20000, 5, 0.05, false", "5000, 5, 0.05, true", "2000, 20, 0.3, false", "2000, 20, 0.1, true"})
+    @CsvSource({
+        "20000, 5, 0.05, false",
+        "5000, 5, 0.05, true",
+        "2000, 20, 0.3, false",
+        "2000, 20, 0.1, true",
+        "5000, 100, 0.05, false"
+    })
     void longHistoriesAreDecidedWithinTheDefaultSteps(int count, int clients, double unknown, boolean cas) {
         for (boolean hasBug : List.of(false, true)) {
             Random random = new Random(count + clients);

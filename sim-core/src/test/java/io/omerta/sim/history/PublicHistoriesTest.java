@@ -18,7 +18,7 @@ import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
  */
 @EnabledIfSystemProperty(named = PublicHistoriesTest.FOLDER, matches = ".+")
 class PublicHistoriesTest {
-    static final String FOLDER = "omerta.histories.etcd";
+    static final String FOLDER = "omerta.checkers.etcd";
 
     @Test
     void eachGetsItsPublishedVerdict() throws IOException {

@@ -57,6 +57,20 @@ class StudyTest {
     }
 
     @Test
+    void aCheckThatGaveUpOnceIsInconclusiveUnlessItFailedElsewhere() {
+        Check gaveUp = new Check("accounting", "books balance", true, "").undecided("out of steps");
+        ReplicationFindings undecided = findings(1, List.of(), List.of(), List.of(gaveUp));
+
+        Verdict verdict = onlyVerdict(checking(0, true, ""), undecided, checking(2, true, ""));
+
+        assertEquals(Outcome.INCONCLUSIVE, verdict.outcome());
+        assertEquals("out of steps", verdict.measured());
+        assertEquals("replay 501", verdict.replay());
+        assertEquals(
+                Outcome.VIOLATED, onlyVerdict(undecided, checking(2, false, "")).outcome());
+    }
+
+    @Test
     void aChartIsLeftOutOnlyIfNoReplicationHasAnythingToDraw() {
         Panel nothing = drops(0);
         Panel something = drops(2);

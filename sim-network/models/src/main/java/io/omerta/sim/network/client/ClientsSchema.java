@@ -52,7 +52,7 @@ public final class ClientsSchema {
             Key.required("server", new IntegerSchema(0, NODES_MAX), "The number of the node that is asked.");
     private static final Key<String> OP =
             Key.required("op", TextSchema.free("an operation", "write"), "One of the service's operations.");
-    private static final Key<Object> KEY = Key.optional("key", DATUM, "none", "The key in a key-value store.");
+    private static final Key<Object> STORE_KEY = Key.optional("key", DATUM, "none", "The key in a key-value store.");
     private static final Key<Object> VALUE =
             Key.optional("value", DATUM, "none", "What is written, added or broadcast.");
     private static final Key<Object> EXPECTED =
@@ -61,7 +61,7 @@ public final class ClientsSchema {
     private record Listed(Planned planned, Span span) {}
 
     private static final SchemaNode<Listed> OPERATION = ObjectSchema.of(
-            "an operation", List.of(ID, AT, CLIENT, SERVER, OP, KEY, VALUE, EXPECTED), ClientsSchema::listed);
+            "an operation", List.of(ID, AT, CLIENT, SERVER, OP, STORE_KEY, VALUE, EXPECTED), ClientsSchema::listed);
 
     /** The key {@code type}, also for a model that records its own history. */
     public static final Key<Type> TYPE = Key.required(
@@ -130,6 +130,10 @@ public final class ClientsSchema {
                     OPERATIONS),
             ClientsSchema::bind);
 
+    /** The key of a plug-in's workload. */
+    public static final Key<ClientsSpec> KEY =
+            Key.required("clients", SCHEMA, "Ready-made clients that send requests to the servers.");
+
     private ClientsSchema() {}
 
     /**
@@ -155,7 +159,8 @@ public final class ClientsSchema {
     private static String yaml(HistoryTable.Row row) {
         return "{id: " + row.id() + ", at: " + Dimension.DURATION.format(row.calledNanos()) + ", client: "
                 + row.client()
-                + ", server: " + row.server() + ", op: " + row.op() + entry(KEY, row.key()) + entry(VALUE, row.value())
+                + ", server: " + row.server() + ", op: " + row.op() + entry(STORE_KEY, row.key())
+                + entry(VALUE, row.value())
                 + entry(EXPECTED, row.expected()) + "}";
     }
 
@@ -164,7 +169,7 @@ public final class ClientsSchema {
     }
 
     private static Listed listed(Fields fields) {
-        Call call = new Call(fields.get(OP), fields.find(KEY), fields.find(VALUE), fields.find(EXPECTED));
+        Call call = new Call(fields.get(OP), fields.find(STORE_KEY), fields.find(VALUE), fields.find(EXPECTED));
         Request request = new Request(
                 fields.get(ID),
                 fields.get(CLIENT).intValue(),

@@ -5,6 +5,7 @@ import io.omerta.sim.history.Operation.Outcome;
 import io.omerta.sim.history.Values;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
+import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.stats.Observation;
@@ -15,6 +16,7 @@ import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.BiFunction;
 import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
@@ -53,8 +55,14 @@ public abstract class ServiceModel implements ReplicationModel {
         });
     }
 
+    /** The workload of such a model. It ends by itself, and its failures can be minimised to single operations. */
+    public static ModelledWorkload workload(
+            String type, ClientsSpec clients, BiFunction<ClientsSpec, WorkloadContext, ServiceModel> maker) {
+        return new ServiceWorkload(type, clients, maker);
+    }
+
     /** Called at time 0 and after each crash: set up what the server keeps in memory. */
-    protected abstract void startServer(int server);
+    protected void startServer(int server) {}
 
     /** A request has arrived. Any server may answer it, now or later. */
     protected abstract void onRequest(int server, Request request);
