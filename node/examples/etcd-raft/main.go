@@ -5,6 +5,7 @@ import (
 	"bytes"
 	cryptorand "crypto/rand"
 	"encoding/json"
+	"errors"
 	"fmt"
 	"io"
 	"log"
@@ -21,14 +22,16 @@ import (
 const tick = 100 * time.Millisecond
 
 type settings struct {
-	ElectionTicks int  `json:"election_ticks"`
-	StoreVote     bool `json:"store_vote"`
+	ElectionTicks    int  `json:"election_ticks"`
+	StoreVote        bool `json:"store_vote"`
+	LeaderReadsAlone bool `json:"leader_reads_alone"`
 }
 
 type server struct {
 	name string
 	raft *raft.RawNode       // lost in a crash
 	disk *raft.MemoryStorage // survives it
+	store
 }
 
 // cluster is all state of one replication.
@@ -57,9 +60,7 @@ func (c *cluster) handle(e event) []effect {
 	case "wake":
 		c.tick(&c.servers[e.Node], e.Now)
 	case "message":
-		var message raftpb.Message
-		must(json.Unmarshal(e.Body, &message))
-		must(c.servers[e.Node].raft.Step(message))
+		c.receive(&c.servers[e.Node], e)
 		c.advance(&c.servers[e.Node], e.Now)
 	case "crash":
 		c.servers[e.Node].raft = nil
@@ -88,6 +89,7 @@ func (c *cluster) reset(e event) {
 	c.emit(effect{
 		"do":       "declare",
 		"messages": slices.Sorted(maps.Keys(raftpb.MessageType_value)),
+		"uses":     []string{"clocks"},
 		"metrics":  map[string]string{"first_leader": "s"},
 		"checks": map[string]string{
 			"election-safety":      "at most one leader is elected in a term",
@@ -106,6 +108,7 @@ func (c *cluster) start(s *server, e event) {
 		must(s.disk.ApplySnapshot(raftpb.Snapshot{Metadata: first}))
 		must(s.disk.SetHardState(raftpb.HardState{Term: 1, Commit: 1}))
 	}
+	s.store = newStore()
 	var err error
 	s.raft, err = raft.NewRawNode(&raft.Config{
 		ID:              uint64(e.Node + 1),
@@ -118,6 +121,18 @@ func (c *cluster) start(s *server, e event) {
 	must(err)
 	c.emit(effect{"do": "wake", "after": c.random.Int63n(int64(tick))})
 	c.report(s)
+}
+
+func (c *cluster) receive(s *server, e event) {
+	if e.Type == "request" {
+		c.serve(s, e.Body)
+		return
+	}
+	var message raftpb.Message
+	must(json.Unmarshal(e.Body, &message))
+	if err := s.raft.Step(message); !errors.Is(err, raft.ErrProposalDropped) {
+		must(err)
+	}
 }
 
 func (c *cluster) tick(s *server, now time.Duration) {
@@ -147,6 +162,7 @@ func (c *cluster) advance(s *server, now time.Duration) {
 			content := fmt.Sprintf("%q of term %d", entry.Data, entry.Term)
 			c.agree("state-machine-safety", c.committed, entry.Index, content, "were both committed at index")
 		}
+		c.apply(s, ready)
 		if ready.SoftState != nil && ready.RaftState == raft.StateLeader {
 			if len(c.leaders) == 0 {
 				c.emit(effect{"do": "sample", "name": "first_leader", "value": now.Seconds()})
