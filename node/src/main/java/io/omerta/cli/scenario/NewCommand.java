@@ -9,8 +9,10 @@ import io.omerta.sim.network.workload.WorkloadKinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Objects;
 import java.util.ServiceLoader;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
@@ -28,6 +30,10 @@ public final class NewCommand implements Callable<Integer> {
         PYTHON
     }
 
+    enum Template {
+        REGISTER
+    }
+
     private final Terminal terminal;
 
     @Parameters(index = "0", paramLabel = "model", description = "What to create: model, a workload for scenarios.")
@@ -40,7 +46,13 @@ public final class NewCommand implements Callable<Integer> {
     private String name = "";
 
     @Option(names = "--language", paramLabel = "LANGUAGE", description = "java (default) or python.")
-    private Language language = Language.JAVA;
+    private @Nullable Language chosenLanguage;
+
+    @Option(
+            names = "--template",
+            paramLabel = "TEMPLATE",
+            description = "register: a replicated register in Python, with clients, a disk and a bug to find.")
+    private @Nullable Template template;
 
     public NewCommand(Terminal terminal) {
         this.terminal = terminal;
@@ -51,6 +63,12 @@ public final class NewCommand implements Callable<Integer> {
         if (!name.matches("[a-z][a-z0-9]*(-[a-z0-9]+)*")) {
             throw new InvalidInputException("\"" + name
                     + "\" is not a valid name: use lower-case letters, digits and '-', such as my-protocol");
+        }
+        Language language =
+                Objects.requireNonNullElse(chosenLanguage, template == null ? Language.JAVA : Language.PYTHON);
+        if (template != null && language != Language.PYTHON) {
+            throw new InvalidInputException("the template register is written in Python; leave out --language, or see "
+                    + home().resolve("scenarios/docs/histories.md") + " for clients in Java");
         }
         if (language == Language.JAVA
                 && ServiceLoader.load(WorkloadKinds.class).stream()
@@ -65,7 +83,9 @@ public final class NewCommand implements Callable<Integer> {
             throw new InvalidInputException(folder + " exists already; choose another name, or remove it");
         }
         try {
-            if (language == Language.JAVA) {
+            if (template != null) {
+                writeRegister(folder);
+            } else if (language == Language.JAVA) {
                 writeJava(folder);
             } else {
                 writePython(folder);
@@ -74,6 +94,15 @@ public final class NewCommand implements Callable<Integer> {
             throw new InvalidInputException("cannot write to " + folder + ": " + FileTrouble.reason(e), e);
         }
         return CliExit.HELD.code();
+    }
+
+    private void writeRegister(Path folder) throws IOException {
+        new NewProject(name).writeRegister(folder);
+        Path scenario = folder.resolve("scenario.yaml");
+        terminal.out().println("wrote " + folder.resolve("model.py") + " and " + scenario);
+        terminal.out().println("run it with: " + RunCommandLine.of("run", scenario));
+        terminal.out().println("find its bug with: " + RunCommandLine.of("hunt", scenario));
+        showPages("scenarios/docs/register.md");
     }
 
     private void writePython(Path folder) throws IOException {

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** The files that a model of one's own begins with: a wandering token in Java, or quorum writes in Python. */
+/** The files that a model of one's own begins with: a wandering token in Java, or quorum writes or a register in Python. */
 final class NewProject {
     private static final String TEMPLATE = "Token";
 
@@ -65,6 +65,15 @@ final class NewProject {
         for (String file : List.of("model.py", "scenario.yaml", "figure.py")) {
             Files.writeString(folder.resolve(file), template("python/" + file).replace("{{name}}", name));
         }
+    }
+
+    /** Writes a replicated register in Python, and a scenario with clients for it. */
+    void writeRegister(Path folder) throws IOException {
+        Files.createDirectories(folder);
+        Files.writeString(folder.resolve("model.py"), template("python/register.py"));
+        Files.writeString(
+                folder.resolve("scenario.yaml"),
+                template("python/register.yaml").replace("{{name}}", name));
     }
 
     private static String template(String file) {

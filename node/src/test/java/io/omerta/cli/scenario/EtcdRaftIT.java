@@ -7,6 +7,7 @@ import io.omerta.node.machine.Guests;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -15,13 +16,37 @@ class EtcdRaftIT {
     private static final String PAGE = "etcd-raft.md";
     private static final Path SOURCE = Path.of("examples/etcd-raft");
 
-    @Test
-    void theExampleDoesWhatItsPageShows(@TempDir Path folder) throws Exception {
+    @TempDir
+    static Path folder;
+
+    @BeforeAll
+    static void build() throws Exception {
         Guests.require(Guests.succeeds("go", "version"), "this needs Go 1.23 or later (package golang-go)");
         assertEquals("", tool("gofmt", "-l", "."));
         tool("go", "build", "-buildvcs=false", "-o", folder.toString());
         tool("go", "vet");
         Files.copy(SOURCE.resolve("etcd-raft.yaml"), folder.resolve("etcd-raft.yaml"));
+        Files.copy(SOURCE.resolve("key-value.yaml"), folder.resolve("key-value.yaml"));
+    }
+
+    @Test
+    void theStoreIsLinearizableUnlessItsLeaderReadsAlone() throws Exception {
+        Workspace user = new Workspace(folder);
+
+        assertShown(PAGE, "run key-value", user.omerta(0, "run ~/key-value.yaml"));
+        user.omerta(0, "hunt ~/key-value.yaml --to ~/none.yaml --budget 1h --runs " + RegisterGuideIT.RUNS);
+        assertShown(
+                PAGE,
+                "hunt key-value",
+                user.omerta(
+                        1,
+                        "hunt ~/key-value.yaml --runs 2000 --to ~/stale.yaml",
+                        "workload.settings.leader_reads_alone=true"));
+        user.omerta(0, "run ~/stale.yaml", "workload.settings.leader_reads_alone=false");
+    }
+
+    @Test
+    void theExampleDoesWhatItsPageShows() throws Exception {
         Workspace user = new Workspace(folder);
 
         assertShown(PAGE, "run", user.omerta(0, "run ~/etcd-raft.yaml"));
