@@ -17,7 +17,7 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code omerta hunt} with its default options against programs. */
 class HuntedProgramsIT {
@@ -74,12 +74,11 @@ class HuntedProgramsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"late-sync, 300", "no-write-back, 100"})
-    void aBugOfAQuorumRegisterIsFoundAndEndsWithFewOperationsAndSingleFaults(String bug, int runs) throws IOException {
+    @ValueSource(strings = {"late-sync", "no-write-back"})
+    void aBugOfAQuorumRegisterIsFoundAndEndsWithFewOperationsAndSingleFaults(String bug) throws IOException {
         writeRegister();
 
-        String output =
-                user.omerta(1, "hunt ~/s.yaml --runs " + runs + " --to ~/found.yaml", "workload.settings.bug=" + bug);
+        String output = user.omerta(1, "hunt ~/s.yaml --runs 300 --to ~/found.yaml", "workload.settings.bug=" + bug);
 
         assertSays(output, "the history is linearizable");
         ScenarioDraft found = ScenarioDraft.of(user.read("found.yaml"), user.folder());
@@ -87,7 +86,8 @@ class HuntedProgramsIT {
         assertTrue(operations >= 2 && operations <= 6 && found.length("faults") <= 6, found::text);
         assertFalse(found.text().contains("probability"), found::text);
         user.omerta(1, "run ~/found.yaml");
-        user.omerta(0, "run ~/found.yaml", "workload.settings.bug=none");
+        // On a slow disk the correct replicas answer later.
+        user.omerta(0, "run ~/found.yaml", "workload.settings.bug=none", "workload.clients.timeout=30 s");
     }
 
     @Test

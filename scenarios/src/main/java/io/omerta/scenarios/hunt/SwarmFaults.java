@@ -30,6 +30,8 @@ final class SwarmFaults {
 
     private static final int CRASHES_MAX = 1_000;
 
+    private static final double ASYNCHRONOUS_SHARE = 0.25;
+
     /** Of a larger network, a partition names no single nodes but its victim. */
     private static final int NAMED_NODES_MAX = 30;
 
@@ -83,7 +85,7 @@ final class SwarmFaults {
     private double share(FaultKind kind) {
         return switch (kind) {
             case CRASH, CRASH_STOP, DISK_LOSS -> 0.6;
-            case DELAY_MESSAGE -> 0.65;
+            case DELAY_MESSAGE -> 0.55;
             case PARTITION -> 0.4;
             case DROP_MESSAGE -> isReliable ? 0 : 0.25;
             case DUPLICATE_MESSAGE -> isReliable ? 0 : 0.35;
@@ -122,6 +124,10 @@ final class SwarmFaults {
         if (allowed.isEmpty()) {
             return schedule;
         }
+        if (model.isUnlimited() && chance(ASYNCHRONOUS_SHARE)) {
+            addAsynchrony(schedule);
+            return schedule;
+        }
         List<FaultKind> kinds = new ArrayList<>(allowed);
         kinds.removeIf(kind -> !chance(share(kind)));
         if (kinds.isEmpty()) {
@@ -142,6 +148,20 @@ final class SwarmFaults {
     private static void add(FaultKind kind, String fault, Schedule schedule) {
         schedule.kinds().add(kind);
         schedule.faults().add(fault);
+    }
+
+    /** Many messages are very late, and nothing else fails. Ordering bugs need no more, and other faults only cost them operations. */
+    private void addAsynchrony(Schedule schedule) {
+        boolean isOfType = isGuided && chance(0.4);
+        long late = Math.max(lateness(), lateness());
+        String servers = census.hasMessages() ? arena.allServers() : "all";
+        add(
+                FaultKind.DELAY_MESSAGE,
+                "{type: delay-message, from: " + servers + ", to: " + servers
+                        + (isOfType ? names("messages", Set.of(census.drawMessage().name)) : "") + ", probability: "
+                        + text(isOfType ? between(0.4, 0.7) : between(0.2, 0.5)) + ", max_delay: " + text(late)
+                        + window(0, end, late) + "}",
+                schedule);
     }
 
     private void addMany(FaultKind kind, Schedule schedule) {
@@ -223,7 +243,7 @@ final class SwarmFaults {
         boolean isCopy = kind == FaultKind.DUPLICATE_MESSAGE;
         double most = kind == FaultKind.DROP_MESSAGE ? 0.2 : 0.4;
         double count = census.allMessages().mean();
-        double probability = between(most / (isCopy ? 5 : 15), most);
+        double probability = between(most / 8, most);
         Set<String> types = new TreeSet<>();
         String servers = arena.allServers();
         String from = isCopy || !census.hasMessages() || chance(0.2) ? "all" : servers;
