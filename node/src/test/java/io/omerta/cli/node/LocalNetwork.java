@@ -17,6 +17,8 @@ import io.omerta.node.service.RunningNode;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.io.UncheckedIOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -113,6 +115,15 @@ final class LocalNetwork implements AutoCloseable {
         }
     }
 
+    /** What {@code history --json} prints. */
+    JsonNode exported(String name) {
+        try {
+            return JSON.readTree(run(name, "history", "--json").succeeded());
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
     /** The export of a node of protocol v3, once the Python checker has confirmed its ledgers. */
     JsonNode checkedHistory(String name) throws Exception {
         Path file = Files.writeString(
@@ -164,7 +175,7 @@ final class LocalNetwork implements AutoCloseable {
         nodes.put(name, start(folder(name), clock));
     }
 
-    private static RunningNode start(NodeFolder folder, HostClock clock) {
+    static RunningNode start(NodeFolder folder, HostClock clock) {
         return RunningNode.start(new RunningNode.Start(
                 folder,
                 NodeConfig.read(folder.config()),
@@ -243,6 +254,13 @@ final class LocalNetwork implements AutoCloseable {
         });
     }
 
+    /** Writes a line to the standard input of a node's process. */
+    void tell(String name, String line) throws IOException {
+        OutputStream input = Objects.requireNonNull(processes.get(name)).getOutputStream();
+        input.write((line + "\n").getBytes(StandardCharsets.UTF_8));
+        input.flush();
+    }
+
     /** {@code kill -9}. */
     void kill(String name) throws InterruptedException {
         Objects.requireNonNull(processes.remove(name)).destroyForcibly().waitFor();
@@ -282,7 +300,8 @@ final class LocalNetwork implements AutoCloseable {
     }
 
     private void await(String what, BooleanSupplier condition, Duration skipped) throws InterruptedException {
-        long until = System.nanoTime() + PATIENCE.toNanos();
+        long began = System.nanoTime();
+        long until = began + PATIENCE.toNanos();
         while (!condition.getAsBoolean()) {
             assertTrue(
                     System.nanoTime() - until < 0,
@@ -291,7 +310,9 @@ final class LocalNetwork implements AutoCloseable {
                                     .map(name -> "\n" + name + ": " + ask(name, "wallet"))
                                     .toList());
             pass(skipped);
-            Thread.sleep(100);
+            // On a busy computer, frequent questions would take the time that the nodes need.
+            long waitedMillis = skipped.isZero() ? (System.nanoTime() - began) / 1_000_000 : 0;
+            Thread.sleep(Math.min(2_000, 100 + waitedMillis / 10));
         }
     }
 

@@ -46,7 +46,7 @@ final class V3Payments {
         long micros = NodeMoney.amountToPay(request.path("amount").asText());
         String id = request.path("id").asText(UUID.randomUUID().toString());
         Hash session = new Sha256Hasher().hash(REQUEST, ByteString.of(id.getBytes(StandardCharsets.UTF_8)));
-        boolean isRepeated = find(session).isPresent();
+        boolean isRepeated = ledger.read(own -> own.readings().isSigned(session));
         if (!isRepeated) {
             requireSafe(payee);
             requireFunds(micros);
@@ -56,7 +56,10 @@ final class V3Payments {
         } catch (IllegalStateException e) {
             return refusedOrUnknown(session, micros, e);
         }
-        Transfer payment = find(session).orElseThrow();
+        Transfer payment = find(session)
+                .orElseThrow(() -> new NodeRefusedException("nothing was paid now: a payment with the id \"" + id
+                        + "\" was signed before this node's history was damaged, and no neighbour has sent it back yet."
+                        + " Ask the payee; if it never arrives there, pay with another id"));
         if (!payment.payee().equals(payee) || payment.amountMicros() != micros) {
             throw new NodeRefusedException(NOT_PAID + "the id \"" + id + "\" belongs to the payment of "
                     + Amount.text(payment.amountMicros()) + " credits to "
@@ -69,7 +72,7 @@ final class V3Payments {
     /** A node that stops may have signed, and its owner must not be told otherwise. */
     private ObjectNode refusedOrUnknown(Hash session, long micros, IllegalStateException failure) {
         try {
-            if (find(session).isEmpty()) {
+            if (!ledger.read(own -> own.readings().isSigned(session))) {
                 requireFunds(micros);
                 throw new NodeRefusedException(NOT_PAID + failure.getMessage(), failure);
             }
@@ -90,12 +93,18 @@ final class V3Payments {
     }
 
     private void requireFunds(long micros) {
+        Optional<String> incomplete = new V3Restore(node).awaitMoney(micros);
         AccountSummary account = ledger.read(own -> own.readings().account(0, Map.of()));
         if (micros <= account.spendableMicros()) {
             return;
         }
         String next;
-        if (account.debtMicros() > 0) {
+        // Any node reconciles now and then, which explains nothing once it has its money.
+        boolean isNew = account.grantMicros() + account.carriedMicros() == 0;
+        if (incomplete.isPresent()
+                && (isNew || ledger.read(own -> own.node().download().isPresent()))) {
+            next = "; " + incomplete.get();
+        } else if (account.debtMicros() > 0) {
             next = ", since it is in debt by " + Amount.text(account.debtMicros())
                     + "; \"omerta node status\" says more";
         } else if (account.freeMicros() == 0

@@ -129,9 +129,16 @@ public final class Readings {
         return Transfer.of(origin, node.history(), node.archive(), deals);
     }
 
-    /** The payment that was signed for a {@link LedgerCommand.Pay#request}. */
+    /** Whether a payment was signed for a {@link LedgerCommand.Pay#request}. */
+    public boolean isSigned(Hash request) {
+        return requests.payment(request) != null;
+    }
+
+    /** That payment. A node that rebuilds a damaged history has the request before it has fetched the payment again. */
     public Optional<Transfer> payment(Hash request) {
-        return Optional.ofNullable(requests.payment(request)).map(this::transfer);
+        return Optional.ofNullable(requests.payment(request))
+                .filter(node.archive()::holds)
+                .map(this::transfer);
     }
 
     /** The payments and locks that this node has repeated in the last 14 days. */
