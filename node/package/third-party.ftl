@@ -8,7 +8,8 @@
   "net.fornwall": "Copyright (c) 2016-2019 Fredrik Fornwall",
   "nl.tudelft.simulation": "Copyright (c) 2002-2025 Delft University of Technology. All rights reserved.",
   "org.apfloat": "Copyright (c) 2002-2021 Mikko Tommila",
-  "org.djutils": "Copyright (c) 2002-2025 Delft University of Technology. All rights reserved."
+  "org.djutils": "Copyright (c) 2002-2025 Delft University of Technology. All rights reserved.",
+  "org.rocksdb": "Offered under either licence, and used under Apache-2.0. Contains LevelDB and Snappy (BSD-3-Clause), Copyright (c) 2011 The LevelDB Authors; Google Inc.; LZ4 (BSD-2-Clause) and Zstandard (BSD-3-Clause), Copyright (c) Yann Collet; Meta Platforms, Inc. and affiliates; zlib, Copyright (c) Jean-loup Gailly and Mark Adler; bzip2, Copyright (c) Julian Seward."
 }/>
 Third-party notices
 

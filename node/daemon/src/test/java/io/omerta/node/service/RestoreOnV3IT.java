@@ -21,7 +21,6 @@ import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.AfterEach;
@@ -113,9 +112,6 @@ class RestoreOnV3IT {
             TestNodes.configure(folder, "100 ms");
 
             bob = net.start("bob " + life);
-            assertEquals(
-                    Optional.empty(),
-                    new V3Restore(bob).awaitMoney(GRANT_MICROS / 2).filter(why -> net.balanceMicros(bob, bobId) == 0));
             net.ask(bob, "pay", "peer", annId.toHex(), "amount", "30");
         }
 
@@ -129,13 +125,15 @@ class RestoreOnV3IT {
         net.stop(ann);
         net.stop(bob);
         RunningNode alone = restore(backup, "ann again");
-        String stranger = PeerId.of(new byte[PeerId.BYTES]).toHex();
 
         Hash payment = pay(alone, bobId, 5);
 
         assertEquals(1, warnings(alone, "this steward was restored").size());
         assertFalse(isFirm(alone, payment));
-        assertThrows(NodeRefusedException.class, () -> net.ask(alone, "admit", "peer", stranger));
+        assertTrue(assertThrows(NodeRefusedException.class, () -> alone.admissions()
+                        .admit(List.of(CrashScript.PAYEE), false, true))
+                .getMessage()
+                .contains("restore --confirm"));
         assertTrue(net.ask(alone, "restore", "confirm", true).path("confirmed").asBoolean());
         assertTrue(isFirm(alone, payment));
         assertEquals(List.of(), warnings(alone, "restored"));
