@@ -42,7 +42,13 @@ class EtcdRaftIT {
                         1,
                         "hunt ~/key-value.yaml --runs 2000 --to ~/stale.yaml",
                         "workload.settings.leader_reads_alone=true"));
-        user.omerta(0, "run ~/stale.yaml", "workload.settings.leader_reads_alone=false");
+        user.omerta(1, "run ~/stale.yaml");
+        // The corrected leader may leave that read unanswered, so others have to show the value.
+        user.omerta(
+                0,
+                "run ~/stale.yaml",
+                "workload.settings.leader_reads_alone=false",
+                "workload.clients.final_reads=true");
     }
 
     @Test
