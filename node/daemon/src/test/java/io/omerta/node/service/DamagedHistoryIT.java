@@ -19,6 +19,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -175,6 +176,32 @@ class DamagedHistoryIT {
         assertEquals(digest, digest(ann));
         assertEquals("", finding("ledger"));
         assertThrows(NodeRefusedException.class, () -> HistoryRepair.run(folder, true));
+    }
+
+    @Test
+    void aDownloadShowsItsProgressAndGoesOnAfterACrash() throws Exception {
+        net.stop(bob);
+        net.stop(ann);
+        LongHistory.write(folder, 3_000, true, made -> {});
+        ann = net.start("ann");
+        bob = net.start("bob");
+        V3Restore restore = new V3Restore(bob);
+        while (restore.warnings().stream().noneMatch(text -> text.contains("statements so far, up to 2"))) {
+            assertFalse(digest(ann).equals(digest(bob)), "the download has ended unseen");
+        }
+        net.halt(bob);
+        net.stop(ann);
+
+        bob = net.start("bob");
+        AtomicInteger kept = new AtomicInteger();
+        bob.v3().ledger().read(ledger -> {
+            ledger.node().archive().forEach(statement -> kept.incrementAndGet());
+            return true;
+        });
+        ann = net.start("ann");
+
+        assertTrue(kept.get() >= 500, kept + " statements");
+        TestNodes.await(() -> digest(ann).equals(digest(bob)));
     }
 
     @Test
