@@ -231,14 +231,16 @@ class InterfacesOnV3IT {
                 () -> !network.run("swarm", "bob", List.of("list")).out().contains("running"));
         route("bob", "job_retry", job);
         route("bob", "job_end", job);
-        try (SocketChannel pool = open("pool", Map.of("line", "true", "micros_max", 5_000_000, "machine", SMALL))) {
-            String first = new BufferedReader(Channels.newReader(pool, StandardCharsets.UTF_8)).readLine();
-            route(
-                    "bob",
-                    "pool_scale",
-                    Map.of("id", JSON.readTree(first).at("/pool/id").asText(), "size", 0));
-        }
         network.run("ann", "resume").succeeded();
+        try (SocketChannel pool = open("pool", Map.of("line", "true", "micros_max", 5_000_000, "machine", SMALL))) {
+            BufferedReader lines = new BufferedReader(Channels.newReader(pool, StandardCharsets.UTF_8));
+            JsonNode line = JSON.readTree(lines.readLine());
+            while (line.has("say")) {
+                line = JSON.readTree(lines.readLine());
+            }
+            assertTrue(line.has("pool"), line.toString());
+            route("bob", "pool_scale", Map.of("id", line.at("/pool/id").asText(), "size", 0));
+        }
 
         assertAllCalled(Files.readAllLines(Path.of("docs", "local-api.md")).stream()
                 .filter(line -> line.startsWith("| `"))
