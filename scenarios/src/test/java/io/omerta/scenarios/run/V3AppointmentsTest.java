@@ -13,6 +13,8 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Changes of steward that drawn worlds have found hard. */
 class V3AppointmentsTest {
@@ -63,9 +65,10 @@ class V3AppointmentsTest {
         assertTrue(result.moves().get(1).reason().contains("confirm the restore"), result::toString);
     }
 
-    @Test
-    void ledgersAgreeAgainOnceTheStewardHasAbandonedALostHead() throws IOException {
-        PlanResult result = run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/lost-head.yaml")));
+    @ParameterizedTest
+    @ValueSource(strings = {"lost-head.yaml", "lost-head-at-handover.yaml"})
+    void ledgersAgreeAgainOnceTheStewardHasAbandonedALostHead(String file) throws IOException {
+        PlanResult result = run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run", file)));
 
         assertEquals(0, Objects.requireNonNull(result.figures()).differenceMicros());
     }

@@ -498,6 +498,11 @@ public final class LedgerNode {
                         + " any restore, abandon the lost heads and sign a new list");
     }
 
+    /** Who signs the next member list. While a handover waits for its heads, that is not the steward in force. */
+    public PeerId newestSteward() {
+        return newest.steward();
+    }
+
     /** Whether the list in force or the newest one names this node as the steward. */
     public boolean isSteward() {
         return steward.isInOffice() || newest.steward().equals(self);

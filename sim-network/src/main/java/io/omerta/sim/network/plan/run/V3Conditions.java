@@ -39,12 +39,12 @@ final class V3Conditions {
 
     /** For ledgers that differ: only the steward can replace a list that names a lost head. */
     Optional<String> ofDifference() {
-        int steward = arena.members.node(watch.newestList().steward());
         return reason(
-                (steward < 0 || !arena.challenge.world().stays(steward))
-                        && arena.staying()
-                                .allMatch(
-                                        node -> arena.ledger(node).listWarning().isPresent()),
+                arena.staying().mapToObj(arena::ledger).allMatch(ledger -> {
+                    int steward = arena.members.node(ledger.newestSteward());
+                    return ledger.listWarning().isPresent()
+                            && (steward < 0 || !arena.challenge.world().stays(steward));
+                }),
                 "the member list names a lost seal or admission, and no honest steward is left");
     }
 

@@ -94,14 +94,16 @@ final class V3Stewardship {
 
     /** If restores have taken every copy of a head that the list names, the steward's owner does what its node's warning says. */
     void heedWarning() {
-        V3Watch.Offices newest = arena.watch.newestList();
-        int steward = members.node(newest.steward());
-        if (steward >= 0
-                && arena.isOnline(steward)
-                && arena.ledger(steward).listWarning().isPresent()) {
-            arena.full.command(steward, new LedgerCommand.ConfirmRestore().toInput());
-            arena.full.command(steward, new LedgerCommand.AbandonLostHeads().toInput());
-            order(steward, new MemberCommand.SetWitnesses(newest.witnesses()));
+        for (int node = 0; node < arena.nodes(); node++) {
+            if (arena.isOnline(node)
+                    && arena.ledger(node).newestSteward().equals(members.peer(node))
+                    && arena.ledger(node).listWarning().isPresent()) {
+                arena.full.command(node, new LedgerCommand.ConfirmRestore().toInput());
+                arena.full.command(node, new LedgerCommand.AbandonLostHeads().toInput());
+                order(
+                        node,
+                        new MemberCommand.SetWitnesses(arena.watch.newestList().witnesses()));
+            }
         }
     }
 
