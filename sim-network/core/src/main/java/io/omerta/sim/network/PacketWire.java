@@ -89,6 +89,14 @@ final class PacketWire implements Wire, NodeLifecycle {
     }
 
     @Override
+    public void onDraining(int node, int peer, boolean begins) {
+        Disconnections listening = disconnections.get();
+        if (listening != null) {
+            listening.onDraining(node, peer, begins);
+        }
+    }
+
+    @Override
     public Wire.Path path(int from, int to) {
         return carrier.path(from, to, events);
     }

@@ -53,6 +53,10 @@ final class Flow {
     private final ArrayDeque<Packet> unreported = new ArrayDeque<>(1);
 
     private State state = State.ACTIVE;
+
+    /** Whether messages were on their way when the sender crashed. */
+    private boolean isAwaited;
+
     private int handshakesLeft;
     private int inFlight;
     private long lastSent = -1;
@@ -256,6 +260,8 @@ final class Flow {
         state = State.DRAINING;
         stopTimer();
         if (stream.undeliveredCount() > 0) {
+            isAwaited = true;
+            transport.wire().onDraining(to, from, true);
             closeWhenDrained();
         }
     }
@@ -285,6 +291,9 @@ final class Flow {
             state = State.CLOSED;
             stopTimer();
             transport.onClosed(this, stream.undelivered(), failure);
+            if (isAwaited) {
+                transport.wire().onDraining(to, from, false);
+            }
         }
     }
 }

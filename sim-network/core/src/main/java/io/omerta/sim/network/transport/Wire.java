@@ -60,4 +60,8 @@ public interface Wire {
     default boolean reportsBroken(int node, int peer, Failure failure, boolean wasEstablished) {
         return false;
     }
+
+    /** A peer has crashed while messages to the node are on their way, or the last of them has arrived or is lost. */
+    @API(status = API.Status.INTERNAL)
+    default void onDraining(int node, int peer, boolean begins) {}
 }

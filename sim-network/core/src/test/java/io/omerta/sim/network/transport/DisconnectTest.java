@@ -37,6 +37,19 @@ final class DisconnectTest {
     }
 
     @Test
+    void theResetFollowsTheLastMessageOfTheCrashedPeer() {
+        TestNetwork network = TestNetwork.plain(TestNetworks.fast(2)).faults(crash(1, 100, 500));
+        network.network().useReliableTransport(TransportOptions.DEFAULT);
+        network.network().onDisconnect((node, peer, reason) -> told.add(reason + " after " + network.arrived()));
+        network.sendAt(0, 1, 0, 10, 1)
+                .sendAt(0, 0, 1, 10, 2)
+                .sendAt(99 * MILLIS, 1, 0, 10, 3)
+                .run();
+        assertEquals(3, network.arrived().size());
+        assertEquals(List.of("RESET after " + network.arrived()), told);
+    }
+
+    @Test
     void aNodeThatIsDownRefuses() {
         TestNetwork network =
                 network(crash(1, 0, 50)).sendAt(MILLIS, 0, 1, 10, 1).sendAt(60 * MILLIS, 0, 1, 10, 2);
@@ -81,6 +94,6 @@ final class DisconnectTest {
                 .sendAt(0, 0, 1, 10, 1)
                 .sendAt(34 * MILLIS, 0, 1, 10, 2)
                 .run();
-        assertEquals(List.of("1 0 RESET"), told);
+        assertEquals(List.of(), told, "node 1 crashed before the last message, so it hears nothing either");
     }
 }
