@@ -104,7 +104,7 @@ public final class Disks {
                     + VirtualTime.format(kernel.now()) + ", the limit; flush from time to time");
         }
         volume.write(write);
-        bytes += write.bytes();
+        bytes += write.heapBytes();
         device.bytesSinceFlush += write.bytes();
         states.afterWork(node, volume::issue);
         conditions.triggers().onStep(node, ChosenFault.Step.WRITE, write.key());
@@ -140,9 +140,9 @@ public final class Disks {
     private void onFlushed(int node) {
         Device device = device(node);
         Flush flush = device.flushes.remove();
-        bytes -= device.volume.bytes();
+        bytes -= device.volume.heapBytes();
         device.volume.flush(flush.writes());
-        bytes += device.volume.bytes();
+        bytes += device.volume.heapBytes();
         tell(node, new DiskEvent(DiskEvent.Kind.FLUSHED, ""));
         flush.then().run();
     }
@@ -172,7 +172,7 @@ public final class Disks {
         return device(node).volume.unflushed();
     }
 
-    /** The size of all that the disks hold, flushed or not. */
+    /** The size of all that the disks hold, flushed or not, with keys and the overhead of each value or record. */
     public long sizeBytes() {
         return bytes;
     }
@@ -191,13 +191,13 @@ public final class Disks {
         for (NodeFault fault : conditions.faultsAt(node)) {
             rule = fault instanceof DiskFault disk && disk.unflushed() != Unflushed.ANY ? disk.unflushed() : rule;
         }
-        bytes -= device.volume.bytes();
+        bytes -= device.volume.heapBytes();
         if (durableStateLost) {
             device.volume.erase(event -> tell(node, event));
         } else {
             device.volume.crash(rule, streams.of(node, CRASH_STREAM), event -> tell(node, event));
         }
-        bytes += device.volume.bytes();
+        bytes += device.volume.heapBytes();
         device.flushes.clear();
         device.bytesSinceFlush = 0;
         device.freeNanos = 0;

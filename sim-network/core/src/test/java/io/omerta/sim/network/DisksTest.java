@@ -107,7 +107,7 @@ final class DisksTest {
         steps.flush();
         assertEquals(List.of(MILLIS + FLUSH + MILLIS), flushed);
         assertEquals(List.of("first"), disks.keys(0));
-        assertEquals(200_000, disks.sizeBytes());
+        assertEquals(200_165, disks.sizeBytes());
         assertEquals(
                 List.of(
                         "local event[write: first, flush, write: second, flush]",
@@ -129,6 +129,23 @@ final class DisksTest {
         });
         network.run();
         assertEquals(List.of("before", "between"), disks.keys(0));
+    }
+
+    @Test
+    void smallRecordsCountWithTheirOverheadUntilTheyAreRemoved() {
+        TestNetwork network = crashing(1, Unflushed.REORDER, MILLIS);
+        Disks disks = network.network().disks();
+        for (int i = 0; i < 1_000; i++) {
+            disks.append(0, "log", i, 1);
+        }
+        disks.write(0, "log", 1, 1);
+        assertTrue(disks.sizeBytes() > 100_000);
+        network.run();
+        assertTrue(disks.records(0, "log").contains(Disks.TORN));
+        disks.delete(0, "log");
+        disks.flush(0, () -> {});
+        network.run();
+        assertEquals(0, disks.sizeBytes());
     }
 
     @Test

@@ -21,25 +21,26 @@ public final class Contents {
                 List<Write> log = logs.computeIfAbsent(write.key(), any -> new ArrayList<>());
                 while (log.size() <= write.index()) {
                     log.add(write.torn()); // stays where a crash has lost an earlier record
+                    replace(null, write.torn());
                 }
                 replace(log.set(write.index(), write), write);
             }
             case TRUNCATE -> truncate(write.key(), write.index());
             case DELETE -> {
-                replace(values.remove(write.key()), write);
+                replace(values.remove(write.key()), null);
                 truncate(write.key(), 0);
             }
         }
     }
 
-    private void replace(@Nullable Write before, Write after) {
-        bytes += after.bytes() - (before == null ? 0 : before.bytes());
+    private void replace(@Nullable Write before, @Nullable Write after) {
+        bytes += (after == null ? 0 : after.heapBytes()) - (before == null ? 0 : before.heapBytes());
     }
 
     private void truncate(String key, int length) {
         List<Write> log = logs.getOrDefault(key, List.of());
         while (log.size() > length) {
-            bytes -= log.remove(log.size() - 1).bytes();
+            replace(log.remove(log.size() - 1), null);
         }
         if (log.isEmpty()) {
             logs.remove(key);
@@ -54,7 +55,7 @@ public final class Contents {
         return copy;
     }
 
-    long bytes() {
+    long heapBytes() {
         return bytes;
     }
 

@@ -34,7 +34,7 @@ public final class Volume {
     public void write(Write write) {
         cached.apply(write);
         unflushed.add(write);
-        unflushedBytes += write.bytes();
+        unflushedBytes += write.heapBytes();
     }
 
     public void issue() {
@@ -50,16 +50,16 @@ public final class Volume {
         return unflushed.size();
     }
 
-    /** An upper bound of what it holds. */
-    public long bytes() {
-        return durable.bytes() + unflushedBytes;
+    /** About what its contents and unflushed writes take. */
+    public long heapBytes() {
+        return durable.heapBytes() + unflushedBytes;
     }
 
     /** Makes the first {@code count} of all writes durable. */
     public void flush(long count) {
         for (; flushed < count; flushed++) {
             Write write = unflushed.remove();
-            unflushedBytes -= write.bytes();
+            unflushedBytes -= write.heapBytes();
             durable.apply(write);
         }
     }

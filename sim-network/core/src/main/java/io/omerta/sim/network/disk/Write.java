@@ -12,6 +12,8 @@ public record Write(Type type, String key, int index, Object value, int bytes) {
     /** What stands for a value or record that a crash has damaged. */
     public static final Object TORN = Damage.TORN;
 
+    private static final int OVERHEAD_BYTES = 160;
+
     private enum Damage {
         TORN
     }
@@ -28,6 +30,11 @@ public record Write(Type type, String key, int index, Object value, int bytes) {
         if (index < 0 || bytes < 0) {
             throw new IllegalArgumentException("a write to " + key + " cannot have a negative length");
         }
+    }
+
+    /** About what it takes to keep. Of a small record, most is overhead. */
+    public long heapBytes() {
+        return OVERHEAD_BYTES + key.length() + (long) bytes;
     }
 
     boolean mayTear() {
