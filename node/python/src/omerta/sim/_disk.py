@@ -7,12 +7,21 @@ from typing import Any, Self
 _IMMUTABLE = frozenset({bool, bytes, float, int, str, type(None)})
 
 # Storing a growing list again and again must not take quadratic time, so copies are paid from a credit in bytes.
-_CREDIT_AT_FIRST = 4 << 20
+_CREDIT_AT_FIRST = 256 << 10
 _CREDIT_PER_WRITE = 1024
 
 
+class _Bounded(io.BytesIO):
+    """Ends a copy early: without a memo, a graph whose parts are shared can have exponentially many bytes."""
+
+    def write(self, data: Any, /) -> int:
+        if self.tell() + len(data) > _CREDIT_AT_FIRST:
+            raise OverflowError
+        return super().write(data)
+
+
 def _fingerprint(value: object) -> bytes:
-    buffer = io.BytesIO()
+    buffer = _Bounded()
     pickler = pickle.Pickler(buffer)
     pickler.fast = True  # without a memo, the bytes do not depend on which parts are shared
     pickler.dump(value)
@@ -36,6 +45,8 @@ class Disk(dict[Any, Any]):
             try:
                 self._stored[key] = _fingerprint(value)
                 self._credit -= len(self._stored[key])
+            except OverflowError:
+                self._credit -= _CREDIT_AT_FIRST
             except Exception:  # a cycle, a lambda, or whatever an object's own __reduce__ raises
                 self._unwatched.add(key)
 

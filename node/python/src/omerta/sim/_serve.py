@@ -1,5 +1,6 @@
 """The program's side of the protocol in scenarios/docs/programs.md."""
 
+import inspect
 import io
 import json
 import os
@@ -54,11 +55,24 @@ def call(method: Callable[[], object]) -> None:
     require_finished(method())
 
 
+def listens(node_class: type[Node]) -> bool | None:
+    """Whether a model wants to hear of broken connections; None if it has a `disconnected` with other parameters."""
+    method = inspect.getattr_static(node_class, "disconnected")
+    if method is Node.disconnected or not inspect.isfunction(method):
+        return False
+    try:
+        inspect.signature(method).bind("self", "peer", "reason")
+    except TypeError:
+        return None
+    return True
+
+
 class Host:
     """Holds the nodes, and turns each event into a line of effects."""
 
     def __init__(self, node_class: type[Node]) -> None:
         self.node_class = node_class
+        self.listens = listens(node_class)
         self.replication = Replication()
         self.settings = Settings({})
         self.nodes: list[Node] = []
@@ -99,8 +113,7 @@ class Host:
         self.warned.clear()
         self.nodes.extend(self.create(id, random.Random(f"{seed} {id}"), Disk()) for id in range(event["nodes"]))
         cls = self.node_class
-        listens = cls.disconnected is not Node.disconnected and callable(cls.disconnected)
-        uses = ["storage", "clocks", *(["disconnect"] if listens else [])]
+        uses = ["storage", "clocks", *(["disconnect"] if self.listens else [])]
         self.emit(do="declare", messages=list(cls.messages), metrics=cls.metrics, checks=cls.checks, uses=uses)
 
     def create(self, id: int, stream: random.Random, disk: dict[Any, Any]) -> Node:
@@ -108,7 +121,7 @@ class Host:
         node = self.node_class.__new__(self.node_class)
         node._sim_id, node.random, node.disk, node._sim_up = id, stream, disk, True
         node._sim_nodes, node.settings = self.nodes, self.settings
-        node._sim, node._sim_timers = self.replication, {}
+        node._sim, node._sim_timers, node._sim_event = self.replication, {}, {"now": 0}
         node._sim_storage, node._sim_liar = Storage(node._sim_act, node._sim_flush), False
         return node
 
@@ -141,8 +154,12 @@ class Host:
     def end(self, event: dict[str, Any]) -> None:
         self.replication.acting = None
         for node in self.nodes:
-            node._sim_event, node.now_ns = event, event["now"]
+            last = node._sim_event
+            monotonic = last.get("monotonic", last["now"]) + event["now"] - last.get("true_time", last["now"])
+            node._sim_event, node.now_ns = {**event, "monotonic": monotonic}, event["now"]
             call(node.end)
+        if self.listens is None:
+            self.warn_once("broken connections are not reported: disconnected must take (self, peer, reason) for that")
         for name in sorted(self.settings.unread):
             self.emit(do="warn", text=f"workload.settings.{name} has no effect: no node read it", unanimous=True)
         for name in INPUTS.unlisted() if INPUTS else ():

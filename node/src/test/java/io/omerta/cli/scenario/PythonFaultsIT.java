@@ -120,6 +120,38 @@ class PythonFaultsIT {
     }
 
     @Test
+    void aModelKeepsItsOwnMethodsAndItsGraphOnDisk() throws IOException {
+        model(
+                """
+                def start(self):
+                    block = ()
+                    for _ in range(100):
+                        block = (block, block)
+                    self.disk["tip"] = block
+                    self.send(1 - self.id, "m")
+                def receive(self, sender, type, body):
+                    pass
+                def disconnected(self, peer):
+                    self.check("right", False)
+                """);
+        assertSays(
+                user.omerta(0, "run ~/s.yaml", "network.transport=reliable", "faults=[" + CRASH + "]"),
+                "disconnected must take (self, peer, reason)");
+    }
+
+    @Test
+    void atTheEndTheMonotonicClockStillCountsFromTheRestart() throws IOException {
+        model(
+                """
+                def end(self):
+                    print(self.true_time - self.monotonic)
+                    self.check("right", True)
+                """);
+        user.omerta(0, "run ~/s.yaml", "faults=[{type: clock, at: 1 s, nodes: all, offset: 9 s}, " + CRASH + "]");
+        assertEquals("0.0 | 3.0", printed());
+    }
+
+    @Test
     void theWallClockJumpsBackAndGoesOnWhileTheOthersDoNot() throws IOException {
         model(
                 """
