@@ -199,7 +199,7 @@ public final class RunSetup {
         return faults.isEmpty()
                 ? "none"
                 : listed(faults.stream()
-                        .map(fault -> kind(fault) + " at "
+                        .map(fault -> kind(fault).replace("-fault", "") + " at "
                                 + (fault.at() == 0 ? "the start" : Dimension.DURATION.format(fault.at()))
                                 + (fault.duration() == Fault.FOREVER
                                         ? ""

@@ -2,6 +2,7 @@ package io.omerta.scenarios.run.warning;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.run.model.FaultTimes;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.record.Warning;
@@ -10,7 +11,6 @@ import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Study;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 
 /** Faults that never struck, because every replication was over before: a run says nothing of them. */
 public final class UnusedFaults {
@@ -30,7 +30,7 @@ public final class UnusedFaults {
                     warnings.add(new Warning(
                             WarningId.FAULT_NOT_INJECTED,
                             "faults[" + i + "], a "
-                                    + fault.getClass().getSimpleName().toLowerCase(Locale.ROOT) + " at "
+                                    + FaultTimes.label(fault) + " at "
                                     + VirtualTime.format(fault.at())
                                     + (variant.isEmpty() ? "" : " in variant " + variant)
                                     + ", was never injected: every replication had ended by "
