@@ -101,7 +101,7 @@ public final class EventsCommand implements Callable<Integer> {
         try (OutputStream file = new BufferedOutputStream(Files.newOutputStream(to));
                 ProgressLine line = new ProgressLine(terminal)) {
             model.kernel().trace().atMarks(ShownProgress.ofEvents(line));
-            model.run(new Supervision(false, 0, event -> write(file, event)));
+            model.run(new Supervision(false, 0, 1, event -> write(file, event)));
         } catch (IOException e) {
             throw new InvalidInputException("cannot write " + to + ": " + FileTrouble.reason(e), e);
         } catch (SimulationFailure | InvalidInputException failure) {

@@ -112,6 +112,36 @@ class ProgramIT {
     }
 
     @Test
+    void aFirstAnswerInPlainTextIsRefusedWithoutTheTimeout() throws Exception {
+        program("reset", "echo ok");
+        assertSays(
+                user.omerta(3, "run ~/m/s.yaml", "workload.timeout=1 h"),
+                "not a JSON array of effects, and at the end of its input the program exited",
+                "line:  ok");
+        assertAllEnded();
+    }
+
+    @Test
+    void aProgramThatStartsSlowlyAfterItsBannerRuns() throws IOException {
+        program("reset", "[ -e ../once ] || { : > ../once; echo loading; sleep 2; }; echo []");
+        user.omerta(0, "run ~/m/s.yaml");
+    }
+
+    @Test
+    void aCheckAtTheEndSaysSo() throws IOException {
+        program("end", "echo '[{\"do\":\"check\",\"id\":\"c\",\"ok\":false,\"detail\":\"lost\"}]'");
+        user.write("m/nodes", user.read("m/nodes").replace("\"metrics\"", "\"checks\":{\"c\":\"kept\"},\"metrics\""));
+        assertSays(user.omerta(1, "run ~/m/s.yaml"), "lost (at the end)");
+    }
+
+    @Test
+    void theReplicationsShareTheLog() throws IOException {
+        program("end", "[ -e ../once ] && yes | head -30000 >&2; : > ../once; echo []");
+        assertSays(user.omerta(0, "run ~/m/s.yaml --replications 4 --threads 1"), "only the first 25,000 lines");
+        assertEquals(75_000, user.rows("log").size());
+    }
+
+    @Test
     void aProgramThatAsksForNothingNewMeetsOnlyWhatItKnows() throws IOException {
         program(
                 "start",

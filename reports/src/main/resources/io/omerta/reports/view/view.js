@@ -344,6 +344,8 @@ recording.open().then((data) => {
     go(mark.from > data.end + rounding ? s.at[last] : blamed.at);
     drawn = -1;
     select(s.session[last], last);
+    // A check at the end of a run judges all of it, so its last step is only where the diagram opens.
+    if (/(\. at the end|\(at the end\))$/.test(mark.text)) find("chart").querySelectorAll(".chosen").forEach((group) => group.classList.remove("chosen"));
     return true;
   }
 

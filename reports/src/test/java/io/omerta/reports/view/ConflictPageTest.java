@@ -12,6 +12,8 @@ import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class ConflictPageTest {
     private static final long MILLI = 1_000_000;
@@ -43,6 +45,23 @@ final class ConflictPageTest {
                 70 * MILLI,
                 0));
         return ViewPage.html(recording);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"36 operations (at the end), 0", "at a, 1"})
+    void aCheckAtTheEndBlamesNoStep(String evidence, String blamed, @TempDir Path folder) throws Exception {
+        Recording recording = new Recording(
+                new Recording.Stage("late", "", List.of("Europe"), List.of("europe"), new int[1], List.of("a")));
+        recording.step(10 * MILLI, 0, "all nodes", "a", "timer tick", -1, "", "", "");
+        recording.mark(new Recording.Mark("violation", "Violated: all is well. " + evidence, 10 * MILLI, 10 * MILLI));
+        String seen = Browser.after(
+                ViewPage.html(recording),
+                """
+                await until(() => document.body.dataset.ready);
+                say(document.querySelectorAll('#chart .chosen').length);
+                """,
+                folder);
+        assertEquals(List.of(blamed), Browser.said(seen));
     }
 
     @Test

@@ -17,6 +17,7 @@ final class Dialogue implements AutoCloseable {
     private ProgramProcess process;
     private @Nullable ProgramProcess second;
     private byte[] event = {};
+    private boolean isProbe;
     private long compared;
     private String difference = "";
 
@@ -24,6 +25,14 @@ final class Dialogue implements AutoCloseable {
         this.spec = spec;
         this.supervision = supervision;
         this.process = ProcessPool.SHARED.borrow(spec.launch());
+    }
+
+    /** Only asks a program for its declaration. */
+    static Declaration declaration(ProgramSpec spec, int nodes) {
+        try (Dialogue dialogue = new Dialogue(spec, Supervision.NONE)) {
+            dialogue.isProbe = true;
+            return dialogue.reset(1, nodes);
+        }
     }
 
     /**
@@ -59,7 +68,8 @@ final class Dialogue implements AutoCloseable {
         boolean isReused = process.hasAnswered();
         process.errors.restart();
         try {
-            byte[] answer = process.ask(event, spec.timeoutNanos());
+            byte[] answer =
+                    isProbe ? process.probe(event, spec.timeoutNanos()) : process.ask(event, spec.timeoutNanos());
             process.errors.afterReset(!isReused, supervision.showsErrors());
             return answer;
         } catch (NoAnswer failure) {
@@ -94,10 +104,6 @@ final class Dialogue implements AutoCloseable {
     /** What the program has printed during the last event. */
     String printed() {
         return process.errors.take();
-    }
-
-    boolean showsErrors() {
-        return supervision.showsErrors();
     }
 
     /** @param answer empty if there was none */

@@ -11,7 +11,7 @@ import java.util.stream.Stream;
 
 /** Gives each line that a program prints its node and true time: for the console, for {@code view} and for the table {@code log}. */
 final class ProgramLog {
-    /** The lines of all replications stay in memory until the run is written. */
+    /** The lines of all replications stay in memory until the run is written, so they share these limits. */
     private static final int LINES_MAX = 100_000;
 
     private static final int CHARACTERS_MAX = 4_000_000;
@@ -20,6 +20,7 @@ final class ProgramLog {
     private final Network network;
     private final List<double[]> rows = new ArrayList<>();
     private final List<String> texts = new ArrayList<>();
+    private Supervision supervision = Supervision.NONE;
     private long characters;
     private boolean isTruncated;
 
@@ -27,14 +28,19 @@ final class ProgramLog {
         this.network = network;
     }
 
+    /** Before the first line. */
+    void follow(Supervision given) {
+        supervision = given;
+    }
+
     /** @param node negative at the end of the run */
-    void add(int node, String printed, boolean isShown) {
+    void add(int node, String printed) {
         if (printed.isEmpty()) {
             return;
         }
         double seconds = network.kernel().now() / 1e9;
         printed.lines().forEach(line -> {
-            if (isShown) {
+            if (supervision.showsErrors()) {
                 System.err.printf(
                         Locale.ROOT,
                         "[%.6f s %s] %s%n",
@@ -47,12 +53,16 @@ final class ProgramLog {
                 network.log(node, () -> text);
             }
             characters += text.length();
-            isTruncated |= rows.size() == LINES_MAX || characters > CHARACTERS_MAX;
+            isTruncated |= rows.size() == share(LINES_MAX) || characters > share(CHARACTERS_MAX);
             if (!isTruncated) {
                 rows.add(new double[] {seconds, node < 0 ? Double.NaN : node});
                 texts.add(text);
             }
         });
+    }
+
+    private int share(int limit) {
+        return limit / supervision.logShares();
     }
 
     /** None if nothing was printed. */
@@ -65,11 +75,14 @@ final class ProgramLog {
 
     Stream<Notice> notice() {
         return isTruncated
-                ? Stream.of(
-                        Notice.warning(
-                                WarningId.TABLE_TRUNCATED,
-                                "log",
-                                "log.csv.gz has only the first 100,000 lines, or 4 million characters, that a replication printed"))
+                ? Stream.of(Notice.warning(
+                        WarningId.TABLE_TRUNCATED,
+                        "log",
+                        String.format(
+                                Locale.ROOT,
+                                "log.csv.gz has only the first %,d lines, or %,d characters, that a replication printed; omerta view shows the others",
+                                share(LINES_MAX),
+                                share(CHARACTERS_MAX))))
                 : Stream.empty();
     }
 }

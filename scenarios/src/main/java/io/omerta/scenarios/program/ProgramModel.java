@@ -105,6 +105,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     public void host(Supervision supervision, Runnable simulation) {
         try (Dialogue opened = new Dialogue(spec, supervision)) {
             dialogue = opened;
+            log.follow(supervision);
             long seed = context.streams().stream("program").nextLong() >>> 11; // exact as a double
             if (!opened.reset(seed, history.servers()).equals(declaration)) {
                 throw opened.refusal(
@@ -216,7 +217,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         Dialogue program = Objects.requireNonNull(dialogue, "a program runs only within host()");
         try {
             List<Effect> effects = program.ask(line);
-            log.add(node, program.printed(), program.showsErrors());
+            log.add(node, program.printed());
             for (Effect effect : effects) {
                 apply(node, effect);
             }
@@ -226,7 +227,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         } catch (InvalidAnswer wrong) {
             throw program.refusal(wrong);
         } catch (NoAnswer ended) {
-            log.add(node, program.printed(), program.showsErrors());
+            log.add(node, program.printed());
             failure = String.format(
                     Locale.ROOT, "first at %.6f s: %s", network.kernel().now() / 1e9, ended.getMessage());
             metrics.values().forEach(Samples::clear); // a part of a run would bias the means
@@ -259,7 +260,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
             case CHECK -> {
                 String detail = effect.detail();
                 Declaration.find(invariants, effect.text("id"), "checks")
-                        .require(effect.flag("ok"), () -> detail.isEmpty() ? place(node) : Excerpt.of(detail));
+                        .require(effect.flag("ok"), () -> evidence(node, detail));
             }
             case CALL -> work.then(node, history.call(running(node, effect), effect));
             case RESULT -> work.then(node, history.result(running(node, effect), effect));
@@ -267,8 +268,12 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         }
     }
 
-    private String place(int node) {
-        return node == NO_NODE ? "at the end" : "at " + network.population().id(node);
+    /** By the words "at the end", the page of {@code view} knows that no single step is to blame. */
+    private String evidence(int node, String detail) {
+        if (node == NO_NODE) {
+            return detail.isEmpty() ? "at the end" : Excerpt.of(detail) + " (at the end)";
+        }
+        return detail.isEmpty() ? "at " + network.population().id(node) : Excerpt.of(detail);
     }
 
     private static int present(int node, Effect effect) {

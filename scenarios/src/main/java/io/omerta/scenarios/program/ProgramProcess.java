@@ -29,6 +29,9 @@ final class ProgramProcess {
     /** Extra time for the first answer, which includes imports or compilation. */
     private static final long START_NANOS = 20 * VirtualTime.SECOND;
 
+    /** How long a program may be silent after a banner before {@link #probe} closes its input. */
+    private static final long SILENCE_NANOS = VirtualTime.SECOND;
+
     /** Of SIGHUP, SIGINT and SIGTERM, which a terminal or a batch system sends to us as well. */
     private static final List<Integer> SIGNAL_STATUSES = List.of(129, 130, 143);
 
@@ -43,7 +46,10 @@ final class ProgramProcess {
     private boolean hasAnswered;
 
     /** The first line that was skipped, while no answer has followed. */
-    private String banner = "";
+    private volatile String banner = "";
+
+    /** Until the watchdog closes the input after a banner. */
+    private final AtomicLong patienceNanos = new AtomicLong(Long.MAX_VALUE);
 
     /** Counted down by the watchdog, not read from a clock, so that suspending the computer is no timeout. */
     private final AtomicLong leftNanos = new AtomicLong(Long.MAX_VALUE);
@@ -83,6 +89,21 @@ final class ProgramProcess {
             tree.discover();
         }
         return Arrays.copyOf(buffer, lineEnd);
+    }
+
+    /**
+     * Like {@link #ask}, for an event that no other has to follow. A wrong first answer looks like a banner, but once its input is closed
+     * a program that has answered exits, whereas one that is still starting goes on to answer.
+     */
+    byte[] probe(byte[] event, long timeoutNanos) throws NoAnswer {
+        patienceNanos.set(SILENCE_NANOS);
+        try {
+            return ask(event, timeoutNanos);
+        } finally {
+            if (patienceNanos.getAndSet(Long.MAX_VALUE) <= 0) {
+                kill();
+            }
+        }
     }
 
     private void write(byte[] event) throws IOException {
@@ -171,13 +192,16 @@ final class ProgramProcess {
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
         }
+        String unanswered = banner.isEmpty() ? "" : "its output is not a JSON array of effects, and ";
         if (isTimedOut) {
             hungNanos = allowedNanos;
-            return new NoAnswer((banner.isEmpty() ? "" : "its output is not a JSON array of effects, so ")
-                    + "the program did not answer within " + Dimension.DURATION.format(allowedNanos)
-                    + "; end each answer with a newline and flush it, or raise workload.timeout");
+            return new NoAnswer(
+                    unanswered + "the program did not answer within " + Dimension.DURATION.format(allowedNanos)
+                            + "; end each answer with a newline and flush it, or raise workload.timeout");
         }
-        return new NoAnswer((hasExited
+        return new NoAnswer(unanswered
+                + (patienceNanos.get() <= 0 ? "at the end of its input " : "")
+                + (hasExited
                         ? "the program exited with status " + process.exitValue()
                         : "the program closed its standard input or output")
                 + errors.cause().map(cause -> ": " + cause).orElse(""));
@@ -192,6 +216,17 @@ final class ProgramProcess {
             tree.kill();
         } else {
             tree.cpuNanos(); // it cannot be read after an exit
+            if (!banner.isEmpty() && patienceNanos.addAndGet(-nanos) <= 0) {
+                closeInput();
+            }
+        }
+    }
+
+    private void closeInput() {
+        try {
+            process.getOutputStream().close();
+        } catch (IOException gone) {
+            // It has exited already.
         }
     }
 
@@ -219,7 +254,7 @@ final class ProgramProcess {
     void end() {
         tree.discover();
         try (InputStream unused = process.getInputStream()) {
-            process.getOutputStream().close();
+            closeInput();
             awaitExit(1_000);
         } catch (IOException gone) {
             // It has exited already.

@@ -74,9 +74,7 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
     public synchronized void declare(int nodes) {
         if (declaration == null) {
             ClientsSpec clients = clients();
-            try (Dialogue dialogue = new Dialogue(this, Supervision.NONE)) {
-                declaration = dialogue.reset(1, clients == null ? nodes : clients.servers(nodes));
-            }
+            declaration = Dialogue.declaration(this, clients == null ? nodes : clients.servers(nodes));
         }
     }
 

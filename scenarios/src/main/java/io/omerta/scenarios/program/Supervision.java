@@ -8,9 +8,10 @@ import java.util.function.Consumer;
  *
  * @param showsErrors whether its standard error is passed on to ours
  * @param comparedEvents how many events also go to a second, new process, which must answer alike
+ * @param logShares how many replications share the table of printed lines
  * @param events receives each line that the program is sent
  */
-public record Supervision(boolean showsErrors, long comparedEvents, Consumer<byte[]> events) {
+public record Supervision(boolean showsErrors, long comparedEvents, int logShares, Consumer<byte[]> events) {
     public static final Supervision NONE = new Supervision(false, 0);
     public static final Supervision COMPARED = new Supervision(false, Long.MAX_VALUE);
 
@@ -18,7 +19,7 @@ public record Supervision(boolean showsErrors, long comparedEvents, Consumer<byt
     private static final long EVENTS_OF_ONLY_REPLICATION = 10_000;
 
     public Supervision(boolean showsErrors, long comparedEvents) {
-        this(showsErrors, comparedEvents, line -> {});
+        this(showsErrors, comparedEvents, 1, line -> {});
     }
 
     /** The last replication is compared: its process has served others, so state that survives a reset shows as well. */
@@ -27,6 +28,9 @@ public record Supervision(boolean showsErrors, long comparedEvents, Consumer<byt
                 ? scenario.replications()
                 : scenario.precision().rule().atLeast();
         long events = certain == 1 ? EVENTS_OF_ONLY_REPLICATION : Long.MAX_VALUE;
-        return new Supervision(replication == 0, replication == certain - 1 ? events : 0);
+        int most = scenario.precision() == null
+                ? certain
+                : scenario.precision().rule().atMost();
+        return new Supervision(replication == 0, replication == certain - 1 ? events : 0, most, line -> {});
     }
 }
