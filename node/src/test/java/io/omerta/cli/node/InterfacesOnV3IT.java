@@ -151,7 +151,8 @@ class InterfacesOnV3IT {
     /** For commands that pass their standard streams on. */
     private String process(String input, String group, String name, String... words) throws Exception {
         called.add(group + " " + name);
-        List<Object> line = new ArrayList<>(List.of("sh", "-c", "echo \"$0\" | \"$@\"", input));
+        List<Object> line = new ArrayList<>(
+                List.of("sh", "-c", "echo \"$0\" | \"$@\" >output; status=$?; cat -v output; exit $status", input));
         line.addAll(omerta(group, name));
         line.addAll(List.of(words));
         return ClientTools.run(folder, line.toArray());
