@@ -45,6 +45,7 @@ final class Firmness {
     private final Map<Slot, Set<PeerId>> forgetful = new LinkedHashMap<>();
 
     private final Map<Slot, Set<PeerId>> restoredSinceDecided = new LinkedHashMap<>();
+    private final Set<Slot> lostDecisions = new LinkedHashSet<>();
     private final Map<Slot, Split> splits = new LinkedHashMap<>();
     private final Set<Slot> sealedSplits = new LinkedHashSet<>();
 
@@ -73,6 +74,7 @@ final class Firmness {
             of(restoredSinceDecided, slot).add(restored.id);
             if (members.stream().allMatch(member -> member.slots().decided(slot) == null)) {
                 of(forgetful, slot).addAll(of(restoredSinceDecided, slot));
+                lostDecisions.add(slot);
             }
         }
     }
@@ -120,12 +122,21 @@ final class Firmness {
     private void note(Decision decision, Member at) {
         if (!decisions.containsKey(decision)) {
             boolean isUnsealed = at.slots().unsealed().contains(decision.slot());
+            if (!isUnsealed && lostDecisions.contains(decision.slot()) && isKnownWinner(decision)) {
+                // A lost seal can come back, beside that of a rival. Witnesses that were named later have no part in
+                // either.
+                return;
+            }
             decisions.put(
                     decision,
                     isUnsealed
                             ? new LinkedHashSet<>(of(restoredSinceDecided, decision.slot()))
                             : Collections.emptySet());
         }
+    }
+
+    private boolean isKnownWinner(Decision decision) {
+        return decisions.keySet().stream().anyMatch(known -> known.winner().equals(decision.winner()));
     }
 
     /** After any input of the steward. */

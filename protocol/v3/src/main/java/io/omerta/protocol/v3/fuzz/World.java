@@ -104,6 +104,11 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
     /** If the member is a witness, it counts as lying in unsealed slots. */
     final void restoreAsUnreliable(Member member, Member.Backup backup) {
         firmness.replaces(member.id, club.members);
+        // So does a restored steward that still waits for it: it may forget what it alone would have told that steward.
+        club.members.stream()
+                .filter(other ->
+                        other.node().isSteward() && other.node().unheardPeers().contains(member.id))
+                .forEach(steward -> firmness.replaces(steward.id, club.members));
         restore(member, backup);
         firmness.restored(member, club.members);
     }

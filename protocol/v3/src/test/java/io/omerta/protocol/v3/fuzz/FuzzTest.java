@@ -11,6 +11,7 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A few histories; {@code omerta fuzz} runs more. */
 class FuzzTest {
@@ -40,9 +41,10 @@ class FuzzTest {
         assertEquals(Fuzzer.run(2, List.of()), Fuzzer.run(2, List.of()));
     }
 
-    @Test
-    void aSlotOfWhichRestoresHaveTakenEveryCopyIsCountedApart() {
-        Fuzzer.Result result = Fuzzer.run(9_100_118, List.of());
+    @ParameterizedTest
+    @ValueSource(longs = {9_100_118, 20_270_307_565L, 20_270_308_488L})
+    void aSlotOfWhichRestoresHaveTakenEveryCopyIsCountedApart(long seed) {
+        Fuzzer.Result result = Fuzzer.run(seed, List.of());
 
         assertNull(result.violation());
         assertTrue(result.counts().get(Count.OVERTURNED_BY_OVER_A_THIRD) > 0);
