@@ -17,6 +17,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The checks of the Python package that need no VM. */
 class PythonPackageIT {
     private static final String TEMPLATE = "../src/main/resources/io/omerta/cli/scenario/model/python";
+    private static final String EXAMPLES = "../examples/textbook-bugs";
 
     @TempDir
     Path folder;
@@ -31,6 +32,7 @@ class PythonPackageIT {
                 "--config=pyproject.toml",
                 ".",
                 TEMPLATE,
+                EXAMPLES,
                 "../src/test/python");
         run(
                 PYTHON_SOURCE,
@@ -41,6 +43,7 @@ class PythonPackageIT {
                 "--config=pyproject.toml",
                 ".",
                 TEMPLATE,
+                EXAMPLES,
                 "../src/test/python");
         run(PYTHON_SOURCE, python("mypy"), "--cache-dir", "../target/mypy");
     }
