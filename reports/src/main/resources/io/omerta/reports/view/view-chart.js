@@ -45,12 +45,15 @@ var sequence = {
     const before = Math.max(0, Math.min(steps.indexOf(of.focus) - (sequence.STEPS_MAX * 3) / 4, steps.length - sequence.STEPS_MAX));
     const shown = steps.slice(before, before + sequence.STEPS_MAX);
     const after = steps.length - before - shown.length;
-    // Steps, crashes and the violation each have a row. The sort is stable: at one time a restart comes before what it causes.
+    // Steps, crashes and the violation each have a row. The sort is stable: at one time a restart comes before what it causes,
+    // and a crash after the step that it was aimed at.
     const until = Math.max(s.at[shown[shown.length - 1]], after === 0 && of.violation ? of.violation.at : 0);
     const isShown = (entry) => entry.at >= s.at[shown[0]] && entry.at <= until;
     const changes = Array.from(new Set(lines.map((i) => s.node[i]))).flatMap((node) => data.status[node].filter(isShown).slice(0, sequence.STEPS_MAX));
     const stepRows = shown.map((i) => ({ at: s.at[i] }));
-    const entries = [...changes, ...stepRows, ...(of.violation && isShown(of.violation) ? [of.violation] : [])].sort((a, b) => a.at - b.at);
+    const staysDown = (change) => recording.status(data, change.node, change.at) !== "up";
+    const ordered = [...changes.filter((change) => !staysDown(change)), ...stepRows, ...changes.filter(staysDown)];
+    const entries = [...ordered, ...(of.violation && isShown(of.violation) ? [of.violation] : [])].sort((a, b) => a.at - b.at);
     const top = new Map(entries.map((entry, place) => [entry, 18 + place * sequence.ROW]));
     const height = 22 + entries.length * sequence.ROW;
     const width = sequence.LEFT + (lines.length + 2) * sequence.WIDE;

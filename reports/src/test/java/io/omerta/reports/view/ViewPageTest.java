@@ -148,6 +148,23 @@ final class ViewPageTest {
     }
 
     @Test
+    void aCrashFollowsTheStepOfItsInstantAndARestartPrecedesIt(@TempDir Path folder) throws Exception {
+        Recording recording = recording("crashed");
+        recording.step(40 * MILLI, 0, "5e55", "00 Buyer", "last", -1, "", "GONE", "");
+        recording.status(40 * MILLI, 0, Recording.Status.CRASHED, "crashes");
+        recording.status(80 * MILLI, 0, Recording.Status.UP, "restarts");
+        recording.step(80 * MILLI, 0, "5e55", "00 Buyer", "first", -1, "", "IDLE", "");
+
+        String seen = after(
+                ViewPage.html(recording),
+                "say([...document.querySelectorAll('#chart text')].sort((a, b) => a.getBBox().y - b.getBBox().y)"
+                        + ".flatMap(text => text.textContent.match(/last|crashes|restarts|first/) || []).join());",
+                folder);
+
+        assertEquals(List.of("last,crashes,restarts,first"), Browser.said(seen));
+    }
+
+    @Test
     void whatPeopleWroteStaysText(@TempDir Path folder) throws IOException, InterruptedException {
         String html = ViewPage.html(recording(ATTACK));
         assertFalse(html.contains("<img"), "in the page itself");
