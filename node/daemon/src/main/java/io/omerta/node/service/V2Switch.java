@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.migration.Carried;
 import io.omerta.node.migration.V2Departure;
@@ -37,18 +38,17 @@ final class V2Switch {
 
     /** Decides the switch, for a folder that has the base. Programs without protocol v3 refuse the folder from here on. */
     static void decide(NodeFolder folder, Hash base) {
-        if (folder.networkTerms().base() == null) {
+        NetworkTerms terms = folder.networkTerms();
+        if (terms.base() == null) {
             new MigrationFiles(folder).forgetEarlierSwitch();
-            TermsFile.write(folder.terms(), folder.networkTerms().expecting(base));
+            TermsFile.write(folder.terms(), terms.expecting(base));
         }
     }
 
     static void finish(RunningNode.Start start, Consumer<Step> progress) throws IOException {
         NodeFolder folder = start.folder();
         MigrationFiles files = new MigrationFiles(folder);
-        Optional<BaseDocument> base = files.hasSwitched()
-                ? Optional.empty()
-                : Optional.ofNullable(folder.networkTerms().base()).flatMap(files::base);
+        Optional<BaseDocument> base = files.maySwitch() ? Optional.ofNullable(folder.networkTerms().base()).flatMap(files::base) : Optional.empty();
         if (base.isEmpty()) {
             return;
         }

@@ -106,7 +106,9 @@ class MigratedFoldersIT {
             NodeBackup.restore(temporary.resolve("dave.backup"), net.folder("dave"), List.of(), null, null, null);
 
             net.skip(Duration.ofDays(30));
-            net.start(STEWARD, "dave", "carol", AWAY);
+            net.start(STEWARD);
+            net.await("it releases the lock", () -> net.balanceMicros(STEWARD, STEWARD) > Amount.micros(consumer) - 61 * CREDIT);
+            net.start("dave", "carol", AWAY);
             if (needsSteward) {
                 net.ask(AWAY, "rekey", "key", net.invite(STEWARD));
             }
@@ -114,9 +116,10 @@ class MigratedFoldersIT {
             net.join("erin", "carol");
             net.awaitSwitch("erin");
 
+            // The steward has released the open lock before the provider was back, and pays a fee to top it up.
             Map<String, Long> expected = Map.of(
                     STEWARD,
-                    Amount.micros(consumer) - 60 * CREDIT - Amount.micros(rent),
+                    Amount.micros(consumer) - 60 * CREDIT - Amount.micros(rent) - FEE,
                     AWAY,
                     Amount.micros(provider) + Amount.micros(rent),
                     "carol",

@@ -1,5 +1,14 @@
 package io.omerta.node.service;
 
+import io.omerta.node.identity.Invite;
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
+import io.omerta.protocol.session.SessionId;
+import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.node.rent.payment.MeteredPayment;
+import io.omerta.node.rent.payment.Payment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -181,15 +190,16 @@ class MigrationIT {
                 .startsWith("3 credits for"));
     }
 
-    @Test
-    void aRestoredStewardSwitchesWithTheOthersInsteadOfTakingASecondBase() throws Exception {
+    @ParameterizedTest(name = "from its keys: {0}")
+    @ValueSource(booleans = {false, true})
+    void aRestoredStewardSwitchesWithTheOthersInsteadOfTakingASecondBase(boolean fromKeys) throws Exception {
         NodeBackup.write(net.folder("ann"), temporary.resolve("backup"), null, null);
         net.payUnderV2("ann", "bob", "7");
         net.migrate("ann");
         net.awaitSwitch("ann", "bob", "carol");
         net.ask("ann", "pay", "peer", net.id("carol").toHex(), "amount", "5");
         net.await("Carol is paid", () -> net.balanceMicros("carol", "carol") == 105 * CREDIT);
-        restoreAnn();
+        restoreAnn(fromKeys);
 
         assertThrows(NodeRefusedException.class, () -> net.migrate("ann"));
         net.awaitSwitch("ann");
@@ -255,6 +265,30 @@ class MigrationIT {
     }
 
     @Test
+    void aRunningRentalFinishesUnderV2AndIsPaidUnderV3() throws Exception {
+        Payment payment = new MeteredPayment(net.node("bob").peer(), peer -> true);
+        ByteString salt = ByteString.of(new byte[Hash.BYTES]);
+        Hash session = SessionId.of(net.id("bob"), salt, new Sha256Hasher());
+        payment.begin(new Payment.Purchase(session, salt, net.id("carol"), 2 * CREDIT, 10 * CREDIT, false));
+        net.await("the VM runs", () -> payment.standing(session).stage() == Payment.Stage.RUNNING);
+
+        net.migrate("ann");
+        net.awaitSwitch("ann");
+        for (String name : List.of("bob", "carol")) {
+            net.await(name + " waits", () -> net.warnings(name).contains("when its running rentals have ended"));
+        }
+        assertEquals(Payment.Stage.RUNNING, payment.standing(session).stage());
+        payment.end(session);
+        TestNodes.await(() -> payment.standing(session).stage() == Payment.Stage.OVER);
+        long paid = payment.standing(session).paidMicros();
+        net.awaitSwitch("bob", "carol");
+
+        assertTrue(paid > 0);
+        net.await("the rent is paid", () -> net.balanceMicros("ann", "carol") == 100 * CREDIT + paid);
+        assertEquals(100 * CREDIT - paid - FEE, net.balanceMicros("ann", "bob"));
+    }
+
+    @Test
     void aBaseThatWasNotShownIsRefused() {
         net.ask("ann", "migrate");
         assertTrue(assertThrows(NodeRefusedException.class, () -> net.ask("ann", "migrate", "base", "00"))
@@ -268,10 +302,14 @@ class MigrationIT {
         private static final long serialVersionUID = 1;
     }
 
-    private void restoreAnn() throws Exception {
+    private void restoreAnn(boolean fromKeys) throws Exception {
         net.stop("ann");
         Files.move(temporary.resolve("ann"), temporary.resolve("lost"));
-        NodeBackup.restore(temporary.resolve("backup"), net.folder("ann"), List.of(), null, null, null);
+        for (String key : List.of("identity.key", "network.key")) {
+            Files.copy(temporary.resolve("lost/" + key), Files.createDirectories(temporary.resolve("keys")).resolve(key), StandardCopyOption.COPY_ATTRIBUTES);
+        }
+        Invite invite = fromKeys ? InviteLink.parse(net.invite("bob"), Instant.now()) : null;
+        NodeBackup.restore(temporary.resolve(fromKeys ? "keys" : "backup"), net.folder("ann"), List.of(), invite, null, null);
         net.start("ann");
     }
 

@@ -1,5 +1,8 @@
 package io.omerta.node.service;
 
+import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.Struct;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -72,6 +75,7 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     RunningNode.Start setup(String name) throws IOException {
         TestNodes.configure(folder(name), "100 ms");
         NodeConfig config = NodeConfig.read(folder(name).config())
+                .with(ConfigKey.MACHINES, ConfigKey.MachineKind.PROCESS)
                 // A node that listens takes each step of the clock for an absence.
                 .with(ConfigKey.LISTENING_MILLIS, folder(name).origin().isCopy() ? 100L : 0L)
                 .with(
@@ -127,12 +131,17 @@ final class MovingNetwork implements AutoCloseable, HostClock {
         return new NodeAdmin(node(name)).answer(request);
     }
 
-    /** Returns when the payee has closed it. */
+    /** Returns when both have its closing. Portions from a reserve may be paid meanwhile. */
     void payUnderV2(String payer, String payee, String credits) throws Exception {
-        long height = node(payee).look(peer -> peer.chain().height());
         ask(payer, "pay", "peer", id(payee).toHex(), "amount", credits);
-        await(payee + " is paid", () -> node(payee).look(peer -> peer.chain().heldFrom(height + 1).stream()
-                .anyMatch(block -> block.type().equals("MONEY_CLOSED"))));
+        await(payee + " is paid", () -> hasClosing(payer, "MONEY_PAID", credits) && hasClosing(payee, "MONEY_CLOSED", credits));
+    }
+
+    private boolean hasClosing(String name, String type, String credits) {
+        return node(name).look(peer -> peer.chain().heldFrom(0).stream()
+                .anyMatch(block -> block.type().equals(type)
+                        && block.body().get("closing") instanceof Struct closing
+                        && new Value.Int(Amount.micros(credits)).equals(closing.get("total"))));
     }
 
     /** Returns what was shown. */
