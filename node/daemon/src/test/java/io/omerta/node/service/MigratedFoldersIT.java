@@ -8,14 +8,12 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.V2Reserve;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -70,12 +68,11 @@ class MigratedFoldersIT {
             }
             long portion = reserve.equals("0") ? 0 : 20 * CREDIT;
             net.await(
-                    "the gifts count",
+                    "the gifts and portions count",
                     Duration.ofMinutes(1),
                     () -> ALL.subList(0, 3).stream()
-                                    .allMatch(at -> net.balanceMicros(at, "carol") >= 30 * CREDIT
-                                            && net.balanceMicros(at, "dave") >= 30 * CREDIT)
-                            && Stream.of("carol", "dave").allMatch(name -> portions(net, name) == portion));
+                                    .allMatch(at -> net.balanceMicros(at, "carol") == 30 * CREDIT + portion
+                                            && net.balanceMicros(at, "dave") == 30 * CREDIT + portion));
             assertTrue(refusal(net, "carol").contains("only the steward"));
             NodeBackup.write(net.folder("dave"), temporary.resolve("dave.backup"), null, null);
             net.ask("dave", "trust", "peer", net.id("carol").toHex() + "=7");
@@ -146,14 +143,6 @@ class MigratedFoldersIT {
             net.ask("dave", "pay", "peer", net.id("erin").toHex(), "amount", "1");
             net.await("trade goes on", () -> net.balanceMicros(STEWARD, "erin") == CREDIT);
         }
-    }
-
-    /** What the reserve has paid to a member, and that has taken. */
-    private static long portions(MovingNetwork net, String name) {
-        return net.node(STEWARD).look(peer -> V2Reserve.of(peer).snapshot().payouts().stream()
-                .filter(payout -> payout.member().equals(net.id(name)) && !payout.isOpen())
-                .mapToLong(payout -> payout.micros())
-                .sum());
     }
 
     private static String refusal(MovingNetwork net, String name) {
