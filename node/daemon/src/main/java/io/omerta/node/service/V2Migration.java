@@ -153,7 +153,8 @@ final class V2Migration {
                     .sum();
             boolean isOwed = known.grantMicros() > 0 && entitled.contains(account) && !entry.isUncertain();
             // What a founder has put into its reserve was never its own.
-            long fundedMicros = Math.min(known.foundingMicros().getOrDefault(account, 0L), reserve == null ? 0 : reserve.fundedMicros());
+            long fundedMicros = Math.min(
+                    known.foundingMicros().getOrDefault(account, 0L), reserve == null ? 0 : reserve.fundedMicros());
             return new V2Base.Supply(
                     reserve == null ? 0 : reserve.micros() - unreadMicros,
                     entry.receivedMicros() - fundedMicros,

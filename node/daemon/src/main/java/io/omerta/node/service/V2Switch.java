@@ -1,10 +1,10 @@
 package io.omerta.node.service;
 
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.migration.Carried;
 import io.omerta.node.migration.V2Departure;
 import io.omerta.node.peer.LivePeer;
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ScratchFiles;
 import io.omerta.protocol.money.node.MoneyNode;
@@ -48,7 +48,9 @@ final class V2Switch {
     static void finish(RunningNode.Start start, Consumer<Step> progress) throws IOException {
         NodeFolder folder = start.folder();
         MigrationFiles files = new MigrationFiles(folder);
-        Optional<BaseDocument> base = files.maySwitch() ? Optional.ofNullable(folder.networkTerms().base()).flatMap(files::base) : Optional.empty();
+        Optional<BaseDocument> base = files.maySwitch()
+                ? Optional.ofNullable(folder.networkTerms().base()).flatMap(files::base)
+                : Optional.empty();
         if (base.isEmpty()) {
             return;
         }

@@ -67,12 +67,9 @@ class MigratedFoldersIT {
                 net.ask(STEWARD, "admit", "peer", net.id(name).toHex(), "no_grant", true);
             }
             long portion = reserve.equals("0") ? 0 : 20 * CREDIT;
-            net.await(
-                    "the gifts and portions count",
-                    Duration.ofMinutes(1),
-                    () -> ALL.subList(0, 3).stream()
-                                    .allMatch(at -> net.balanceMicros(at, "carol") == 30 * CREDIT + portion
-                                            && net.balanceMicros(at, "dave") == 30 * CREDIT + portion));
+            net.await("the gifts and portions count", Duration.ofMinutes(1), () -> ALL.subList(0, 3).stream()
+                    .allMatch(at -> net.balanceMicros(at, "carol") == 30 * CREDIT + portion
+                            && net.balanceMicros(at, "dave") == 30 * CREDIT + portion));
             assertTrue(refusal(net, "carol").contains("only the steward"));
             NodeBackup.write(net.folder("dave"), temporary.resolve("dave.backup"), null, null);
             net.ask("dave", "trust", "peer", net.id("carol").toHex() + "=7");
@@ -104,7 +101,9 @@ class MigratedFoldersIT {
 
             net.skip(Duration.ofDays(30));
             net.start(STEWARD);
-            net.await("it releases the lock", () -> net.balanceMicros(STEWARD, STEWARD) > Amount.micros(consumer) - 61 * CREDIT);
+            net.await(
+                    "it releases the lock",
+                    () -> net.balanceMicros(STEWARD, STEWARD) > Amount.micros(consumer) - 61 * CREDIT);
             net.start("dave", "carol", AWAY);
             if (needsSteward) {
                 net.ask(AWAY, "rekey", "key", net.invite(STEWARD));

@@ -1,27 +1,25 @@
 package io.omerta.node.service;
 
-import io.omerta.node.identity.Invite;
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
-import io.omerta.protocol.session.SessionId;
-import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.ByteString;
-import io.omerta.node.rent.payment.MeteredPayment;
-import io.omerta.node.rent.payment.Payment;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.rent.payment.MeteredPayment;
+import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.store.FileJournal;
+import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.session.SessionId;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -38,6 +36,8 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Ann is the steward of a network of protocol v2, in which she, Bob and Carol have begun with 100 credits each. */
 class MigrationIT {
@@ -306,10 +306,14 @@ class MigrationIT {
         net.stop("ann");
         Files.move(temporary.resolve("ann"), temporary.resolve("lost"));
         for (String key : List.of("identity.key", "network.key")) {
-            Files.copy(temporary.resolve("lost/" + key), Files.createDirectories(temporary.resolve("keys")).resolve(key), StandardCopyOption.COPY_ATTRIBUTES);
+            Files.copy(
+                    temporary.resolve("lost/" + key),
+                    Files.createDirectories(temporary.resolve("keys")).resolve(key),
+                    StandardCopyOption.COPY_ATTRIBUTES);
         }
         Invite invite = fromKeys ? InviteLink.parse(net.invite("bob"), Instant.now()) : null;
-        NodeBackup.restore(temporary.resolve(fromKeys ? "keys" : "backup"), net.folder("ann"), List.of(), invite, null, null);
+        NodeBackup.restore(
+                temporary.resolve(fromKeys ? "keys" : "backup"), net.folder("ann"), List.of(), invite, null, null);
         net.start("ann");
     }
 

@@ -1,8 +1,5 @@
 package io.omerta.node.service;
 
-import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.Struct;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -16,9 +13,12 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.store.ChainFile;
+import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -134,7 +134,9 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     /** Returns when both have its closing. Portions from a reserve may be paid meanwhile. */
     void payUnderV2(String payer, String payee, String credits) throws Exception {
         ask(payer, "pay", "peer", id(payee).toHex(), "amount", credits);
-        await(payee + " is paid", () -> hasClosing(payer, "MONEY_PAID", credits) && hasClosing(payee, "MONEY_CLOSED", credits));
+        await(
+                payee + " is paid",
+                () -> hasClosing(payer, "MONEY_PAID", credits) && hasClosing(payee, "MONEY_CLOSED", credits));
     }
 
     private boolean hasClosing(String name, String type, String credits) {

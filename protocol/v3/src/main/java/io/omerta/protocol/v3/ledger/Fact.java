@@ -3,9 +3,11 @@ package io.omerta.protocol.v3.ledger;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /** What a statement says, once its signature is verified and what it names is looked up. Amounts are in micro-credits. */
+@API(status = API.Status.INTERNAL)
 public sealed interface Fact {
     Hash id();
 

@@ -3,6 +3,7 @@ package io.omerta.protocol.v3.ledger;
 import io.omerta.protocol.v3.ledger.Fact.Lock;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,6 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param entry the previous entry or the lock; null for the beginning of the account's chain
  */
+@API(status = API.Status.INTERNAL)
 public record Slot(PeerId account, @Nullable Hash entry, boolean isOutcome) {
     public static Slot after(PeerId account, @Nullable Hash previous) {
         return new Slot(account, previous, false);
