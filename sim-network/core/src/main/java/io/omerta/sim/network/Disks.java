@@ -103,8 +103,9 @@ public final class Disks {
             throw new BeyondLimit("node " + node + " has 1,000,000 unflushed writes at "
                     + VirtualTime.format(kernel.now()) + ", the limit; flush from time to time");
         }
+        bytes -= volume.bytes();
         volume.write(write);
-        bytes += write.heapBytes();
+        bytes += volume.bytes();
         device.bytesSinceFlush += write.bytes();
         states.afterWork(node, volume::issue);
         conditions.triggers().onStep(node, ChosenFault.Step.WRITE, write.key());
@@ -140,9 +141,9 @@ public final class Disks {
     private void onFlushed(int node) {
         Device device = device(node);
         Flush flush = device.flushes.remove();
-        bytes -= device.volume.heapBytes();
+        bytes -= device.volume.bytes();
         device.volume.flush(flush.writes());
-        bytes += device.volume.heapBytes();
+        bytes += device.volume.bytes();
         tell(node, new DiskEvent(DiskEvent.Kind.FLUSHED, ""));
         flush.then().run();
     }
@@ -191,13 +192,13 @@ public final class Disks {
         for (NodeFault fault : conditions.faultsAt(node)) {
             rule = fault instanceof DiskFault disk && disk.unflushed() != Unflushed.ANY ? disk.unflushed() : rule;
         }
-        bytes -= device.volume.heapBytes();
+        bytes -= device.volume.bytes();
         if (durableStateLost) {
             device.volume.erase(event -> tell(node, event));
         } else {
             device.volume.crash(rule, streams.of(node, CRASH_STREAM), event -> tell(node, event));
         }
-        bytes += device.volume.heapBytes();
+        bytes += device.volume.bytes();
         device.flushes.clear();
         device.bytesSinceFlush = 0;
         device.freeNanos = 0;

@@ -51,7 +51,7 @@ public final class Volume {
     }
 
     /** About what its contents and unflushed writes take. */
-    public long heapBytes() {
+    public long bytes() {
         return durable.heapBytes() + unflushedBytes;
     }
 

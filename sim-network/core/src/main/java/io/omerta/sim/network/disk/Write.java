@@ -33,7 +33,7 @@ public record Write(Type type, String key, int index, Object value, int bytes) {
     }
 
     /** About what it takes to keep. Of a small record, most is overhead. */
-    public long heapBytes() {
+    long heapBytes() {
         return OVERHEAD_BYTES + key.length() + (long) bytes;
     }
 
