@@ -76,7 +76,12 @@ class ConflictViewIT {
 
     /** Node 2 writes at server 0, and then node 3 reads at this server. One operation before and one after them are harmless. */
     private static JsonNode view(String name, boolean flushes, int server, String faults) throws IOException {
-        Files.writeString(folder.resolve("Copies.java"), COPIES);
+        return view(name, COPIES, flushes, server, faults);
+    }
+
+    private static JsonNode view(String name, String source, boolean flushes, int server, String faults)
+            throws IOException {
+        Files.writeString(folder.resolve("Copies.java"), source);
         Path file = Files.writeString(
                 folder.resolve(name + ".yaml"),
                 """
@@ -166,6 +171,21 @@ class ConflictViewIT {
                 "copy from node_0 to node_1 is delayed by 9 s",
                 page.at("/marks/0/text").asText());
         assertTrue(page.path("texts").toString().contains("fault: delayed by 9 s\\nwrite: cell\\nprint: holds 7"));
+    }
+
+    @Test
+    void aCrashNamesOnlyTheFirstOfManyLostWrites() throws IOException {
+        JsonNode page = view(
+                "many",
+                COPIES.replace(
+                        "network.log(",
+                        "for (int i = 0; i < 99; i++) network.disks().append(server, \"log\", i, 8); network.log("),
+                false,
+                0,
+                "{type: disk, at: 0 s, nodes: all, unflushed: lose}, {type: crash, at: 6 s, duration: 1 s, nodes: [node_0]}");
+
+        String events = lines(page, "events", "text").toString();
+        assertTrue(events.contains("lost: log[4]; and 94 more"), events);
     }
 
     @Test

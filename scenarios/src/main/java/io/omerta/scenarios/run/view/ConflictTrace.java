@@ -41,6 +41,9 @@ final class ConflictTrace implements NetworkObserver, NodeLifecycle {
      */
     private static final int STRUCK_MAX = 6;
 
+    /** Of the writes that one crash has lost or torn. */
+    private static final int LOST_MAX = 6;
+
     /** Who asked for a flush. */
     private record Origin(@Nullable Flight flight, int operation) {}
 
@@ -224,11 +227,13 @@ final class ConflictTrace implements NetworkObserver, NodeLifecycle {
 
     /** Adds to a crash what it did to the disk. */
     private void crashed(NodeSteps.Step step) {
-        String lost = step.notes().stream()
+        List<String> harmed = step.notes().stream()
                 .filter(note -> note.kind() == Note.Kind.LOST || note.kind() == Note.Kind.TORN)
                 .map(note -> "; " + note)
                 .distinct()
-                .collect(Collectors.joining());
+                .toList();
+        String lost = harmed.stream().limit(LOST_MAX).collect(Collectors.joining())
+                + (harmed.size() > LOST_MAX ? "; and " + (harmed.size() - LOST_MAX) + " more" : "");
         List<Conflict.Event> all = List.copyOf(outages);
         outages.clear();
         for (Conflict.Event event : all) {
