@@ -65,6 +65,13 @@ class V3AppointmentsTest {
         assertTrue(result.moves().get(1).reason().contains("confirm the restore"), result::toString);
     }
 
+    @Test
+    void aNewStewardKeepsAskingForAHeadThatSlowLinksHaveKeptFromIt() throws IOException {
+        PlanResult result = run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/slow-head.yaml")));
+
+        assertEquals(0, Objects.requireNonNull(result.figures()).lostFirmPayments());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"lost-head.yaml", "lost-head-at-handover.yaml"})
     void ledgersAgreeAgainOnceTheStewardHasAbandonedALostHead(String file) throws IOException {
