@@ -1,5 +1,8 @@
 package io.omerta.sim.history;
 
+import java.util.stream.IntStream;
+import java.lang.reflect.Array;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -12,12 +15,15 @@ import org.jspecify.annotations.Nullable;
 
 /** The keys, arguments and results of operations: what JSON can hold, or any immutable object with {@code equals}. */
 public final class Values {
-    private static final double EXACT_MAX = 0x1p53;
+    private static final int DIGITS_MAX = 1_000;
     private static final int EXCERPT_MAX = 60;
 
     private Values() {}
 
-    /** A copy in which whole numbers are {@link Long}, so that 1, 1L and 1.0 are equal, and collections are lists. */
+    /**
+     * A copy that equals every other spelling of the value. Whole numbers are {@link Long} or {@link BigInteger}, so that 1, 1L and 1.0
+     * are equal. Collections and arrays are lists.
+     */
     public static @Nullable Object copyOf(@Nullable Object value) {
         if (value instanceof Integer || value instanceof Short || value instanceof Byte) {
             return ((Number) value).longValue();
@@ -25,8 +31,20 @@ public final class Values {
         if (value instanceof BigInteger big && big.bitLength() < Long.SIZE) {
             return big.longValue();
         }
-        if (value instanceof Double real && real == Math.rint(real) && Math.abs(real) <= EXACT_MAX) {
-            return real.longValue();
+        if (value instanceof Float real) {
+            return copyOf(real.doubleValue());
+        }
+        if (value instanceof Double real && Double.isFinite(real) && real == Math.rint(real)) {
+            return copyOf(new BigDecimal(real).toBigInteger());
+        }
+        if (value instanceof BigDecimal decimal) {
+            BigDecimal shortest = decimal.stripTrailingZeros();
+            return shortest.scale() <= 0 && shortest.scale() > -DIGITS_MAX ? copyOf(shortest.toBigInteger()) : shortest;
+        }
+        if (value != null && value.getClass().isArray()) {
+            return copyOf(IntStream.range(0, Array.getLength(value))
+                    .mapToObj(i -> Array.get(value, i))
+                    .toList());
         }
         if (value instanceof Collection<?> items) {
             ArrayList<@Nullable Object> copy = new ArrayList<>(items.size());

@@ -1,5 +1,6 @@
 package io.omerta.sim.history;
 
+import java.math.BigDecimal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -69,6 +70,22 @@ class CheckersTest {
                 new Histories(Checkers.LINEARIZABLE).ok(write(List.of(1)).at(2.0), null);
         register.ok(READ.at(BigInteger.TWO), List.of(1.0));
         assertEquals(Kind.HOLDS, register.judged().judgement().kind());
+    }
+
+    @Test
+    void anIdIsTheSameHoweverItIsSpelt() {
+        Call generate = Call.of(Call.GENERATE);
+        for (List<?> pair : List.of(
+                List.of(1e18, 1_000_000_000_000_000_000L),
+                List.of(1e21, BigInteger.TEN.pow(21)),
+                List.of(2f, new BigDecimal("2.00")),
+                List.of(new BigDecimal("0.5"), new BigDecimal("0.50")),
+                List.of(new byte[] {1, 2}, new byte[] {1, 2}))) {
+            Histories ids = new Histories(Checkers.UNIQUE_IDS).ok(generate, pair.get(0));
+            assertFalse(ids.ok(generate, pair.get(1)).judged().check().held(), pair::toString);
+        }
+        Histories near = new Histories(Checkers.UNIQUE_IDS).ok(generate, 0x1p60);
+        assertTrue(near.ok(generate, (1L << 60) + 1).judged().check().held());
     }
 
     @Test
