@@ -1,5 +1,6 @@
 package io.omerta.cli.hunt;
 
+import io.omerta.scenarios.hunt.InconclusiveChecks;
 import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
@@ -85,7 +86,7 @@ public final class HuntCommand implements Callable<Integer> {
     @Mixin
     private FoundFile foundFile = new FoundFile();
 
-    /** Whether a scenario or variant was given up before any run of it had a result. */
+    /** Whether a scenario or variant had no finding, and most of its runs no verdict. */
     private boolean undecided;
 
     private FaultModel faults = FaultModel.DEFAULT;
@@ -153,7 +154,7 @@ public final class HuntCommand implements Callable<Integer> {
     }
 
     /** What became of one scenario. */
-    private record Prey(Hunt.Result result, long runs, long nanos) {}
+    private record Prey(Hunt.Result result, long runs, long nanos, boolean isInconclusive) {}
 
     private Prey look(
             String variant, Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries) {
@@ -171,14 +172,15 @@ public final class HuntCommand implements Callable<Integer> {
             tries.add(variant, draft, trial);
             progress.update(() -> "run " + budget.runs() + ", covered " + covered + " transitions and kinds of faults");
         };
+        Trials trials = new Trials(budget);
         Hunt.Result result = isUnguided
-                ? Hunt.runUnguided(scenario, new TreeSet<>(known), faults, new Trials(budget), watcher)
-                : Hunt.run(scenario, new TreeSet<>(known), faults, new Trials(budget), watcher);
+                ? Hunt.runUnguided(scenario, new TreeSet<>(known), faults, trials, watcher)
+                : Hunt.run(scenario, new TreeSet<>(known), faults, trials, watcher);
         warnings.values()
                 .forEach(sentence ->
                         progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + sentence)));
-        if (!judged.get() && !token.isCancelled()) {
-            undecided = true;
+        boolean isInconclusive = !judged.get() && !token.isCancelled();
+        if (isInconclusive) {
             progress.println((variant.isEmpty() ? scenario.name() : variant)
                     + ": inconclusive, because even the run without an adversary did not finish; raise --budget,"
                     + " or try \"omerta run\"");
@@ -190,7 +192,20 @@ public final class HuntCommand implements Callable<Integer> {
                     + " than the fault-free one, as in a message storm, or if a program's check at the end runs out of time. They are marked inconclusive in "
                     + tries.file()));
         }
-        return new Prey(result, budget.runs(), ProcessorTime.nanos() - sinceNanos);
+        long withoutVerdict = result.unjudged();
+        for (InconclusiveChecks.Tally tally : trials.inconclusive()) {
+            if (result.failing() == null && !known.contains(tally.id())) {
+                progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + tally.sentence(budget.runs())));
+                withoutVerdict = Math.max(withoutVerdict, Math.min(budget.runs(), result.unjudged() + tally.runs()));
+            }
+        }
+        if (result.failing() == null && 2 * withoutVerdict > budget.runs()) {
+            isInconclusive = true;
+            progress.println((variant.isEmpty() ? scenario.name() : variant) + ": inconclusive, because "
+                    + withoutVerdict + " of " + FoundFile.runs(budget.runs()) + " had no verdict");
+        }
+        undecided |= isInconclusive;
+        return new Prey(result, budget.runs(), ProcessorTime.nanos() - sinceNanos, isInconclusive);
     }
 
     private Budget smaller(CancellationToken token) {
@@ -242,7 +257,7 @@ public final class HuntCommand implements Callable<Integer> {
                 Prey prey = look(variant.name(), variant.scenario(), token, progress, tries);
                 Failing failing = prey.result().failing();
                 if (failing == null) {
-                    table.nothing(variant.name(), prey.runs(), prey.nanos(), prey.result());
+                    table.nothing(variant.name(), prey.runs(), prey.nanos(), prey.result(), prey.isInconclusive());
                 } else {
                     Failing least = least(variant.scenario(), failing, smaller(token), progress);
                     Path file = foundFile.write(terminal, least, scenario.name(), variant.name());

@@ -54,11 +54,11 @@ final class HuntTable {
         print(name, least.violation().id(), runs, seconds(nanos), steps, RunCommandLine.of("run", file));
     }
 
-    void nothing(String name, long runs, long nanos, Hunt.Result result) {
+    void nothing(String name, long runs, long nanos, Hunt.Result result, boolean isInconclusive) {
         hunted++;
         String why =
                 result.anyway().isEmpty() ? "" : "also with the built-in rules: " + String.join(", ", result.anyway());
-        print(name, "nothing", runs, seconds(nanos), "", why);
+        print(name, "nothing", runs, seconds(nanos), "", why.isEmpty() && isInconclusive ? "inconclusive" : why);
     }
 
     /** @return whether anything was found */

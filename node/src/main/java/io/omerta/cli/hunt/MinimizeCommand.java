@@ -101,6 +101,14 @@ public final class MinimizeCommand implements Callable<Integer> {
                     return (interruption.token().isCancelled() ? CliExit.INTERRUPTED : CliExit.VIOLATED).code();
                 }
             }
+            List<String> inconclusive = trials.inconclusive().stream()
+                    .filter(tally -> property == null || property.equals(tally.id()))
+                    .map(tally -> tally.sentence(budget.runs()))
+                    .toList();
+            if (!inconclusive.isEmpty()) {
+                terminal.out().println(scenario.name() + ": no run failed, but " + String.join("; ", inconclusive));
+                return CliExit.INCONCLUSIVE.code();
+            }
             terminal.out()
                     .println(
                             budget.isSpent()

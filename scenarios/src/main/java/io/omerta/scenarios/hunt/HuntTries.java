@@ -68,7 +68,7 @@ public final class HuntTries implements AutoCloseable {
         String seed = draft.value("seed");
         table.add(
                 seed == null ? "" : seed,
-                trial == null ? Outcome.INCONCLUSIVE : violated.isEmpty() ? Outcome.HELD : Outcome.VIOLATED,
+                !violated.isEmpty() ? Outcome.VIOLATED : trial == null || !trial.inconclusive().isEmpty() ? Outcome.INCONCLUSIVE : Outcome.HELD,
                 violated,
                 row);
     }

@@ -1,5 +1,8 @@
 package io.omerta.scenarios.hunt;
 
+import io.omerta.sim.study.ReplicationFindings.Check;
+import io.omerta.sim.network.client.StandardService;
+import io.omerta.sim.history.HistoryTable;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
@@ -45,6 +48,7 @@ import org.jspecify.annotations.Nullable;
  * @param isOutOfTime whether it failed because an event was due after the kernel's last time
  * @param tables such as the history of operations
  * @param notices the run's warnings
+ * @param inconclusive the checks that gave up, and that of a history with nothing to check
  */
 public record Trial(
         List<Violation> violated,
@@ -55,7 +59,8 @@ public record Trial(
         Map<String, Double> metrics,
         boolean isOutOfTime,
         List<Records> tables,
-        List<Notice> notices) {
+        List<Notice> notices,
+        List<Check> inconclusive) {
     /** Stands for the property that a run comes to its end. */
     public static final String FAILURE = ProgramModel.COMPLETES;
 
@@ -157,6 +162,7 @@ public record Trial(
                     Collections.emptyMap(),
                     failure instanceof FailedRun run && run.isOutOfTime(),
                     List.of(),
+                    List.of(),
                     List.of());
         } catch (InconclusiveRun | CancellationException nothing) {
             return null;
@@ -180,7 +186,19 @@ public record Trial(
                                 .toList(),
                         findings(outcome)
                                 .flatMap(found -> found.notices().stream())
-                                .toList());
+                                .toList(),
+                        findings(outcome).flatMap(Trial::inconclusive).toList());
+    }
+
+    /** Other checks may be meant for what few runs come by, so that it is no loss if they have nothing to check. */
+    private static Stream<Check> inconclusive(ReplicationFindings found) {
+        boolean hasHistory = found.records().stream().anyMatch(table -> table.name().equals(HistoryTable.NAME));
+        return found.checks().stream()
+                .filter(check -> check.isUndecided()
+                        || (hasHistory
+                                && !check.exercised()
+                                && Stream.of(StandardService.Type.values())
+                                        .anyMatch(type -> type.checker().id().equals(check.id()))));
     }
 
     private static Stream<ReplicationFindings> findings(RunOutcome outcome) {

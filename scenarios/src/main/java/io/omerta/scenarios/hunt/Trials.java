@@ -10,9 +10,15 @@ import org.jspecify.annotations.Nullable;
 /** Runs drafts within a budget. */
 public final class Trials {
     private final Budget budget;
+    private final InconclusiveChecks inconclusive = new InconclusiveChecks();
 
     public Trials(Budget budget) {
         this.budget = budget;
+    }
+
+    /** Of all runs so far. */
+    public List<InconclusiveChecks.Tally> inconclusive() {
+        return inconclusive.all();
     }
 
     Budget budget() {
@@ -34,7 +40,11 @@ public final class Trials {
     @Nullable
     Trial run(ScenarioDraft draft, long mostEvents, ScenarioReplication.TraceWatch watch) {
         Scenario scenario = draft.load();
-        return scenario == null || !budget.take() ? null : Trial.of(scenario, mostEvents, budget::isOver, watch);
+        Trial trial = scenario == null || !budget.take() ? null : Trial.of(scenario, mostEvents, budget::isOver, watch);
+        if (trial != null) {
+            inconclusive.add(trial);
+        }
+        return trial;
     }
 
     /**
