@@ -355,7 +355,7 @@ public final class ScenarioSchema {
                     "remove it; to test recovery, end all faults early with adversary.heal_by");
             return;
         }
-        if (faults.stream().anyMatch(fault -> fault.duration() == Fault.FOREVER)) {
+        if (faults.stream().anyMatch(fault -> fault.healedAt() == Fault.FOREVER)) {
             fields.problem(RECOVERY, "a fault never ends, so the liveness phase cannot start", "give it a duration");
             return;
         }

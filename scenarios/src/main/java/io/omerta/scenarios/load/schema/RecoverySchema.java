@@ -16,7 +16,7 @@ public final class RecoverySchema {
         /** @param faults none of which lasts for ever */
         public Recovery after(List<Fault> faults) {
             long healed = faults.stream()
-                    .mapToLong(fault -> fault.at() + fault.duration())
+                    .mapToLong(Fault::healedAt)
                     .max()
                     .orElse(0);
             return new Recovery(healed + afterNanos, sessions, intervalNanos);

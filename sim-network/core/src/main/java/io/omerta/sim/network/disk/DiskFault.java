@@ -20,4 +20,10 @@ public record DiskFault(long at, long duration, NodeSelector nodes, Unflushed un
                     + " ns and flush in " + flushNanos + " ns");
         }
     }
+
+        @API(status = API.Status.INTERNAL)
+@Override
+        public long lingerNanos() {
+            return flushNanos;
+        }
 }

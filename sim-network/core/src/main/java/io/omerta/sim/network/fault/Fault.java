@@ -31,6 +31,12 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault, 
         return duration() > FOREVER - at() ? FOREVER : at() + duration();
     }
 
+    /** How much longer than {@link #healedAt} a message or flush that it has delayed can be under way. */
+    @API(status = API.Status.INTERNAL)
+    default long lingerNanos() {
+        return 0;
+    }
+
     /** Whether nodes may crash through it. */
     default boolean mayCrash() {
         return this instanceof Crash || this instanceof ProcessFault;
@@ -173,6 +179,12 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault, 
         public long processingDelayNanos() {
             return processingDelay;
         }
+
+        @API(status = API.Status.INTERNAL)
+@Override
+        public long lingerNanos() {
+            return processingDelay;
+        }
     }
 
     /**
@@ -278,6 +290,12 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault, 
         @Override
         public void strike(int node, BitSet memory, RandomStream stream, Conditions.Fate fate) {
             fate.delay(heldBackNanos(stream), heldBackNanos(stream));
+        }
+
+        @API(status = API.Status.INTERNAL)
+@Override
+        public long lingerNanos() {
+            return maxDelay;
         }
 
         private long heldBackNanos(RandomStream stream) {

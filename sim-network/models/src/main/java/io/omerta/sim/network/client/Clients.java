@@ -250,12 +250,7 @@ public final class Clients {
             return;
         }
         isLastPhase = true;
-        long quietNanos = faults.stream()
-                .mapToLong(Fault::healedAt)
-                .filter(nanos -> nanos != Fault.FOREVER)
-                .reduce(kernel.now(), Math::max);
-        long waitNanos = Math.max(Math.min(quietNanos, EventKernel.MAX_TIME_NANOS) + spec.settleNanos(), recoveredNanos)
-                - kernel.now();
+        long waitNanos = Math.max(quietNanos() + spec.settleNanos(), recoveredNanos) - kernel.now();
         List<Call> reads = history.operations().stream()
                 .map(operation -> Call.of(Call.READ).at(operation.call().key()))
                 .distinct()
@@ -268,6 +263,25 @@ public final class Clients {
             }
         }
         startAll();
+    }
+
+    /** When the faults that end have ended, and what they have delayed has arrived. The delays of overlapping faults add up. */
+    private long quietNanos() {
+        List<Fault> lingering =
+                faults.stream().filter(fault -> fault.lingerNanos() > 0).toList();
+        long quietNanos = kernel.now();
+        for (Fault fault : faults) {
+            if (fault.healedAt() != Fault.FOREVER) {
+                long nanos = Math.min(fault.healedAt(), EventKernel.MAX_TIME_NANOS);
+                for (Fault other : lingering) {
+                    if (other.at() <= fault.healedAt() && other.healedAt() >= fault.at()) {
+                        nanos += Math.min(other.lingerNanos(), EventKernel.MAX_TIME_NANOS - nanos);
+                    }
+                }
+                quietNanos = Math.max(quietNanos, nanos);
+            }
+        }
+        return quietNanos;
     }
 
     private Planned finalRead(Client client, int server, Call read, long afterNanos) {
