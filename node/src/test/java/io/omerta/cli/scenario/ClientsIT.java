@@ -122,6 +122,16 @@ class ClientsIT {
                         .count());
     }
 
+    @Test
+    void theKeyThenCountsFromTheLatestArrivalOfADelayedMessage() throws IOException {
+        user.omerta(
+                0,
+                "run ~/s.yaml --replications 1",
+                "then={after: 30 s}",
+                "faults=[{type: delay-message, duration: 1 s, delay: 9 s}]");
+        assertTrue(history().stream().anyMatch(row -> row.matches(".*,40,40\\.\\d+,1,0,read,.*")));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"key-value, cas: true", "counter"})
     void listedOperationsGiveTheSameHistoryAsDrawnOnes(String type) throws IOException {
@@ -200,6 +210,60 @@ class ClientsIT {
         model("def receive(self, sender, type, body): assert len(self.nodes) == 3 and max(self.neighbours) < 3");
         assertSays(user.omerta(2, "run ~/s.yaml"), "no operation succeeded");
         assertSays(user.omerta(2, "run ~/s.yaml", "workload.clients.operations=[]"), "no operation was called");
+    }
+
+    @Test
+    void aSearchIsInconclusiveIfMostOfItsHistoriesAre() throws IOException {
+        String[] set = {"workload.clients={type: set, until: 1 s}", "workload.settings={initial: []}"};
+        assertSays(
+                user.omerta(2, "hunt ~/s.yaml --faults crash-stop --runs 4 --to ~/found.yaml", set),
+                "set was inconclusive in 3 of 4 runs; in the first, no final read succeeded");
+        model("def receive(self, sender, type, body): pass");
+        assertSays(user.omerta(2, "hunt ~/s.yaml --runs 2 --to ~/found.yaml"), "no operation succeeded");
+        assertSays(user.omerta(2, "minimize ~/s.yaml --to ~/found.yaml"), "inconclusive in 2 of 2 runs");
+    }
+
+    /** A set whose servers tell each other of an element once, after a lag. It tolerates any delay, but no loss. */
+    private void gossip(double lagSeconds) throws IOException {
+        model(
+                """
+                messages = ("tell",)
+                def start(self): self.all = []
+                def receive(self, sender, type, body):
+                    if body["op"] == "add": self.all.append(body["value"])
+                    if type == "request": self.reply(body, self.all)
+                    for peer in range(3):
+                        if type == "request" and peer != self.id: self.after(%s, self.send, peer, "tell", body)
+                """
+                        .formatted(lagSeconds));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "reorder, nodes: [node_0], probability: 1, max_delay: 9 s",
+                "slow, nodes: [node_0], processing_delay: 9 s",
+                "link, from: node_0, to: node_1, delay: 9 s"
+            })
+    void theFinalReadsWaitForMessagesThatAFaultHasDelayed(String fault) throws IOException {
+        gossip(0);
+        user.omerta(
+                0,
+                "run ~/s.yaml",
+                "workload.clients={type: set, until: 2 s, timeout: 200 ms}",
+                "faults=[{at: 0 s, duration: 2 s, type: " + fault + "}]");
+    }
+
+    @Test
+    void minimisingKeepsTheTimeThatReplicasGetToCatchUp() throws IOException {
+        gossip(5);
+        user.omerta(
+                1,
+                "minimize ~/s.yaml --runs 80 --to ~/found.yaml",
+                "workload.clients={type: set, until: 300 ms}",
+                "then={after: 20 s}",
+                "faults=[{type: drop-message, messages: [tell], probability: 1, duration: 6 s}]");
+        user.omerta(0, "run ~/found.yaml", "faults=[]");
     }
 
     @Test

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.hunt;
 
+import io.omerta.sim.network.client.ClientsSpec;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
@@ -37,6 +38,9 @@ public final class Minimiser {
     /** What has to happen before anything can go wrong with an expectation that something happens. */
     private static final Pattern WORK = Pattern.compile("(network|duration|workload)(\\..*|\\[.*)?");
 
+    /** How long ready-made clients wait before their final reads. With less time, a correct protocol fails too. */
+    private static final List<String> OF_CLIENTS = List.of(ScheduleMinimiser.CLIENTS, "then");
+
     private static final Pattern CALL_TIME =
             Pattern.compile(Pattern.quote(ScheduleMinimiser.OPERATIONS) + "\\[\\d+]\\.at");
 
@@ -60,6 +64,7 @@ public final class Minimiser {
     private final long mostEvents;
     private final boolean keepsWork;
     private final boolean isProgram;
+    private final boolean hasClients;
     private final boolean hasPluginWorkload;
     private final Attacker attacker;
     private final boolean isOwedToChanges;
@@ -78,6 +83,9 @@ public final class Minimiser {
         this.mostEvents = GROWTH * failing.events() + 1000;
         Scenario scenario = failing.draft().load();
         this.isProgram = scenario != null && ProgramSpec.of(scenario) != null;
+        this.hasClients = scenario != null
+                && scenario.subject() instanceof Subject.Mesh mesh
+                && ClientsSpec.of(mesh.workload()) != null;
         this.attacker = scenario == null ? Attacker.FAULTS_ONLY : Attacker.of(scenario);
         this.hasPluginWorkload = failing.draft().length("plugins") > 0
                 && attacker.parameterKeys().isEmpty();
@@ -98,16 +106,21 @@ public final class Minimiser {
 
     /** @param progress is told of the smallest scenario so far, after every run */
     public static Failing minimise(Failing failing, Trials trials, Consumer<Failing> progress) {
-        return minimise(failing, FaultModel.DEFAULT, trials, progress);
+        return minimise(failing, FaultModel.DEFAULT, false, trials, progress);
     }
 
     /** The same without leaving the fault model in which the failure was found. */
     public static Failing minimise(Failing failing, FaultModel faults, Trials trials, Consumer<Failing> progress) {
+        return minimise(failing, faults, true, trials, progress);
+    }
+
+    private static Failing minimise(
+            Failing failing, FaultModel faults, boolean isModelStated, Trials trials, Consumer<Failing> progress) {
         Minimiser minimiser = new Minimiser(failing, faults, trials, progress);
         minimiser.leaveOutDefaults();
         Scenario scenario = failing.draft().load();
         ScheduleMinimiser schedule = scenario != null && scenario.subject() instanceof Subject.Mesh
-                ? new ScheduleMinimiser(minimiser.new Least(), faults)
+                ? new ScheduleMinimiser(minimiser.new Least(), faults, isModelStated)
                 : null;
         if (schedule != null) {
             schedule.begin(!minimiser.keepsWork && minimiser.attacker.faults() == Attacker.Faults.AIMED);
@@ -219,6 +232,7 @@ public final class Minimiser {
         }
         return KEPT.matcher(place).matches()
                 || (isProgram && place.startsWith("workload"))
+                || (hasClients && isWithin(place, OF_CLIENTS))
                 || keepsWork && WORK.matcher(place).matches();
     }
 

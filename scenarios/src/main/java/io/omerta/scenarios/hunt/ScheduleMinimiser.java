@@ -57,19 +57,26 @@ final class ScheduleMinimiser {
 
     private final Subject subject;
     private final FaultModel model;
+    private final boolean mayAddDelays;
     private final RandomStream stream = new RandomStreams(0).stream("minimise.shorter");
 
     /** Of the least draft's run. */
-    private Strikes strikes = new Strikes();
+    private Strikes strikes = new Strikes(false);
 
     private List<HistoryTable.Row> history = List.of();
 
     /** The fewest operations for which {@link #findWithFewerOperations} has been tried. */
     private int operationsSearched = Integer.MAX_VALUE;
 
-    ScheduleMinimiser(Subject subject, FaultModel model) {
+    /** @param isModelStated if not, only the failure's own faults tell what its protocol should tolerate */
+    ScheduleMinimiser(Subject subject, FaultModel model, boolean isModelStated) {
         this.subject = subject;
         this.model = model;
+        this.mayAddDelays = model.widened().isUnlimited()
+                && (isModelStated
+                        || faults().stream()
+                                .anyMatch(fault ->
+                                        fault instanceof ChosenFault.DelayMessage || fault instanceof Fault.Reorder));
     }
 
     /** Whether a key says which message or step is struck. Without it a fault may do the same, but tells a reader less. */
@@ -92,7 +99,7 @@ final class ScheduleMinimiser {
     }
 
     private boolean attempt(ScenarioDraft draft) {
-        Strikes watch = new Strikes();
+        Strikes watch = new Strikes(false);
         Trial trial = subject.attempt(draft, watch);
         if (trial != null) {
             strikes = watch;
@@ -118,6 +125,7 @@ final class ScheduleMinimiser {
         if (mayShorten) {
             cut();
             findShorter();
+            listReordered();
             for (int i = 0; i < MISSES_MAX && mayReplace() && !subject.isSpent(); i++) {
                 attempt(new ShorterRuns(subject.least(), scenario()).replaced(stream));
             }
@@ -133,6 +141,17 @@ final class ScheduleMinimiser {
         }
         if (strikes.isComplete()) {
             attempt(with(entries(Naming.BY_ORDER)));
+        }
+    }
+
+    /** Makes the same run, with a delay for each message in the place of the faults that have reordered it. */
+    private void listReordered() {
+        Strikes watch = new Strikes(true);
+        if (mayReplace()
+                && faults().stream().anyMatch(Fault.Reorder.class::isInstance)
+                && subject.attempt(subject.least(), watch) != null
+                && watch.isComplete()) {
+            attempt(with(entries(watch, Naming.BY_ORDER)));
         }
     }
 
@@ -169,7 +188,7 @@ final class ScheduleMinimiser {
                 || listed.size() <= Math.max(FEW, conflicting.size())
                 || listed.size() >= operationsSearched
                 || !strikes.isComplete()
-                || !model.widened().isUnlimited()) {
+                || !mayAddDelays) {
             return false;
         }
         operationsSearched = listed.size();
@@ -227,20 +246,27 @@ final class ScheduleMinimiser {
         }
     }
 
-    /** The faults of the least draft, with one for each strike in the place of those that choose. */
     private List<String> entries(Naming naming) {
+        return entries(strikes, naming);
+    }
+
+    /** The faults of the least draft, with one for each strike in the place of those that choose. */
+    private List<String> entries(Strikes struck, Naming naming) {
         List<Fault> faults = faults();
         List<String> entries = new ArrayList<>();
         long untilNanos = 0;
         for (int i = 0; i < faults.size(); i++) {
             Fault fault = faults.get(i);
-            if (!(fault instanceof ChosenFault)) {
-                entries.add(String.valueOf(subject.least().yaml("faults[" + i + "]")));
-            } else {
+            if (fault instanceof ChosenFault) {
                 untilNanos = Math.max(untilNanos, FaultTimes.end(fault));
+            } else if (fault instanceof Fault.Reorder && struck.listsReordered()) {
+                long endNanos = fault.healedAt();
+                untilNanos = Math.max(untilNanos, endNanos + Math.min(fault.lingerNanos(), Fault.FOREVER - endNanos));
+            } else {
+                entries.add(String.valueOf(subject.least().yaml("faults[" + i + "]")));
             }
         }
-        entries.addAll(strikes.faults(naming, untilNanos, model.healedNanos()));
+        entries.addAll(struck.faults(naming, untilNanos, model.healedNanos()));
         return entries;
     }
 

@@ -1,5 +1,10 @@
 package io.omerta.scenarios.hunt;
 
+import java.util.LinkedHashMap;
+import java.util.Deque;
+import java.util.Comparator;
+import java.util.Collections;
+import java.util.ArrayDeque;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
@@ -37,15 +42,37 @@ final class Strikes implements ScenarioReplication.TraceWatch, Triggers.Observer
     /** @param step null for a message from the peer */
     private record Series(int node, int peer, @Nullable Step step, String name) {}
 
-    private record Strike(ChosenFault fault, Series series, int index, long delayNanos) {}
+    /** @param ties how many of its series came before it at the same time */
+    private record Occurrence(Series series, long nanos, int ties) {}
+
+    /** @param fault null for a message that was reordered */
+    private record Strike(@Nullable ChosenFault fault, Occurrence struck, long delayNanos) {}
+
+    private record Sent(Series series, long nanos) {}
+
+    private final boolean listsReordered;
+    private final Map<Sent, Deque<Long>> heldBack = new LinkedHashMap<>();
+
+    /** By sender and receiver: how long the latest message took, without reordering. */
+    private final Map<List<Integer>, Long> transitNanos = new HashMap<>();
+
 
     private final Map<Series, List<Long>> times = new HashMap<>();
     private final List<Strike> strikes = new ArrayList<>();
     private @Nullable EventKernel kernel;
     private @Nullable NodePopulation population;
-    private @Nullable Series last;
+    private @Nullable Occurrence last;
     private int count;
     private int recorded;
+
+    /** @param listsReordered whether each reordered message counts as delayed, from the time at which it would have arrived */
+    Strikes(boolean listsReordered) {
+        this.listsReordered = listsReordered;
+    }
+
+    boolean listsReordered() {
+        return listsReordered;
+    }
 
     @Override
     public void watchNetwork(Network network) {
@@ -56,33 +83,72 @@ final class Strikes implements ScenarioReplication.TraceWatch, Triggers.Observer
 
     @Override
     public AutoCloseable watch(int replication, EventKernel watched) {
-        return () -> kernel = null;
+        return () -> {
+            heldBack.forEach((sent, extras) -> extras.forEach(extraNanos -> {
+                Series series = sent.series();
+                add(series, sent.nanos() + transitNanos.getOrDefault(List.of(series.peer(), series.node()), 0L));
+                strike(null, extraNanos);
+            }));
+            heldBack.clear();
+            kernel = null;
+        };
     }
 
     @Override
     public void onArrival(int from, int to, String type, long sentNanos) {
-        add(new Series(to, from, null, type));
-    }
-
-    @Override
-    public void onStep(int node, Step step, String name) {
-        add(new Series(node, node, step, name));
-    }
-
-    private void add(Series series) {
-        last = recorded < TIMES_MAX ? series : null;
-        if (last != null) {
-            recorded++;
-            times.computeIfAbsent(series, first -> new ArrayList<>())
-                    .add(Objects.requireNonNull(kernel).now());
+        Series series = new Series(to, from, null, type);
+        Deque<Long> extras = heldBack.get(new Sent(series, sentNanos));
+        long extraNanos = extras == null || extras.isEmpty() ? 0 : extras.remove();
+        add(series, now() - extraNanos);
+        if (listsReordered) {
+            transitNanos.put(List.of(from, to), now() - extraNanos - sentNanos);
+        }
+        if (extraNanos > 0) {
+            strike(null, extraNanos);
         }
     }
 
     @Override
+    public void onHeldBack(int from, int to, String type, long sentNanos, long extraNanos) {
+        if (listsReordered && heldBack.size() <= STRIKES_MAX) {
+            heldBack.computeIfAbsent(new Sent(new Series(to, from, null, type), sentNanos), first -> new ArrayDeque<>())
+                    .add(extraNanos);
+        }
+    }
+
+    @Override
+    public void onStep(int node, Step step, String name) {
+        add(new Series(node, node, step, name), now());
+    }
+
+    private long now() {
+        return Objects.requireNonNull(kernel).now();
+    }
+
+    private void add(Series series, long nanos) {
+        last = null;
+        if (recorded < TIMES_MAX) {
+            recorded++;
+            List<Long> all = times.computeIfAbsent(series, first -> new ArrayList<>());
+            int place = firstAfter(all, nanos);
+            last = new Occurrence(series, nanos, place - firstAfter(all, nanos - 1));
+            all.add(place, nanos);
+        }
+    }
+
+    /** The place of the first of some ascending times that is later than this one. */
+    private static int firstAfter(List<Long> times, long nanos) {
+        return -1 - Collections.binarySearch(times, nanos, (each, sought) -> each <= sought ? -1 : 1);
+    }
+
+    @Override
     public void onStrike(int number, ChosenFault fault, long delayNanos) {
+        strike(fault, delayNanos);
+    }
+
+    private void strike(@Nullable ChosenFault fault, long delayNanos) {
         if (++count <= STRIKES_MAX && last != null) {
-            strikes.add(new Strike(
-                    fault, last, Objects.requireNonNull(times.get(last)).size() - 1, delayNanos));
+            strikes.add(new Strike(fault, last, delayNanos));
         }
     }
 
@@ -103,12 +169,13 @@ final class Strikes implements ScenarioReplication.TraceWatch, Triggers.Observer
      */
     List<String> faults(Naming naming, long untilNanos, long healedNanos) {
         return strikes.stream()
+                .sorted(Comparator.comparingLong(strike -> strike.struck().nanos()))
                 .map(strike -> "{" + subject(strike) + choice(strike, naming, untilNanos, healedNanos) + "}")
                 .toList();
     }
 
     private String subject(Strike strike) {
-        Series series = strike.series();
+        Series series = strike.struck().series();
         String name = "[" + Resolved.quote(series.name()) + "]";
         if (strike.fault() instanceof ChosenFault.CrashAfter crash) {
             return "type: crash-after, nodes: [" + id(series.node()) + "], step: " + ChoiceSchema.word(crash.step())
@@ -120,26 +187,27 @@ final class Strikes implements ScenarioReplication.TraceWatch, Triggers.Observer
         if (strike.fault() instanceof ChosenFault.DropMessage) {
             return "type: drop-message" + path;
         }
-        return "type: " + (strike.fault() instanceof ChosenFault.DelayMessage ? "delay" : "duplicate") + "-message"
+        return "type: " + (strike.fault() instanceof ChosenFault.DuplicateMessage ? "duplicate" : "delay") + "-message"
                 + path + ", delay: " + text(strike.delayNanos());
     }
 
     private String choice(Strike strike, Naming naming, long untilNanos, long healedNanos) {
-        List<Long> all = Objects.requireNonNull(times.get(strike.series()));
-        long time = all.get(strike.index());
-        long aftermath = strike.fault() instanceof ChosenFault.CrashAfter
-                ? strike.fault().aftermathNanos()
+        List<Long> all = Objects.requireNonNull(times.get(strike.struck().series()));
+        long time = strike.struck().nanos();
+        int index = firstAfter(all, time - 1) + strike.struck().ties();
+        long aftermath = strike.fault() instanceof ChosenFault.CrashAfter crash
+                ? crash.aftermathNanos()
                 : strike.delayNanos();
         long until = healedNanos == Fault.FOREVER ? untilNanos : Math.min(untilNanos, healedNanos - aftermath);
         int first = 0;
         long from = 0;
         if (naming == Naming.BY_TIME) {
-            first = all.indexOf(time);
-            int next = all.lastIndexOf(time) + 1;
+            first = firstAfter(all, time - 1);
+            int next = firstAfter(all, time);
             from = first == 0 ? 0 : between(all.get(first - 1), time);
             until = next == all.size() ? until : Math.min(until, between(time, all.get(next)));
         }
-        return ", nth: " + (strike.index() - first + 1) + ", at: " + text(from)
+        return ", nth: " + (index - first + 1) + ", at: " + text(from)
                 + (until == Fault.FOREVER ? "" : ", duration: " + text(Math.max(time + 1, until) - from));
     }
 

@@ -87,6 +87,24 @@ class ChosenFaultsTest {
     }
 
     @Test
+    void reorderedMessagesAreListedAsDelaysThatGiveTheSameRun() {
+        Scenario reordered = hasty("faults=[{type: reorder, at: 0 s, nodes: all, probability: 0.7, max_delay: 2 s}]");
+        Strikes watch = new Strikes(true);
+        Trial before = Objects.requireNonNull(Trial.of(reordered, Long.MAX_VALUE, () -> false, watch));
+
+        List<String> delays = watch.faults(Strikes.Naming.BY_ORDER, Fault.FOREVER, Fault.FOREVER);
+        Trial after = run(hasty("faults=" + delays));
+
+        assertTrue(delays.size() > 5, delays::toString);
+        before.metrics().forEach((name, value) -> {
+            if (name.startsWith("protocol.")) {
+                assertEquals(value, after.metrics().get(name), 1e-3 * Math.abs(value), name);
+            }
+        });
+        assertEquals(before.endNanos(), after.endNanos(), 1e6);
+    }
+
+    @Test
     void countedFaultsStayWithinTheirKindsAndNumbers() {
         Set<String> kinds = new TreeSet<>();
         for (List<Fault> faults : schedules(FaultModel.of(List.of("drop-message=1", "delay-message"), 4, null), true)) {

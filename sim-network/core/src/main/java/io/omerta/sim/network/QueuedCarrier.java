@@ -116,6 +116,7 @@ final class QueuedCarrier implements Carrier {
                 return;
             }
             envelope = Envelope.of(from, sizeBytes, fate.corrupted());
+            conditions.triggers().onHeldBack(from, to, kind.traffic.kind(), sentAt, fate.extraDelayNanos());
             scheduler.launch(this, delayNanos + fate.extraDelayNanos());
             if (fate.duplicated()) {
                 long copyNanos = draws.copyDelayNanos(from, to) + fate.copyExtraDelayNanos();

@@ -74,6 +74,7 @@ final class UnsharedCarrier implements Carrier {
         }
         long start = readyAt + conditions.processingDelayNanos(from);
         long envelope = Envelope.of(from, Envelope.sizeBytes(intact), fate.corrupted());
+        conditions.triggers().onHeldBack(from, to, kind.traffic.kind(), sentAt, fate.extraDelayNanos());
         launch(kind, to, payload, envelope, body, sentAt, start, delayNanos + fate.extraDelayNanos());
         if (fate.duplicated()) {
             long copyNanos = draws.copyDelayNanos(from, to) + fate.copyExtraDelayNanos();

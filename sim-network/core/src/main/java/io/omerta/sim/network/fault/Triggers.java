@@ -27,6 +27,9 @@ public final class Triggers {
         /** A message has reached its receiver, for the first time. */
         default void onArrival(int from, int to, String type, long sentNanos) {}
 
+        /** A fault of its sender or receiver, such as reordering, makes a datagram take so much longer. */
+        default void onHeldBack(int from, int to, String type, long sentNanos, long extraNanos) {}
+
         default void onStep(int node, Step step, String name) {}
 
         /**
@@ -131,6 +134,13 @@ public final class Triggers {
     /** Whether nobody counts, as in most runs. */
     public boolean isIdle() {
         return isIdle;
+    }
+
+    /** See {@link Observer#onHeldBack}; {@code extraNanos} may be 0. */
+    public void onHeldBack(int from, int to, String type, long sentNanos, long extraNanos) {
+        if (extraNanos > 0) {
+            observers.forEach(observer -> observer.onHeldBack(from, to, type, sentNanos, extraNanos));
+        }
     }
 
     /** A node takes a step. */
