@@ -266,6 +266,33 @@ class ClientsIT {
         user.omerta(0, "run ~/found.yaml", "faults=[]");
     }
 
+    @ParameterizedTest
+    @CsvSource(
+            delimiterString = " => ",
+            value = {"[] => 6 operations", "[{type: delay-message, delay: 1 ms, duration: 1 s}] => 2 operations"})
+    void minimisingAddsDelaysOnlyToAFailureThatHasSome(String faults, String size) throws IOException {
+        model(
+                """
+                messages = ("note",)
+                def start(self): self.count, self.usual = 0, 99
+                def receive(self, sender, type, body):
+                    if type == "request": return self.send(0, "note", {**body, "at": self.now})
+                    self.count += 1
+                    took = self.now - body["at"]
+                    self.usual = min(self.usual, took)
+                    self.reply(body, 0 if self.count in (1, 6) or took > self.usual + 0.005 else self.count)
+                """);
+        assertSays(
+                user.omerta(
+                        1,
+                        "minimize ~/s.yaml --runs 100 --to ~/found.yaml",
+                        "network.nodes=2",
+                        "network.delay_law={law: constant}",
+                        "workload.clients={type: unique-ids, count: 1, until: 5 s}",
+                        "faults=" + faults),
+                size);
+    }
+
     @Test
     void aSetWithoutALastPhaseIsInconclusiveAndSaysWhy() {
         String[] set = {"workload.clients={type: set, until: 4 s}", "workload.settings={initial: []}", "duration=4 s"};

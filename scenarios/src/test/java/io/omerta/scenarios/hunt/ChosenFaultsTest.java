@@ -96,12 +96,9 @@ class ChosenFaultsTest {
         Trial after = run(hasty("faults=" + delays));
 
         assertTrue(delays.size() > 5, delays::toString);
-        before.metrics().forEach((name, value) -> {
-            if (name.startsWith("protocol.")) {
-                assertEquals(value, after.metrics().get(name), 1e-3 * Math.abs(value), name);
-            }
-        });
-        assertEquals(before.endNanos(), after.endNanos(), 1e6);
+        for (String metric : List.of("network.sent", "network.delay_mean", "network.delay_p99")) {
+            assertEquals(before.metrics().get(metric), after.metrics().get(metric), 0.01, metric);
+        }
     }
 
     @Test

@@ -1,6 +1,5 @@
 package io.omerta.sim.history;
 
-import java.math.BigDecimal;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -9,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.sim.history.Judgement.Kind;
 import io.omerta.sim.history.Operation.Outcome;
 import io.omerta.sim.study.ReplicationFindings.Check;
+import java.math.BigDecimal;
 import java.math.BigInteger;
 import java.util.ArrayList;
 import java.util.List;
