@@ -1,6 +1,5 @@
 package io.omerta.cli.hunt;
 
-import io.omerta.scenarios.hunt.InconclusiveChecks;
 import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
@@ -12,6 +11,7 @@ import io.omerta.scenarios.hunt.Budget;
 import io.omerta.scenarios.hunt.FaultModel;
 import io.omerta.scenarios.hunt.Hunt;
 import io.omerta.scenarios.hunt.HuntTries;
+import io.omerta.scenarios.hunt.InconclusiveChecks;
 import io.omerta.scenarios.hunt.Means;
 import io.omerta.scenarios.hunt.Minimiser;
 import io.omerta.scenarios.hunt.Minimiser.Failing;
@@ -195,7 +195,8 @@ public final class HuntCommand implements Callable<Integer> {
         long withoutVerdict = result.unjudged();
         for (InconclusiveChecks.Tally tally : trials.inconclusive()) {
             if (result.failing() == null && !known.contains(tally.id())) {
-                progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + tally.sentence(budget.runs())));
+                progress.println(
+                        Warnings.note((variant.isEmpty() ? "" : variant + ": ") + tally.sentence(budget.runs())));
                 withoutVerdict = Math.max(withoutVerdict, Math.min(budget.runs(), result.unjudged() + tally.runs()));
             }
         }

@@ -68,7 +68,9 @@ public final class HuntTries implements AutoCloseable {
         String seed = draft.value("seed");
         table.add(
                 seed == null ? "" : seed,
-                !violated.isEmpty() ? Outcome.VIOLATED : trial == null || !trial.inconclusive().isEmpty() ? Outcome.INCONCLUSIVE : Outcome.HELD,
+                !violated.isEmpty()
+                        ? Outcome.VIOLATED
+                        : trial == null || !trial.inconclusive().isEmpty() ? Outcome.INCONCLUSIVE : Outcome.HELD,
                 violated,
                 row);
     }

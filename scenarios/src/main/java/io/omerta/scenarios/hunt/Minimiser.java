@@ -1,6 +1,5 @@
 package io.omerta.scenarios.hunt;
 
-import io.omerta.sim.network.client.ClientsSpec;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
@@ -8,6 +7,7 @@ import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.workload.Attacker;
+import io.omerta.sim.network.client.ClientsSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;

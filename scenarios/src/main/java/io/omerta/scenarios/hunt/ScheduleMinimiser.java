@@ -202,7 +202,7 @@ final class ScheduleMinimiser {
         for (int i = 0; i < 2 * MISSES_MAX && !subject.isSpent(); i++) {
             List<String> faults = entries(Naming.BY_TIME);
             faults.add("{type: delay-message, probability: 0." + (10 + stream.nextInt(40)) + ", max_delay: "
-                    + ShorterRuns.rounded(quickestNanos * (0.2 + stream.nextDouble())) + " ns, duration: "
+                    + FaultDraws.rounded(quickestNanos * (0.2 + stream.nextDouble())) + " ns, duration: "
                     + Math.max(1, lastNanos) + " ns}");
             ScenarioDraft draft = with(faults);
             double kept = 0.6 * stream.nextDouble();
@@ -223,7 +223,7 @@ final class ScheduleMinimiser {
         long tooShort = 0;
         for (int i = 0; i < HALVINGS; i++) {
             ShorterRuns runs = new ShorterRuns(subject.least(), scenario());
-            long nanos = ShorterRuns.rounded((tooShort + runs.lengthNanos()) / 2.0);
+            long nanos = FaultDraws.rounded((tooShort + runs.lengthNanos()) / 2.0);
             if (nanos <= tooShort || nanos >= runs.lengthNanos()) {
                 return;
             }

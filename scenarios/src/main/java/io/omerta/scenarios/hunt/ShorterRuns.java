@@ -1,23 +1,20 @@
 package io.omerta.scenarios.hunt;
 
+import static io.omerta.scenarios.hunt.FaultDraws.rounded;
+import static io.omerta.scenarios.hunt.FaultDraws.text;
+
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.network.client.ClientsSpec;
 import io.omerta.sim.network.fault.ChosenFault;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.random.RandomStream;
-import io.omerta.sim.schema.Dimension;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 
 /** Makes shorter versions of a failing scenario. Its length is the time for which its clients work, or else its duration. */
 final class ShorterRuns {
-    private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
-
     private final ScenarioDraft draft;
     private final Scenario scenario;
     private final String place;
@@ -36,10 +33,6 @@ final class ShorterRuns {
     /** 0 if it has none that can be changed. */
     long lengthNanos() {
         return lengthNanos;
-    }
-
-    static long rounded(double nanos) {
-        return Math.max(1, BigDecimal.valueOf((long) nanos).round(TWO_DIGITS).longValue());
     }
 
     /** The same run, up to an earlier end. */
@@ -111,9 +104,5 @@ final class ShorterRuns {
                 + ", at: " + draft.yaml(own + ".at") + ", duration: "
                 + (fault.duration() == Fault.FOREVER ? "forever" : draft.yaml(own + ".duration")) + "}";
         return List.of("{type: " + head + ", from" + tail, "{type: " + head + ", to" + tail);
-    }
-
-    private static String text(long nanos) {
-        return Dimension.DURATION.format(nanos);
     }
 }

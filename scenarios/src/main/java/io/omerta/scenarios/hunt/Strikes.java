@@ -1,10 +1,5 @@
 package io.omerta.scenarios.hunt;
 
-import java.util.LinkedHashMap;
-import java.util.Deque;
-import java.util.Comparator;
-import java.util.Collections;
-import java.util.ArrayDeque;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
@@ -17,8 +12,13 @@ import io.omerta.sim.network.region.NodePopulation;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Dimension;
 import io.omerta.sim.schema.text.Resolved;
+import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.Deque;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -55,7 +55,6 @@ final class Strikes implements ScenarioReplication.TraceWatch, Triggers.Observer
 
     /** By sender and receiver: how long the latest message took, without reordering. */
     private final Map<List<Integer>, Long> transitNanos = new HashMap<>();
-
 
     private final Map<Series, List<Long>> times = new HashMap<>();
     private final List<Strike> strikes = new ArrayList<>();
@@ -195,9 +194,8 @@ final class Strikes implements ScenarioReplication.TraceWatch, Triggers.Observer
         List<Long> all = Objects.requireNonNull(times.get(strike.struck().series()));
         long time = strike.struck().nanos();
         int index = firstAfter(all, time - 1) + strike.struck().ties();
-        long aftermath = strike.fault() instanceof ChosenFault.CrashAfter crash
-                ? crash.aftermathNanos()
-                : strike.delayNanos();
+        long aftermath =
+                strike.fault() instanceof ChosenFault.CrashAfter crash ? crash.aftermathNanos() : strike.delayNanos();
         long until = healedNanos == Fault.FOREVER ? untilNanos : Math.min(untilNanos, healedNanos - aftermath);
         int first = 0;
         long from = 0;

@@ -1,14 +1,13 @@
 package io.omerta.scenarios.hunt;
 
+import static io.omerta.scenarios.hunt.FaultDraws.rounded;
+import static io.omerta.scenarios.hunt.FaultDraws.text;
+
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.ChosenFault.Step;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.schema.ChoiceSchema;
-import io.omerta.sim.schema.Dimension;
 import io.omerta.sim.schema.text.Resolved;
-import java.math.BigDecimal;
-import java.math.MathContext;
-import java.math.RoundingMode;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -24,16 +23,11 @@ import java.util.stream.IntStream;
  * number, and prefers busy nodes and times. Unguided, it draws the same kinds for any message, step, server and time.
  */
 final class SwarmFaults {
-    private static final MathContext TWO_DIGITS = new MathContext(2, RoundingMode.DOWN);
-    private static final MathContext FOUR_DIGITS = new MathContext(4, RoundingMode.DOWN);
     private static final long OFFSET_NANOS_MAX = 25 * VirtualTime.SECOND;
 
     private static final int CRASHES_MAX = 1_000;
 
     private static final double ASYNCHRONOUS_SHARE = 0.25;
-
-    /** Of a larger network, a partition names no single nodes but its victim. */
-    private static final int NAMED_NODES_MAX = 30;
 
     /** The faults of a run, each as YAML, and their kinds. */
     record Schedule(List<String> faults, List<FaultKind> kinds) {}
@@ -41,21 +35,16 @@ final class SwarmFaults {
     private final Arena arena;
     private final FaultModel model;
     private final Census census;
-    private final Moments moments;
+    private final FaultPlaces places;
     private final boolean isGuided;
     private final boolean isReliable;
     private final long delay;
     private final long end;
     private final RandomStream stream;
+    private final FaultDraws draws;
 
     /** Scales the probability of duplicates. */
     private double copyRate = 1;
-
-    /** The time around which the faults of the present run gather, or -1. */
-    private long focus;
-
-    /** The server that most of them strike, or -1. A lease, for example, fails only if its holder is cut off and misreads the time. */
-    private int focusNode;
 
     /**
      * @param delayNanos the mean delay of a message without faults
@@ -73,12 +62,13 @@ final class SwarmFaults {
         this.arena = arena;
         this.model = model;
         this.census = census;
-        this.moments = moments;
         this.isGuided = isGuided;
         this.isReliable = isReliable;
         this.end = arena.endNanos();
         this.delay = Math.max(1, Math.min(end / 20, Math.max(VirtualTime.MICROSECOND, delayNanos)));
         this.stream = stream;
+        this.draws = new FaultDraws(stream);
+        this.places = new FaultPlaces(arena, model, census, moments, delay, isGuided, stream);
     }
 
     /** The share of runs that have a kind. Kinds that others nearly cover, or that cannot act here, are rare. */
@@ -124,19 +114,16 @@ final class SwarmFaults {
         if (allowed.isEmpty()) {
             return schedule;
         }
-        if (model.isUnlimited() && chance(ASYNCHRONOUS_SHARE)) {
+        if (model.isUnlimited() && draws.chance(ASYNCHRONOUS_SHARE)) {
             addAsynchrony(schedule);
             return schedule;
         }
         List<FaultKind> kinds = new ArrayList<>(allowed);
-        kinds.removeIf(kind -> !chance(share(kind)));
+        kinds.removeIf(kind -> !draws.chance(share(kind)));
         if (kinds.isEmpty()) {
             kinds.add(oneOf(allowed));
         }
-        focus = -1;
-        focus = chance(model.isUnlimited() ? 0.4 : 0.6) ? time() : -1;
-        focusNode = -1;
-        focusNode = chance(0.4) ? server() : -1;
+        places.drawFocus();
         if (model.isUnlimited()) {
             kinds.forEach(kind -> addMany(kind, schedule));
         } else {
@@ -152,14 +139,15 @@ final class SwarmFaults {
 
     /** Many messages are very late, and nothing else fails. Ordering bugs need no more, and other faults only cost them operations. */
     private void addAsynchrony(Schedule schedule) {
-        boolean isOfType = isGuided && chance(0.4);
+        boolean isOfType = isGuided && draws.chance(0.4);
         long late = Math.max(lateness(), lateness());
         String servers = census.hasMessages() ? arena.allServers() : "all";
         add(
                 FaultKind.DELAY_MESSAGE,
                 "{type: delay-message, from: " + servers + ", to: " + servers
                         + (isOfType ? names("messages", Set.of(census.drawMessage().name)) : "") + ", probability: "
-                        + text(isOfType ? between(0.4, 0.7) : between(0.2, 0.5)) + ", max_delay: " + text(late)
+                        + text(isOfType ? draws.between(0.4, 0.7) : draws.between(0.2, 0.5)) + ", max_delay: "
+                        + text(late)
                         + window(0, end, late) + "}",
                 schedule);
     }
@@ -169,20 +157,20 @@ final class SwarmFaults {
             add(kind, manyMessages(kind), schedule);
             return;
         }
-        if (kind == FaultKind.CRASH && census.has(Step.WRITE) && chance(0.7)) {
-            boolean isSlow = chance(0.6);
+        if (kind == FaultKind.CRASH && census.has(Step.WRITE) && draws.chance(0.7)) {
+            boolean isSlow = draws.chance(0.6);
             add(FaultKind.DISK, frailDisks(isSlow), schedule);
-            if (isSlow && chance(0.6)) {
+            if (isSlow && draws.chance(0.6)) {
                 addPowerFailures(schedule);
                 return;
             }
         }
-        boolean atSteps = kind == FaultKind.CRASH && chance(0.75);
-        for (boolean more = atSteps; more; more = chance(0.4)) {
+        boolean atSteps = kind == FaultKind.CRASH && draws.chance(0.75);
+        for (boolean more = atSteps; more; more = draws.chance(0.4)) {
             add(kind, manyCrashes(), schedule);
         }
-        if (!atSteps || chance(0.25)) {
-            for (long count = kind == FaultKind.DISK ? 1 : (long) between(1, 6); count > 0; count--) {
+        if (!atSteps || draws.chance(0.25)) {
+            for (long count = kind == FaultKind.DISK ? 1 : (long) draws.between(1, 6); count > 0; count--) {
                 add(kind, timed(kind), schedule);
             }
         }
@@ -190,16 +178,16 @@ final class SwarmFaults {
 
     /** With a slow flush, what depends on a write has time to spread before a crash takes the write back. */
     private String frailDisks(boolean isSlow) {
-        long flush = isSlow ? rounded(between(delay, 6.0 * delay)) : 0;
+        long flush = isSlow ? rounded(draws.between(delay, 6.0 * delay)) : 0;
         return "{type: disk, nodes: " + arena.allServers() + (isSlow ? ", flush_time: " + text(flush) : "")
                 + (!isSlow || stream.nextBoolean() ? ", unflushed: lose" : "") + window(0, end, flush) + "}";
     }
 
     /** All servers crash at once, so that no copy in another's memory makes up for a lost write. */
     private void addPowerFailures(Schedule schedule) {
-        for (long count = (long) between(2, 9); count > 0; count--) {
-            long at = time();
-            long downtime = Math.min(rounded(between(delay / 100.0, 2.0 * delay)), end - at);
+        for (long count = (long) draws.between(2, 9); count > 0; count--) {
+            long at = places.time();
+            long downtime = Math.min(rounded(draws.between(delay / 100.0, 2.0 * delay)), end - at);
             add(
                     FaultKind.CRASH,
                     FaultKind.CRASH.head(text(at), text(downtime)) + ", nodes: " + arena.allServers() + inFlight()
@@ -212,7 +200,7 @@ final class SwarmFaults {
     private void addCounted(List<FaultKind> kinds, Schedule schedule) {
         Census.Tally step = step();
         Census.Tally message = isGuided ? census.drawMessage() : census.allMessages();
-        boolean atSteps = chance(0.6);
+        boolean atSteps = draws.chance(0.6);
         for (int count = 1 + Math.max(stream.nextInt(model.total()), stream.nextInt(model.total()));
                 count > 0;
                 count--) {
@@ -221,18 +209,21 @@ final class SwarmFaults {
                 return;
             }
             FaultKind kind = oneOf(kinds);
-            String nth = ", nth: " + (long) between(1, 4);
+            String nth = ", nth: " + (long) draws.between(1, 4);
             if (kind.isOfMessage()) {
                 long late = delayOf(kind);
                 String how = kind == FaultKind.DROP_MESSAGE ? "" : ", delay: " + text(late);
                 add(
                         kind,
                         "{type: " + kind.word() + names("messages", Set.of(message.name)) + nth + how
-                                + window(time(), end, late) + "}",
+                                + window(places.time(), end, late) + "}",
                         schedule);
             } else if (atSteps && kind.isCrash() && kind != FaultKind.CRASH_STOP) {
                 String disk = kind == FaultKind.DISK_LOSS ? ", lose_durable_state: true" : "";
-                add(kind, crashAfter(step, one(server()), nth + disk, end / 4, time(), end), schedule);
+                add(
+                        kind,
+                        crashAfter(step, places.one(places.server()), nth + disk, end / 4, places.time(), end),
+                        schedule);
             } else {
                 add(kind, timed(kind), schedule);
             }
@@ -243,43 +234,43 @@ final class SwarmFaults {
         boolean isCopy = kind == FaultKind.DUPLICATE_MESSAGE;
         double most = kind == FaultKind.DROP_MESSAGE ? 0.2 : 0.4;
         double count = census.allMessages().mean();
-        double probability = between(most / 8, most);
+        double probability = draws.between(most / 8, most);
         Set<String> types = new TreeSet<>();
         String servers = arena.allServers();
-        String from = isCopy || !census.hasMessages() || chance(0.2) ? "all" : servers;
+        String from = isCopy || !census.hasMessages() || draws.chance(0.2) ? "all" : servers;
         String to = servers;
-        if (isGuided && chance(isCopy ? 0.5 : 0.65)) {
+        if (isGuided && draws.chance(isCopy ? 0.5 : 0.65)) {
             count = 0;
             do {
                 Census.Tally type = census.drawMessage();
                 count += types.add(type.name) ? type.mean() : 0;
-            } while (chance(0.35));
+            } while (draws.chance(0.35));
             // The other types keep the protocol going, so these can be struck on their way to most of a quorum.
-            probability = between(0.75 * most, 0.55 + most / 2);
-        } else if (chance(0.3)) {
+            probability = draws.between(0.75 * most, 0.55 + most / 2);
+        } else if (draws.chance(0.3)) {
             // One slow or lossy node, as a low priority is in PCT (Burckhardt et al., ASPLOS 2010).
             if (stream.nextBoolean()) {
-                from = one(server());
+                from = places.one(places.server());
                 to = "all";
             } else {
-                to = one(server());
+                to = places.one(places.server());
             }
-            probability = between(most / 2, 2 * most);
+            probability = draws.between(most / 2, 2 * most);
         }
         probability = Math.max(probability, Math.min(0.5, 1 / count)) * (isCopy ? copyRate : 1);
         long late = delayOf(kind);
-        long at = chance(0.75) ? 0 : time();
+        long at = draws.chance(0.75) ? 0 : places.time();
         return "{type: " + kind.word() + ", from: " + from + ", to: " + to + names("messages", types)
                 + ", probability: "
                 + text(probability)
                 + (kind == FaultKind.DROP_MESSAGE ? "" : ", max_delay: " + text(late))
-                + window(at, at == 0 ? end : length(), late) + "}";
+                + window(at, at == 0 ? end : places.length(), late) + "}";
     }
 
     /** A copy that comes at once is counted twice, and a late one revives the past. */
     private long delayOf(FaultKind kind) {
         if (kind == FaultKind.DUPLICATE_MESSAGE && stream.nextBoolean()) {
-            return rounded(between(delay / 10.0, delay));
+            return rounded(draws.between(delay / 10.0, delay));
         }
         return kind == FaultKind.DROP_MESSAGE ? 0 : lateness();
     }
@@ -296,18 +287,18 @@ final class SwarmFaults {
     private String manyCrashes() {
         Census.Tally step = step();
         // A fault that a quorum must suffer at once needs a high rate; a protocol that is slow to recover, a low one.
-        double probability = chance(0.5) && step.mean() < CRASHES_MAX
-                ? between(0.2, 0.7)
-                : Math.min(0.5, between(2, 40) / step.mean());
+        double probability = draws.chance(0.5) && step.mean() < CRASHES_MAX
+                ? draws.between(0.2, 0.7)
+                : Math.min(0.5, draws.between(2, 40) / step.mean());
         long downtimeMax = (long) (end / Math.max(4, probability * step.mean()));
         String nodes = arena.allServers();
-        if (arena.servers() <= NAMED_NODES_MAX) {
+        if (arena.servers() <= FaultPlaces.NAMED_NODES_MAX) {
             int[] some = IntStream.range(0, arena.servers())
                     .filter(census::drawMayCrashOften)
                     .toArray();
-            if (some.length < arena.servers() || chance(0.15)) {
+            if (some.length < arena.servers() || draws.chance(0.15)) {
                 nodes = some.length == 0 || some.length == arena.servers()
-                        ? one(server())
+                        ? places.one(places.server())
                         : arena.ids(IntStream.of(some));
             }
         }
@@ -316,22 +307,23 @@ final class SwarmFaults {
 
     private Census.Tally step() {
         if (!isGuided) {
-            return census.all(census.has(Step.TIMER) && chance(0.25) ? Step.TIMER : Step.RECEIVE);
+            return census.all(census.has(Step.TIMER) && draws.chance(0.25) ? Step.TIMER : Step.RECEIVE);
         }
-        if (census.has(Step.WRITE) && chance(0.4)) {
+        if (census.has(Step.WRITE) && draws.chance(0.4)) {
             return stream.nextBoolean() ? census.all(Step.WRITE) : census.drawWrite();
         }
-        return chance(0.15) ? census.all(Step.RECEIVE) : census.drawStep();
+        return draws.chance(0.15) ? census.all(Step.RECEIVE) : census.drawStep();
     }
 
     /** Mostly so short that the node misses nothing, and has only lost its memory. */
     private String crashAfter(
             Census.Tally step, String nodes, String choice, long downtimeMax, long from, long length) {
-        long downtime = rounded(chance(0.7) ? between(delay / 100.0, delay / 4.0) : between(delay, downtimeMax));
-        long lag = chance(isReliable ? 0.4 : 0.75) ? 0 : rounded(between(delay / 100.0, 2.0 * delay));
+        long downtime = rounded(
+                draws.chance(0.7) ? draws.between(delay / 100.0, delay / 4.0) : draws.between(delay, downtimeMax));
+        long lag = draws.chance(isReliable ? 0.4 : 0.75) ? 0 : rounded(draws.between(delay / 100.0, 2.0 * delay));
         return "{type: crash-after, nodes: " + nodes + ", step: " + ChoiceSchema.word(step.step)
                 + names("names", Set.of(step.name)) + choice + (lag == 0 ? "" : ", lag: " + text(lag))
-                + ", downtime: " + text(downtime) + (chance(0.15) ? ", in_flight: drop" : "")
+                + ", downtime: " + text(downtime) + (draws.chance(0.15) ? ", in_flight: drop" : "")
                 + window(from, length, lag + downtime) + "}";
     }
 
@@ -343,21 +335,23 @@ final class SwarmFaults {
 
     private String timed(FaultKind kind) {
         boolean isLasting = (kind == FaultKind.DISK || kind == FaultKind.DRIFT) && stream.nextBoolean();
-        long at = isLasting ? 0 : time();
+        long at = isLasting ? 0 : places.time();
         long room = Math.max(1, (arena.healedNanos() - at) / (kind.lingers() ? 2 : 1));
-        long length = kind.isCrash() && chance(0.25) ? rounded(between(delay / 100.0, delay)) : length();
-        String nodes = ", nodes: " + victims(kind);
+        long length =
+                kind.isCrash() && draws.chance(0.25) ? rounded(draws.between(delay / 100.0, delay)) : places.length();
+        String nodes = ", nodes: " + places.victims(kind);
         return kind.head(text(at), text(Math.min(isLasting ? end : length, Math.min(end - at, room))))
                 + switch (kind) {
-                    case PARTITION -> partition() + inFlight();
+                    case PARTITION -> places.partition() + inFlight();
                     case CRASH, CRASH_STOP, DISK_LOSS -> nodes + inFlight();
                     case SLOW -> nodes + ", processing_delay: " + text(Math.min(room, lateness()));
-                    case LOSS, DUPLICATE -> nodes + ", probability: " + text(between(0.2, 1));
-                    case REORDER -> nodes + ", probability: " + text(between(0.2, 1)) + ", max_delay: "
+                    case LOSS, DUPLICATE -> nodes + ", probability: " + text(draws.between(0.2, 1));
+                    case REORDER -> nodes + ", probability: " + text(draws.between(0.2, 1)) + ", max_delay: "
                             + text(Math.min(room, lateness()));
                     case CLOCK -> nodes + ", offset: " + clockOffset(delay, end, stream);
                     case DRIFT -> nodes + ", drift_ppm: " + FaultKind.drawDriftPpm(stream);
-                    case DISK -> nodes + ", flush_time: " + text(Math.min(room, rounded(between(delay, 8.0 * delay))));
+                    case DISK -> nodes + ", flush_time: "
+                            + text(Math.min(room, rounded(draws.between(delay, 8.0 * delay))));
                     case PAUSE, CLOG -> nodes;
                     case DELAY_MESSAGE, DROP_MESSAGE, DUPLICATE_MESSAGE -> throw new IllegalArgumentException(
                             kind.word() + " has no time of its own");
@@ -373,111 +367,13 @@ final class SwarmFaults {
                 + text(rounded(least * StrictMath.pow(most / least, StrictMath.sqrt(stream.nextDouble()))));
     }
 
-    /** A quorum hides what happens to one node, so now and then it happens to several, or to all. */
-    private String victims(FaultKind kind) {
-        if (!model.isUnlimited()) {
-            return one(server());
-        }
-        if (chance(kind == FaultKind.DISK ? 0.7 : kind == FaultKind.CRASH ? 0.15 : 0)) {
-            return arena.allServers();
-        }
-        if (chance(0.75)) {
-            return one(server());
-        }
-        return arena.servers() > NAMED_NODES_MAX
-                ? "{fraction: " + text(between(0.1, 0.5)) + "}"
-                : arena.ids(
-                        IntStream.of(server(), server(), server()).distinct().sorted());
-    }
-
-    /** Nodes in neither group reach both, as a client does that still talks to a deposed leader. */
-    private String partition() {
-        int victim = server();
-        int count = arena.nodes().count();
-        String shape = chance(0.25) ? ", shape: one-way" : "";
-        if (count > NAMED_NODES_MAX) {
-            return ", groups: [" + (stream.nextBoolean() ? one(victim) : "{fraction: " + text(between(0.1, 0.5)) + "}")
-                    + ", others]" + shape;
-        }
-        double withVictim = chance(0.6) ? 0 : 0.35;
-        double cutServers = chance(0.7) ? 1 : 0.6;
-        double cutClients = arena.servers() == count ? 0 : chance(0.6) ? 0 : stream.nextBoolean() ? 1 : 0.5;
-        List<Integer> side = new ArrayList<>(List.of(victim));
-        List<Integer> rest = new ArrayList<>();
-        for (int node = 0; node < count; node++) {
-            if (node != victim && chance(withVictim)) {
-                side.add(node);
-            } else if (node != victim && chance(node < arena.servers() ? cutServers : cutClients)) {
-                rest.add(node);
-            }
-        }
-        if (rest.isEmpty()) {
-            return ", groups: [" + one(victim) + ", others]" + shape;
-        }
-        List<String> groups = List.of(
-                arena.ids(side.stream().mapToInt(Integer::intValue)),
-                arena.ids(rest.stream().mapToInt(Integer::intValue)));
-        int first = shape.isEmpty() ? 0 : stream.nextInt(2);
-        return ", groups: [" + groups.get(first) + ", " + groups.get(1 - first) + "]" + shape;
-    }
-
     private String inFlight() {
-        return chance(0.3) ? ", in_flight: drop" : "";
-    }
-
-    private int server() {
-        if (focusNode >= 0 && chance(0.8)) {
-            return focusNode;
-        }
-        return isGuided && stream.nextBoolean() ? census.drawActor() : stream.nextInt(arena.servers());
-    }
-
-    private String one(int node) {
-        return "[" + arena.id(node) + "]";
-    }
-
-    /** When a fault begins. */
-    private long time() {
-        double nanos;
-        if (focus >= 0 && chance(0.8)) {
-            nanos = focus + between(delay / 2.0, end / 4.0) - delay / 2.0;
-        } else if (isGuided && !moments.isEmpty() && chance(0.6)) {
-            nanos = moments.startMillis(2 * delay / VirtualTime.MILLISECOND, stream) * (double) VirtualTime.MILLISECOND;
-        } else {
-            nanos = stream.nextDouble() * end;
-        }
-        return BigDecimal.valueOf((long) nanos % end).round(FOUR_DIGITS).longValue();
-    }
-
-    /** How long a fault lasts. */
-    private long length() {
-        return rounded(stream.nextBoolean() ? between(delay, end / 2.0) : end * (0.05 + 0.45 * stream.nextDouble()));
+        return draws.chance(0.3) ? ", in_flight: drop" : "";
     }
 
     private static String names(String key, Set<String> names) {
         return names.isEmpty() || names.contains("")
                 ? ""
                 : ", " + key + ": " + names.stream().map(Resolved::quote).toList();
-    }
-
-    private boolean chance(double probability) {
-        return stream.nextBernoulli(probability);
-    }
-
-    /** Uniform in its logarithm. */
-    private double between(double least, double most) {
-        return least * StrictMath.pow(Math.max(1, most / least), stream.nextDouble());
-    }
-
-    private static long rounded(double nanos) {
-        return Math.max(1, BigDecimal.valueOf((long) nanos).round(TWO_DIGITS).longValue());
-    }
-
-    private static String text(long nanos) {
-        return Dimension.DURATION.format(nanos);
-    }
-
-    private static String text(double share) {
-        return BigDecimal.valueOf(share).round(TWO_DIGITS).toPlainString();
     }
 }

@@ -1,8 +1,5 @@
 package io.omerta.scenarios.hunt;
 
-import io.omerta.sim.study.ReplicationFindings.Check;
-import io.omerta.sim.network.client.StandardService;
-import io.omerta.sim.history.HistoryTable;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
@@ -14,8 +11,10 @@ import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.scenarios.run.execute.FailedRun;
 import io.omerta.scenarios.run.execute.HeapWatch;
 import io.omerta.scenarios.run.execute.InconclusiveRun;
+import io.omerta.sim.history.HistoryTable;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.Network;
+import io.omerta.sim.network.client.StandardService;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.replication.CancellationToken;
@@ -23,6 +22,7 @@ import io.omerta.sim.study.Coverage;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings;
+import io.omerta.sim.study.ReplicationFindings.Check;
 import java.time.Clock;
 import java.time.Instant;
 import java.time.ZoneOffset;
@@ -192,7 +192,8 @@ public record Trial(
 
     /** Other checks may be meant for what few runs come by, so that it is no loss if they have nothing to check. */
     private static Stream<Check> inconclusive(ReplicationFindings found) {
-        boolean hasHistory = found.records().stream().anyMatch(table -> table.name().equals(HistoryTable.NAME));
+        boolean hasHistory =
+                found.records().stream().anyMatch(table -> table.name().equals(HistoryTable.NAME));
         return found.checks().stream()
                 .filter(check -> check.isUndecided()
                         || (hasHistory

@@ -1,6 +1,5 @@
 package io.omerta.sim.history;
 
-import java.util.stream.IntStream;
 import java.lang.reflect.Array;
 import java.math.BigDecimal;
 import java.math.BigInteger;
@@ -11,6 +10,7 @@ import java.util.LinkedHashMap;
 import java.util.Locale;
 import java.util.Map;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** The keys, arguments and results of operations: what JSON can hold, or any immutable object with {@code equals}. */

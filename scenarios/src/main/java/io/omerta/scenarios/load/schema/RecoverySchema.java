@@ -15,10 +15,7 @@ public final class RecoverySchema {
     public record Draft(long afterNanos, int sessions, long intervalNanos) {
         /** @param faults none of which lasts for ever */
         public Recovery after(List<Fault> faults) {
-            long healed = faults.stream()
-                    .mapToLong(Fault::healedAt)
-                    .max()
-                    .orElse(0);
+            long healed = faults.stream().mapToLong(Fault::healedAt).max().orElse(0);
             return new Recovery(healed + afterNanos, sessions, intervalNanos);
         }
     }

@@ -21,9 +21,9 @@ public record DiskFault(long at, long duration, NodeSelector nodes, Unflushed un
         }
     }
 
-        @API(status = API.Status.INTERNAL)
-@Override
-        public long lingerNanos() {
-            return flushNanos;
-        }
+    @API(status = API.Status.INTERNAL)
+    @Override
+    public long lingerNanos() {
+        return flushNanos;
+    }
 }

@@ -181,7 +181,7 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault, 
         }
 
         @API(status = API.Status.INTERNAL)
-@Override
+        @Override
         public long lingerNanos() {
             return processingDelay;
         }
@@ -293,7 +293,7 @@ public sealed interface Fault permits Fault.Partition, NodeFault, ProcessFault, 
         }
 
         @API(status = API.Status.INTERNAL)
-@Override
+        @Override
         public long lingerNanos() {
             return maxDelay;
         }

@@ -21,10 +21,10 @@ public record Link(
         Bounds.probability("the loss probability", loss);
     }
 
-        @Override
-        public long lingerNanos() {
-            return delayNanos;
-        }
+    @Override
+    public long lingerNanos() {
+        return delayNanos;
+    }
 
     Between between(BitSet senders, BitSet receivers) {
         return new Between(at, duration, nodes, this, senders, receivers);
