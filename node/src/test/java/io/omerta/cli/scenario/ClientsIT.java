@@ -285,7 +285,7 @@ class ClientsIT {
         assertSays(
                 user.omerta(
                         1,
-                        "minimize ~/s.yaml --runs 100 --to ~/found.yaml",
+                        "minimize ~/s.yaml --runs 400 --to ~/found.yaml",
                         "network.nodes=2",
                         "network.delay_law={law: constant}",
                         "workload.clients={type: unique-ids, count: 1, until: 5 s}",

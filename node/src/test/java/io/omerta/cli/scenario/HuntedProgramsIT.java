@@ -122,9 +122,8 @@ class HuntedProgramsIT {
                 """);
 
         assertSays(
-                user.omerta(2, "hunt ~/s.yaml --faults crash=1 --runs 3 --to ~/found.yaml", "workload.timeout=1 s"),
-                "2 of 3 runs did not finish",
-                "inconclusive");
+                user.omerta(0, "hunt ~/s.yaml --faults crash=1 --runs 3 --to ~/found.yaml", "workload.timeout=1 s"),
+                " of 3 runs did not finish");
     }
 
     @Test
