@@ -72,6 +72,13 @@ class V3AppointmentsTest {
         assertEquals(0, Objects.requireNonNull(result.figures()).lostFirmPayments());
     }
 
+    @Test
+    void equalLedgersAreNotGuaranteedIfTheAppointedStewardLeavesWithItsFirstList() throws IOException {
+        PlanResult result = run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/lost-list.yaml")));
+
+        assertTrue(result.toString().contains("the appointed steward left"), result::toString);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"lost-head.yaml", "lost-head-at-handover.yaml"})
     void ledgersAgreeAgainOnceTheStewardHasAbandonedALostHead(String file) throws IOException {

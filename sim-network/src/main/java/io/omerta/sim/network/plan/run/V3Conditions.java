@@ -37,8 +37,11 @@ final class V3Conditions {
         this.watch = arena.watch;
     }
 
-    /** For ledgers that differ: only the steward can replace a list that names a lost head. */
+    /** For ledgers that differ: only a steward can give the members one list. */
     Optional<String> ofDifference() {
+        if (arena.stewardship.awaitsAListInVain()) {
+            return Optional.of("the appointed steward left before its first member list had reached anybody");
+        }
         return reason(
                 arena.staying().mapToObj(arena::ledger).allMatch(ledger -> {
                     int steward = arena.members.node(ledger.newestSteward());

@@ -85,6 +85,16 @@ final class V3Stewardship {
         return Optional.empty();
     }
 
+    /** Whether the members have appointed a node that has left for good, and none of them has its list. Each then keeps the one that it had. */
+    boolean awaitsAListInVain() {
+        Appointment last = following == null ? null : following.appointment();
+        return last != null
+                && !arena.challenge.world().stays(members.node(last.steward()))
+                && arena.watch.newestList().steward().equals(last.steward())
+                && arena.staying()
+                        .noneMatch(node -> arena.ledger(node).newestSteward().equals(last.steward()));
+    }
+
     /** An appointment is each owner's own setting, which no peer can bring back. So the owner of a restored node enters it again. */
     void restored(int node) {
         if (following != null) {
