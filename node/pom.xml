@@ -243,6 +243,12 @@
                       <fileset dir="${root}" includes="LICENSE,README.md,SECURITY.md,omerta,scenarios/**,*/docs/**,node/deploy/**,node/examples/**,node/python/**,node/launcher/**,node/package/pin-image.sh"
                                excludes="scenarios/src/**,**/target/**,**/__pycache__/**,**/.*_cache/**,node/examples/*/out/**,node/examples/etcd-raft/etcd-raft,scenarios/pom.xml"/>
                     </copy>
+                    <!-- RocksDB has native code for 15 platforms. Those of Linux and macOS on amd64 and arm64 are a third of it. -->
+                    <pathconvert property="rocksdb"><fileset dir="${staged}/lib" includes="rocksdbjni-*.jar"/></pathconvert>
+                    <zip destfile="${rocksdb}.part">
+                      <zipfileset src="${rocksdb}" includes="META-INF/**,org/**,*-linux64*,*-linux-aarch64*,*-osx-*"/>
+                    </zip>
+                    <move file="${rocksdb}.part" tofile="${rocksdb}"/>
                     <loadfile property="licences" srcfile="${project.basedir}/package/license-names.txt">
                       <filterchain>
                         <tokenfilter delimoutput=","><replaceregex pattern="^([^|]*).*" replace="licenses/\1.txt"/></tokenfilter>

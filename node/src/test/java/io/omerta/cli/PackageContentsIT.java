@@ -102,6 +102,26 @@ class PackageContentsIT {
     }
 
     @Test
+    void theDatabaseHasNativeCodeForTheSupportedPlatformsOnly() throws IOException {
+        try (ZipFile jar = new ZipFile(files("lib/rocksdbjni-.*").get(0).toFile())) {
+            assertEquals(
+                    List.of(
+                            "linux-aarch64-musl",
+                            "linux-aarch64",
+                            "linux64-musl",
+                            "linux64",
+                            "osx-arm64",
+                            "osx-x86_64"),
+                    jar.stream()
+                            .map(entry -> entry.getName())
+                            .filter(name -> !name.contains("/"))
+                            .sorted()
+                            .map(name -> name.replaceAll("librocksdbjni-|\\..*", ""))
+                            .toList());
+        }
+    }
+
+    @Test
     void theJarNamesInOlderPluginProjectsLeadToTheModules() throws IOException {
         List<Path> aliases = files("lib/.*" + ALIAS);
         assertEquals(15, aliases.size());

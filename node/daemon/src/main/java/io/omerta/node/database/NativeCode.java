@@ -31,7 +31,8 @@ final class NativeCode {
         }
         throw JournalException.ofHistory(
                 "the database library cannot be loaded (" + reason
-                        + "); set TMPDIR to a folder that has 20 MB free and may hold programs",
+                        + "); it needs Linux or macOS on amd64 or arm64, and TMPDIR must name a folder that has 20 MB free"
+                        + " and may hold programs",
                 false,
                 null);
     }
