@@ -80,6 +80,10 @@ public final class DiskStore implements Store, AutoCloseable {
     public static DiskStore open(Path nodeFolder) {
         Path folder = requireNoNotedDamage(nodeFolder);
         long synced = syncedCommits(nodeFolder);
+        if (synced > 0) {
+            // Opening it for writing deletes the log, with the intact statements that follow a damaged one.
+            on(new Database(folder, Database.Mode.READ), null, synced).close();
+        }
         try {
             Files.createDirectories(folder);
             DurableFile.syncFolderOf(folder);

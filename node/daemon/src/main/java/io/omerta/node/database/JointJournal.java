@@ -34,9 +34,18 @@ public final class JointJournal implements Journal {
         this.outbox = new Outbox(store);
     }
 
-    /** Brings a journal level with its store after a crash. Call it before anything else reads or changes the journal. */
-    public static void complete(DiskStore store, FileJournal journal) {
-        new Outbox(store).complete(journal);
+    /**
+     * Brings a journal level with its store after a crash. Call it before anything else reads or changes the journal.
+     *
+     * @param isCopy whether the two may be of different moments, as after a repair or in the copy of a running node. The journal may
+     *     then have the store's last entries already, or lack those before them.
+     */
+    public static void complete(DiskStore store, FileJournal journal, boolean isCopy) {
+        Outbox outbox = new Outbox(store);
+        if (isCopy) {
+            outbox.dropUncopied();
+        }
+        outbox.complete(journal);
     }
 
     /** The machine that a host with this journal must run in place of one that acts on the store. */

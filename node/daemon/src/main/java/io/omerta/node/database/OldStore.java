@@ -1,5 +1,6 @@
 package io.omerta.node.database;
 
+import io.omerta.protocol.peer.v3.Rebuild;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
@@ -21,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 public final class OldStore implements AutoCloseable {
     private static final int STATEMENTS_AT_ONCE = 512;
     private static final byte[] STATEMENTS = Keys.ofHistory(Archive.TABLE);
+    private static final byte[] REQUESTS = Keys.ofHistory(Rebuild.REQUESTS);
     private static final byte[] SORTED = Keys.ofHistory("sorted");
 
     /** Null if the database cannot be opened. */
@@ -51,7 +53,7 @@ public final class OldStore implements AutoCloseable {
         }
     }
 
-    /** Statements never change, so each file gives its own, whatever has become of the others. */
+    /** Statements and the ids of paid requests never change, so each file gives its own, whatever has become of the others. */
     public static OldStore salvaged(Path folder, Path scratch) throws IOException {
         OldStore old = new OldStore(openIfPossible(folder), true, scratch);
         try {
@@ -61,6 +63,7 @@ public final class OldStore implements AutoCloseable {
                     .toList();
             for (Path file : files(folder, ".sst")) {
                 Database.scanFile(file, parts, old::sort);
+                Database.scanFile(file, List.of(REQUESTS), old.sorting::put);
             }
             old.sortLogs(files(folder, ".log"), scratch.resolve("logs"));
             old.sorting.write();
@@ -80,6 +83,7 @@ public final class OldStore implements AutoCloseable {
         try (Database replayed = openIfPossible(empty)) {
             if (replayed != null) {
                 replayed.scan(STATEMENTS, this::sort);
+                replayed.scan(REQUESTS, sorting::put);
             }
         }
     }
@@ -138,12 +142,23 @@ public final class OldStore implements AutoCloseable {
      */
     public boolean copy(List<String> tables, DiskStore to) {
         Batch batch = new Batch(to.database());
+        sorted.scan(REQUESTS, batch::put);
         boolean isWhole = true;
         for (String table : tables) {
             isWhole &= read(table, to.database().get(Keys.ofShape(table)), batch::put);
         }
         batch.write();
         return isWhole;
+    }
+
+    /** Whether a row of a summary table can be read here, and is not that of another store. */
+    public boolean contradicts(DiskStore other, String table) {
+        List<Boolean> equal = new ArrayList<>();
+        boolean unused = read(
+                table,
+                other.database().get(Keys.ofShape(table)),
+                (key, row) -> equal.add(Arrays.equals(row, other.database().get(key))));
+        return equal.contains(false);
     }
 
     private boolean read(String table, byte @Nullable [] shape, BiConsumer<byte[], byte[]> action) {

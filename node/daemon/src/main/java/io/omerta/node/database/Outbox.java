@@ -75,6 +75,14 @@ final class Outbox {
         }
     }
 
+    /** Forgets the entries whose copy has not begun. No message has depended on them. */
+    void dropUncopied() {
+        Changes changes = new Changes();
+        left.forEach(letter -> changes.remove(keyOf(letter.commit())));
+        store.database().write(changes);
+        left.clear();
+    }
+
     static List<byte[]> entriesOf(List<Letter> letters) {
         return letters.stream().flatMap(letter -> letter.entries().stream()).toList();
     }

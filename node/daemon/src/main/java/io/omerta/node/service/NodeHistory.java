@@ -89,7 +89,7 @@ final class NodeHistory {
     private boolean copyNotes(OldStore old, Path to) {
         try (DiskStore store = checked(DiskStore.open(to))) {
             store.commit();
-            boolean isWhole = old.copy(Rebuild.NOTES, store);
+            boolean isWhole = !old.contradicts(store, OWNER) && old.copy(Rebuild.NOTES, store);
             store.commit();
             return isWhole;
         }

@@ -35,8 +35,9 @@ final class V3Folder {
         DiskStore own = openOrRebuild(new NodeHistory(folder, self));
         opened.accept(own);
         store = own;
-        JointJournal.complete(own, journal);
-        if (folder.origin().isCopy()) {
+        boolean isCopy = folder.origin().isCopy();
+        JointJournal.complete(own, journal, isCopy);
+        if (isCopy) {
             if (repair == null) {
                 start.log().warn("this folder was copied or restored: the node fetches what it has missed");
             }
@@ -70,6 +71,7 @@ final class V3Folder {
         return "the history was damaged (" + damage + "). The node has read " + rebuilt.statements()
                 + " statements from it, and fetches the rest from its neighbours."
                 + (rebuilt.hasAllNotes() ? "" : " Trust limits that you have set may be lost.")
+                + " It may have forgotten ids of \"pay --id\", so look at \"omerta node history\" before you repeat a payment."
                 + " Check the disk, and remove " + folders.damaged() + " once the balance is right";
     }
 

@@ -25,12 +25,13 @@ class JointJournalTest {
 
     private final List<String> effects = new ArrayList<>();
     private Map<Long, Long> rows;
+    private boolean isCopy;
 
     /** One life, which ends without a sync. Returns the journal's entries at its start. */
     private List<Integer> live(Consumer<JointJournal> work) throws IOException {
         try (FileJournal file = FileJournal.open(folder.resolve("journal"));
                 DiskStore store = DiskStore.open(folder)) {
-            JointJournal.complete(store, file);
+            JointJournal.complete(store, file, isCopy);
             rows = store.summary("rows", Codec.LONG, Codec.LONG);
             List<Integer> entries =
                     file.readAll().stream().map(entry -> (int) entry[0]).toList();
@@ -87,6 +88,20 @@ class JointJournalTest {
             Files.write(file, Arrays.copyOf(whole, length));
             assertEquals(List.of(1, 1, 2, 2, 3, 3), live(journal -> {}));
         }
+    }
+
+    @Test
+    void aJournalThatWasCopiedLaterThanItsStoreGetsNoEntryTwice() throws IOException {
+        live(journal -> call(journal, 1));
+        try (FileJournal later = FileJournal.open(folder.resolve("journal"))) {
+            later.appendAll(List.of(new byte[] {1}, new byte[] {1}, new byte[] {2}));
+            later.sync();
+        }
+
+        isCopy = true;
+        assertEquals(List.of(1, 1, 2), live(journal -> {}));
+        isCopy = false;
+        assertEquals(List.of(1, 1, 2), live(journal -> {}));
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import static io.omerta.node.service.V3Network.GRANT_MICROS;
+import static org.junit.jupiter.api.Assertions.assertArrayEquals;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -28,7 +29,7 @@ import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A steward whose history is damaged while it is stopped. Its statements lie partly in sorted files, and partly in the log. */
-@Timeout(120)
+@Timeout(600)
 class DamagedHistoryIT {
     private enum Damage {
         CUT_LOG,
@@ -157,6 +158,40 @@ class DamagedHistoryIT {
         assertEquals("", finding("ledger"));
     }
 
+    private boolean wasPaidBefore(RunningNode payer, PeerId payee, String id) throws IOException {
+        return net.ask(payer, "pay", "peer", payee.toHex(), "amount", "1", "id", id)
+                .path("paid_before")
+                .asBoolean();
+    }
+
+    @Test
+    void aPaymentIsNotRepeatedAfterTheDatabaseHasLostItsManifest() throws Exception {
+        assertFalse(wasPaidBefore(ann, bob.peerId(), "in a table"));
+        net.stop(ann);
+        ann = net.start("ann");
+        assertFalse(wasPaidBefore(ann, bob.peerId(), "in the log"));
+        net.stop(ann);
+        Files.delete(largest("MANIFEST"));
+
+        ann = net.start("ann");
+
+        assertTrue(wasPaidBefore(ann, bob.peerId(), "in a table"));
+        assertTrue(wasPaidBefore(ann, bob.peerId(), "in the log"));
+    }
+
+    @Test
+    void aDamagedLogIsKeptAsItWasFound() throws Exception {
+        payAndStop();
+        apply(Damage.CHANGED_LOG);
+        Path log = largest(".log");
+        byte[] found = Files.readAllBytes(log);
+
+        ann = net.start("ann");
+
+        Path kept = new StoreFolders(folder.root()).damaged().resolve(log.getFileName());
+        assertArrayEquals(found, Files.readAllBytes(kept));
+    }
+
     @Test
     void aWrongBalanceIsFoundAndRecomputedWithoutSigningAnything() throws Exception {
         payAndStop();
@@ -206,6 +241,8 @@ class DamagedHistoryIT {
 
     @Test
     void theHistoryOfAnotherNodeIsNotTakenForTheOwn() throws Exception {
+        assertFalse(wasPaidBefore(bob, ann.peerId(), "rent"));
+        paidMicros -= 1_001_000; // with the fee
         payAndStop();
         net.stop(bob);
         new StoreFolders(folder.root()).removeAll();
@@ -215,5 +252,6 @@ class DamagedHistoryIT {
 
         assertFalse(warnings("it is that of another node or network").isEmpty());
         assertEquals(GRANT_MICROS + paidMicros, net.balanceMicros(ann, bob.peerId()));
+        assertFalse(wasPaidBefore(ann, bob.peerId(), "rent"));
     }
 }

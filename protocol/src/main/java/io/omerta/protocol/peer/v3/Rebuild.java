@@ -17,12 +17,15 @@ import java.util.stream.Stream;
 
 /** Fills a new store from the statements of an old one. It signs and sends nothing, and leaves the store of a restored node. */
 public final class Rebuild {
+    /** The table that keeps a request from being paid twice. Its rows never change. */
+    public static final String REQUESTS = "account.requests";
+
     /**
      * The tables that do not follow from the statements, and hold true even if some of those are lost. A host copies them to the new
      * store first.
      */
     public static final List<String> NOTES = List.of(
-            "account.requests",
+            REQUESTS,
             "host.deals",
             "host.list",
             "host.seen",
