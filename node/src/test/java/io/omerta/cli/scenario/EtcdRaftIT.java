@@ -64,7 +64,8 @@ class EtcdRaftIT {
                         1,
                         "hunt ~/etcd-raft.yaml --runs 2000 --to ~/found.yaml",
                         "workload.settings.store_vote=false"));
-        user.omerta(0, "run ~/found.yaml", "workload.settings.store_vote=true");
+        // The minimal run may end before any entry is committed.
+        user.omerta(0, "run ~/found.yaml", "workload.settings.store_vote=true", "duration=10 s");
     }
 
     private static String tool(String... command) throws Exception {
