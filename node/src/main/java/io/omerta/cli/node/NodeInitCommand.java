@@ -33,7 +33,7 @@ import picocli.CommandLine.Option;
 /** Makes a node and a network of its own. */
 @Command(
         name = "init",
-        description = "Create the first node of a network of the earlier protocol v2, with a premine.",
+        description = "Create a network of the earlier protocol v2. Its founder holds all the money.",
         sortOptions = false)
 final class NodeInitCommand implements Callable<Integer> {
     private final Terminal terminal;

@@ -12,7 +12,7 @@ enum NodeQuestion {
     CHAIN("Show the last blocks of a node's chain.", "blocks", "how many"),
     WALLET("Show the balance, debts, earnings and trust limits.", "", ""),
     TRUST(
-            "Set the trust limit for a member, in place of what admission and trade have given it. This clears what it has left unpaid. A dishonest member can cost you its limit.",
+            "Set the trust limit for a member. It replaces what admission and trade have given, and clears what is unpaid. A dishonest member can cost you its limit.",
             "peer",
             "PEER=AMOUNT, such as anna=20; PEER=0 trusts it no longer"),
     INVITE(
