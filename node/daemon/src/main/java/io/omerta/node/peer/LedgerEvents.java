@@ -35,6 +35,11 @@ public final class LedgerEvents implements V3Observer {
     }
 
     @Override
+    public void listIgnored(String why) {
+        listeners.forEach(listener -> listener.listIgnored(why));
+    }
+
+    @Override
     public void limitReached(Hash lock, List<PeerId> missingWitnesses) {
         listeners.forEach(listener -> listener.limitReached(lock, missingWitnesses));
     }

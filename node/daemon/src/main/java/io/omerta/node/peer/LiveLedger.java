@@ -15,10 +15,20 @@ import java.util.function.Function;
 
 /**
  * The ledger of a running peer of protocol v3, for other threads. Orders are carried out one at a time, so each gets its own answer.
- * Every method throws an {@link IllegalStateException} with the reason if the ledger refuses, or the peer has stopped.
+ * An order that has had no effect throws {@link Refused}. After any other {@link IllegalStateException}, as when the peer has stopped,
+ * it may have been carried out.
  */
 public final class LiveLedger {
     private static final long POLL_MILLIS = 200;
+
+    /** The order has had no effect, and will have none. */
+    public static final class Refused extends IllegalStateException {
+        private static final long serialVersionUID = 1;
+
+        private Refused(String why) {
+            super(why);
+        }
+    }
 
     private final LivePeer peer;
 
@@ -61,13 +71,17 @@ public final class LiveLedger {
 
             @Override
             public void refused(String why) {
-                outcome.completeExceptionally(new IllegalStateException(why));
+                outcome.completeExceptionally(new Refused(why));
             }
+
+            /** A list can arrive while a payment waits for its payee, and says nothing about that payment. */
+            @Override
+            public void listIgnored(String why) {}
         };
         listen(watch);
         try {
             if (!peer.command(command.toInput())) {
-                throw new IllegalStateException("the node is too busy to take a command; try again in a moment");
+                throw new Refused("the node is too busy to take a command; try again in a moment");
             }
             while (command instanceof LedgerCommand.Pay && !isDoneSoon(outcome)) {
                 // Fails once the peer has stopped, which would never answer.
@@ -91,7 +105,7 @@ public final class LiveLedger {
             return answer.join();
         } catch (CompletionException e) {
             Throwable cause = Objects.requireNonNull(e.getCause());
-            throw new IllegalStateException(cause.getMessage(), cause);
+            throw cause instanceof Refused refused ? refused : new IllegalStateException(cause.getMessage(), cause);
         }
     }
 }

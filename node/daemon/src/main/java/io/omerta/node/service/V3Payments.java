@@ -51,12 +51,18 @@ final class V3Payments {
             requireSafe(payee);
             requireFunds(micros);
         }
+        Optional<Transfer> signed;
         try {
             var unused = ledger.pay(new LedgerCommand.Pay(payee, micros, session));
-        } catch (IllegalStateException e) {
-            return refusedOrUnknown(session, micros, e);
+            signed = find(session);
+        } catch (LiveLedger.Refused e) {
+            requireFunds(micros);
+            throw new NodeRefusedException(NOT_PAID + e.getMessage(), e);
+        } catch (IllegalStateException stoppedOrBusy) {
+            // The node may have signed, or sign yet, and its owner must not be told otherwise.
+            return answer(session, "signing");
         }
-        Transfer payment = find(session)
+        Transfer payment = signed
                 .orElseThrow(() -> new NodeRefusedException("nothing was paid now: a payment with the id \"" + id
                         + "\" was signed before this node's history was damaged, and no neighbour has sent it back yet."
                         + " Ask the payee; if it never arrives there, pay with another id"));
@@ -67,19 +73,6 @@ final class V3Payments {
                     + "; give each payment an id of its own");
         }
         return paid(session, payment).put("paid_before", isRepeated);
-    }
-
-    /** A node that stops may have signed, and its owner must not be told otherwise. */
-    private ObjectNode refusedOrUnknown(Hash session, long micros, IllegalStateException failure) {
-        try {
-            if (!ledger.read(own -> own.readings().isSigned(session))) {
-                requireFunds(micros);
-                throw new NodeRefusedException(NOT_PAID + failure.getMessage(), failure);
-            }
-        } catch (IllegalStateException stopped) {
-            failure.addSuppressed(stopped);
-        }
-        return answer(session, "signing");
     }
 
     private void requireSafe(PeerId payee) {

@@ -9,6 +9,7 @@ import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.v3.V3Observer;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -105,6 +106,12 @@ final class V3Services implements LedgerServices {
         node.metrics().register(new V3Metrics(node));
         opened.accept(node.invariants().watch(node.peer(), LedgerWatch.PERIOD));
         ledger().listen(new LimitLog(node.names(), start.log()));
+        ledger().listen(new V3Observer() {
+            @Override
+            public void listIgnored(String why) {
+                start.log().warn(why);
+            }
+        });
         migration.ifPresent(moved -> opened.accept(moved.serve(mesh)));
         opened.accept(new Recurring("terms", Duration.ofSeconds(1), POLL, () -> node.neighbourTerms()
                 .poll(false)));

@@ -65,14 +65,14 @@ final class MemberLists {
     /** Gives the node what was set. */
     void follow() {
         if (members.number() > 0 && !LedgerList.base(members.extension()).equals(network.baseId())) {
-            observer.refused("the ledger keeps its witnesses and grant: the member list is not for its base");
+            observer.listIgnored("the ledger keeps its witnesses and grant: the member list is not for its base");
         } else if (members.number() > 0) {
             Parsed<LedgerList> parsed =
                     LedgerList.read(members.steward().orElseThrow(), members.grantMicros(), members.extension());
             if (parsed instanceof Parsed.Read<LedgerList> read) {
                 followed.put(FOLLOWED, read.record());
             } else if (parsed instanceof Parsed.Unreadable<LedgerList> unreadable) {
-                observer.refused("the ledger keeps its witnesses and grant: " + unreadable.message());
+                observer.listIgnored("the ledger keeps its witnesses and grant: " + unreadable.message());
             }
         }
         node.follow(newest(), this::isListed, clock.millis());

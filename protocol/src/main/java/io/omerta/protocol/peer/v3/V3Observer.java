@@ -15,8 +15,13 @@ public interface V3Observer {
     /** The node has signed the payment that a {@link LedgerCommand.Pay} asked for. */
     default void paid(PeerId payee, long micros, Hash payment) {}
 
-    /** A {@link LedgerCommand} or a member list had no effect on the ledger. */
+    /** A {@link LedgerCommand} had no effect on the ledger. */
     default void refused(String why) {}
+
+    /** The ledger does not follow a member list. Whoever waits for the outcome of a command must tell this from its refusal. */
+    default void listIgnored(String why) {
+        refused(why);
+    }
 
     /** The provider waits until more is firm before it serves a lock. Told each time that the session asks. */
     default void limitReached(Hash lock, List<PeerId> missingWitnesses) {}

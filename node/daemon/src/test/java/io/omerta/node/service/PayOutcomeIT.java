@@ -1,0 +1,80 @@
+package io.omerta.node.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.peer.LiveLedger;
+import io.omerta.protocol.peer.v3.V3Observer;
+import io.omerta.protocol.v3.statement.Statement;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.nio.file.Path;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** An error of {@code pay} means that nothing was paid, whatever else happens meanwhile. */
+@Timeout(120)
+class PayOutcomeIT {
+    @TempDir
+    Path root;
+
+    private V3Network net;
+    private RunningNode ann;
+    private RunningNode bob;
+
+    @BeforeEach
+    void found() throws Exception {
+        net = new V3Network(root);
+        ann = net.create("ann");
+        bob = net.admitted("bob");
+    }
+
+    @AfterEach
+    void stop() {
+        net.close();
+    }
+
+    private JsonNode pay() {
+        return net.ask(bob, "pay", "peer", ann.peerId().toHex(), "amount", "5", "id", "invoice");
+    }
+
+    @Test
+    void onlyTheLedgersAnswerToAnOrderRefusesIt() {
+        LiveLedger ledger = bob.v3().ledger();
+        ledger.listen(new V3Observer() {
+            @Override
+            public void taken(Statement statement) {
+                bob.peer().book().ofLedger().listIgnored("a list of a newer program");
+            }
+        });
+
+        assertEquals("paid", pay().path("state").asText());
+        assertThrows(LiveLedger.Refused.class, () -> ledger.pay(ann.peerId(), V3Network.GRANT_MICROS));
+    }
+
+    @Test
+    void aNodeThatStopsAfterItHasSignedReportsNoErrorAndPaysOnce() throws Exception {
+        RunningNode payer = bob;
+        Thread stopping = new Thread(() -> net.stop(payer));
+        payer.v3().ledger().listen(new V3Observer() {
+            @Override
+            public void paid(PeerId payee, long micros, Hash payment) {
+                stopping.start();
+            }
+        });
+
+        String state = pay().path("state").asText();
+        stopping.join();
+        bob = net.start("bob");
+
+        assertTrue(List.of("paid", "signing").contains(state), state);
+        assertTrue(pay().path("paid_before").asBoolean());
+        net.awaitBalance(ann, ann.peerId(), V3Network.GRANT_MICROS + 5_000_000);
+    }
+}
