@@ -366,10 +366,7 @@ final class PaidRental implements Rental {
             payment.renews(next.session(), current);
             isContinued = stage != Stage.LOCKING;
             if (!isResumed && beginsLater(next) && leftMillis(nowMillis) < payment.firmMillis()) {
-                givenUp = payment.holdUp(next.session())
-                        .map(Payment.HoldUp::text)
-                        .orElse(
-                                "the provider does not trust this node yet and needs two hours to accept a lock; ask its owner to run \"omerta node trust\"");
+                givenUp = payment.notFirmSoon(next.session());
             }
         }
         Renewal.Next known =

@@ -32,6 +32,9 @@ interface Advice {
     /** Why a new rental does not wait for that; empty if it does. */
     String tooLate();
 
+    /** See {@link Payment#notFirmSoon}. */
+    String notFirmSoon(Optional<Payment.HoldUp> holdUp);
+
     /** Why a provider holds back the VM of a lock that is not firm. */
     Optional<Payment.HoldUp> holdUp(Peer peer, Hash lock, Predicate<PeerId> isConnected);
 }

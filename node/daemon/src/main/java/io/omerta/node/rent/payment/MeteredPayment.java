@@ -159,6 +159,11 @@ public final class MeteredPayment implements Payment, SessionBook.Listener {
     }
 
     @Override
+    public String notFirmSoon(Hash session) {
+        return advice.notFirmSoon(holdUp(session));
+    }
+
+    @Override
     public Optional<HoldUp> holdUp(Hash session) {
         Configuration metering = machine(SESSION, session);
         if (metering == null || !GOING_ON.contains(metering.state().name())) {

@@ -64,6 +64,11 @@ public interface Payment {
         return 0;
     }
 
+    /** Why a lock for which its provider waits will not be firm sooner than {@link #firmMillis}; empty if it may be, or is already. */
+    default String notFirmSoon(Hash session) {
+        return "";
+    }
+
     /** Why no lock can be made now, whoever it is for; or an empty text. */
     default String obstacle() {
         return "";

@@ -59,6 +59,11 @@ public final class Payments implements Payment {
     }
 
     @Override
+    public String notFirmSoon(Hash session) {
+        return present.notFirmSoon(session);
+    }
+
+    @Override
     public String unconfirmed() {
         return present.unconfirmed();
     }

@@ -56,6 +56,11 @@ final class V2Advice implements Advice {
     }
 
     @Override
+    public String notFirmSoon(Optional<Payment.HoldUp> holdUp) {
+        return "the provider does not trust this node yet and needs two hours to accept a lock; ask its owner to run \"omerta node trust\"";
+    }
+
+    @Override
     public Optional<Payment.HoldUp> holdUp(Peer peer, Hash lock, Predicate<PeerId> isConnected) {
         return Optional.empty();
     }

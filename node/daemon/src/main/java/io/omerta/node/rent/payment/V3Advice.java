@@ -63,6 +63,12 @@ final class V3Advice implements Advice {
         return "";
     }
 
+    /** A witness that is there often testifies at once, so only absent ones are a reason not to wait. */
+    @Override
+    public String notFirmSoon(Optional<Payment.HoldUp> holdUp) {
+        return holdUp.filter(why -> !why.isBrief()).map(Payment.HoldUp::text).orElse("");
+    }
+
     @Override
     public Optional<Payment.HoldUp> holdUp(Peer peer, Hash lock, Predicate<PeerId> isConnected) {
         History history = node(peer).history();
