@@ -70,7 +70,7 @@ final class V3Wallet {
         }
         return limit.isByOwner()
                 ? "set by \"omerta node trust\""
-                : limit.isByAdmission() ? "admitted" : WalletText.why(trusted);
+                : limit.isByAdmission() ? "admitted" + (trusted.isAnchor() ? ", and an anchor" : "") : WalletText.why(trusted);
     }
 
     /** Those with most at risk first. */
