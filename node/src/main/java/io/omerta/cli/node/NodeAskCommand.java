@@ -70,12 +70,17 @@ final class NodeAskCommand implements Callable<Integer> {
         if (question == NodeQuestion.WALLET) {
             spec.addOption(CommandLine.Model.OptionSpec.builder("--spend-disputed")
                     .description(
-                            "Allow the income that is disputed now to be spent. Some members will not confirm those payments.")
+                            "Protocol v2: allow the income that is disputed now to be spent. Some members will not confirm those payments.")
                     .build());
         }
         if (question == NodeQuestion.INVITE) {
             spec.addOption(CommandLine.Model.OptionSpec.builder("--open-port")
                     .description(NewNodeOptions.OPEN_PORT)
+                    .build());
+        }
+        if (question == NodeQuestion.REKEY) {
+            spec.addOption(CommandLine.Model.OptionSpec.builder("--abandon-lost-heads")
+                    .description("Give up the lost steward's admissions and seals that no member has. The command says when this is needed.")
                     .build());
         }
         return commandLine;
@@ -100,6 +105,9 @@ final class NodeAskCommand implements Callable<Integer> {
         }
         if (spec.commandLine().getParseResult().hasMatchedOption("--open-port")) {
             request.put("open_port", true);
+        }
+        if (spec.commandLine().getParseResult().hasMatchedOption("--abandon-lost-heads")) {
+            request.put("abandon_lost_heads", true);
         }
         if (!spec.positionalParameters().isEmpty()) {
             String argument = spec.positionalParameters().get(0).getValue();

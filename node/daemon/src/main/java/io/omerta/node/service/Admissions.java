@@ -20,6 +20,14 @@ interface Admissions {
     /** Why the ledger keeps this node from appointing itself. */
     Optional<String> appointmentObstacle();
 
+    /**
+     * Gives up what the member list names and no neighbour has sent, so that this node can sign the next list without it.
+     *
+     * @return whether anything is lost
+     * @throws NodeRefusedException starting with the outcome, if it may still arrive
+     */
+    boolean abandonLostHeads(String outcome);
+
     /** @param expulsion signs the list, and gives the answer to add to */
     ObjectNode expel(List<PeerId> peers, Supplier<ObjectNode> expulsion);
 

@@ -73,7 +73,7 @@ final class NodeAdmin implements AdminSocket.Handler {
                     .put(
                             "peer",
                             new PeerLookup(node).rename(request.path("peer").asText()));
-            case "rekey" -> rekey(request.path("key").asText());
+            case "rekey" -> rekey(request);
             case "drain" -> drain(request.path("on"));
             case "reload" -> reload();
             case "stop" -> {
@@ -252,8 +252,8 @@ final class NodeAdmin implements AdminSocket.Handler {
         return new StewardCommands(node).handOver(successor);
     }
 
-    private synchronized ObjectNode rekey(String key) {
-        return new NodeRekey(node).rekey(key);
+    private synchronized ObjectNode rekey(JsonNode request) {
+        return new NodeRekey(node).rekey(request.path("key").asText(), request.path("abandon_lost_heads").asBoolean());
     }
 
     private ObjectNode sessions(String session) {

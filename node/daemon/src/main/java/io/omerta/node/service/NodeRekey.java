@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
 /** Changes the network key. The member that creates a key becomes the steward, and the others accept that with its invite. */
 final class NodeRekey {
     private static final JsonMapper JSON = new JsonMapper();
+    private static final String UNCHANGED = "the key was not changed";
 
     private final RunningNode node;
     private final NetworkKeys keys;
@@ -35,8 +36,14 @@ final class NodeRekey {
         this.members = new NodeMembers(node);
     }
 
-    /** @param key nothing for a new key, an invite that holds it, or "done" to forget the former one */
-    ObjectNode rekey(String key) {
+    /**
+     * @param key nothing for a new key, an invite that holds it, or "done" to forget the former one
+     * @param abandonsLostHeads whether a new steward may cancel statements of the former one that no neighbour has sent
+     */
+    ObjectNode rekey(String key, boolean abandonsLostHeads) {
+        if (abandonsLostHeads && !key.isEmpty()) {
+            throw new NodeRefusedException(UNCHANGED + ", because --abandon-lost-heads is only for the member that creates it; leave it out");
+        }
         ObjectNode details = JSON.createObjectNode();
         if (key.equals("done")) {
             node.access().change(keys::forget);
@@ -44,8 +51,11 @@ final class NodeRekey {
                     "next",
                     "do this on every member; a node with only the old key is excluded within three minutes of the last one");
         } else if (key.isEmpty()) {
+            if (abandonsLostHeads && node.admissions().abandonLostHeads(UNCHANGED)) {
+                details.put("abandoned", "the admissions and seals that no neighbour has sent");
+            }
             node.admissions().appointmentObstacle().ifPresent(why -> {
-                throw new NodeRefusedException("the key was not changed, because " + why);
+                throw new NodeRefusedException(UNCHANGED + ", because " + why);
             });
             node.access().change(() -> create(details));
         } else {

@@ -104,6 +104,12 @@ final class V2Admissions implements Admissions {
         return Optional.empty();
     }
 
+    /** A list of protocol v2 names no statements. */
+    @Override
+    public boolean abandonLostHeads(String outcome) {
+        return false;
+    }
+
     @Override
     public ObjectNode expel(List<PeerId> peers, Supplier<ObjectNode> expulsion) {
         List<PeerId> stewards = members.membership().stewards();

@@ -8,6 +8,7 @@ import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.wire.PeerId;
@@ -148,8 +149,22 @@ final class V3Admissions implements Admissions {
     }
 
     @Override
+    public boolean abandonLostHeads(String outcome) {
+        if (!ledger.read(own -> own.node().lacksHeads())) {
+            return false;
+        } else if (ledger.read(own -> own.node().isReconciling())) {
+            throw new NodeRefusedException(outcome + ", because this node is still asking its neighbours for what the member list names; try again in a moment");
+        } else if (ledger.read(own -> !own.node().unheardPeers().isEmpty())) {
+            throw new NodeRefusedException(outcome + ", because " + obstacle(node.peerId()).orElse("this node was restored"));
+        }
+        ledger.order(new LedgerCommand.AbandonLostHeads());
+        return true;
+    }
+
+    @Override
     public Optional<String> appointmentObstacle() {
-        return obstacle(node.peerId());
+        boolean isRestored = ledger.read(own -> !own.node().unheardPeers().isEmpty());
+        return obstacle(node.peerId()).map(why -> isRestored ? why : why + ". If none has, add --abandon-lost-heads");
     }
 
     @Override

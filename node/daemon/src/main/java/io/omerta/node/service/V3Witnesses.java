@@ -9,7 +9,6 @@ import io.omerta.node.wallet.LedgerText;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.v3.Finality;
-import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.v3.node.WitnessChoice;
@@ -52,10 +51,10 @@ final class V3Witnesses {
     }
 
     private ObjectNode change(List<PeerId> next, boolean abandons) {
-        boolean isLost = ledger.read(own -> own.node().listWarning().isPresent());
+        boolean isLost = abandons ? node.admissions().abandonLostHeads(UNCHANGED) : ledger.read(own -> own.node().listWarning().isPresent());
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         if (abandons && isLost) {
-            ledger.order(new LedgerCommand.AbandonLostHeads());
+            answer.put("abandoned", "the admissions and seals that no neighbour has sent; \"omerta node supply\" shows who lacks a grant");
         } else if (isLost) {
             throw new NodeRefusedException(
                     UNCHANGED
@@ -73,8 +72,9 @@ final class V3Witnesses {
         return describe(answer);
     }
 
+    /** A list that waits for its heads has other witnesses than those in force, and the next list continues it. */
     private List<PeerId> present() {
-        return ledger.read(own -> own.node().history().members().witnesses());
+        return ledger.read(own -> own.node().newestWitnesses());
     }
 
     private List<PeerId> listedOf(List<PeerId> peers) {

@@ -13,6 +13,7 @@ import java.util.SortedMap;
  * The health of a ledger of protocol v3 at one moment, without words.
  *
  * @param isFetching whether the node is reconciling with a neighbour
+ * @param newestSteward who signs the next member list; while a handover waits for its heads, not the steward in force
  * @param repeated the payments and locks that the node has repeated lately
  * @param floods how many statements each flooding signer has made in a day
  */
@@ -21,6 +22,7 @@ public record LedgerReport(
         Finality finality,
         boolean isFetching,
         Optional<String> listWarning,
+        PeerId newestSteward,
         List<Transfer> repeated,
         long debtMicros,
         SortedMap<PeerId, Integer> floods) {
@@ -32,6 +34,7 @@ public record LedgerReport(
                 readings.finality(nowMillis),
                 ledger.node().isReconciling(),
                 ledger.node().listWarning(),
+ ledger.node().newestSteward(),
                 readings.repeated(nowMillis),
                 readings.debtMicros(),
                 readings.floods());

@@ -116,7 +116,7 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
     }
 
     private String withCommand(String listWarning) {
-        return listWarning + ": \"omerta node witnesses --abandon-lost-heads\" does the last two";
+        return listWarning + ". If none has, they must be given up. " + stewardRuns("omerta node witnesses --abandon-lost-heads");
     }
 
     private Optional<String> silence() {
@@ -140,9 +140,9 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
     }
 
     private String stewardRuns(String command) {
-        return finality().steward().equals(self)
+        return report.newestSteward().equals(self)
                 ? "Run \"" + command + "\""
-                : "Ask the steward " + name(finality().steward()) + " to run \"" + command + "\"";
+                : "Ask the steward " + name(report.newestSteward()) + " to run \"" + command + "\"";
     }
 
     private Optional<String> debt() {

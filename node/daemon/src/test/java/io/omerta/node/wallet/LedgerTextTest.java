@@ -46,7 +46,7 @@ class LedgerTextTest {
     }
 
     private static LedgerReport report(Finality finality) {
-        return new LedgerReport(NOW_MILLIS, finality, false, Optional.empty(), List.of(), 0, new TreeMap<>());
+        return new LedgerReport(NOW_MILLIS, finality, false, Optional.empty(), id("ann"), List.of(), 0, new TreeMap<>());
     }
 
     private static Map<String, String> status(LedgerReport report) {
@@ -143,6 +143,7 @@ class LedgerTextTest {
                 finality(List.of(), present("ann")),
                 false,
                 Optional.of("a head is lost"),
+id("lab"),
                 List.of(),
                 50_001_000,
                 new TreeMap<>(Map.of(id("eve"), 25_000))));
@@ -150,7 +151,8 @@ class LedgerTextTest {
         assertHas(status.get("ledger"), "incomplete");
         assertHas(
                 status.get("warnings"),
-                "a head is lost: \"omerta node witnesses --abandon-lost-heads\"",
+                "a head is lost",
+"Ask the steward lab to run \"omerta node witnesses --abandon-lost-heads\"",
                 "in debt by 50.001 credits",
                 "eve has signed 25000 statements",
                 "omerta node expel");

@@ -406,7 +406,7 @@ public final class LedgerNode {
     /** Why this node would not sign a list with that steward. Ask before an appointment, since nobody is listed until its first list. */
     public Optional<String> listRefusal(PeerId nextSteward) {
         PeerId present = newest.steward();
-        boolean holdsNames = newest.missingHeads(archive).isEmpty();
+        boolean holdsNames = !lacksHeads();
         if (!self.equals(present) && !self.equals(nextSteward)) {
             return Optional.of("only the steward signs member lists, and that is " + present);
         } else if (waitsForPeers() && !holdsNames) {
@@ -491,17 +491,26 @@ public final class LedgerNode {
 
     /** For the owner, while the newest member list cannot reach the ledger. Only people can tell a lost head from an absent member. */
     public Optional<String> listWarning() {
-        return newest.missingHeads(archive).isEmpty() || isReconciling()
+        return !lacksHeads() || isReconciling()
                 ? Optional.empty()
                 : Optional.of("member list " + newest.list().number()
                         + " names admissions or seals that no neighbour has sent, so this ledger follows an older list and can differ"
-                        + " from others; connect to a member that has them. If nobody has, the steward's owner must confirm"
-                        + " any restore, abandon the lost heads and sign a new list");
+                        + " from others; connect to a member that has them");
     }
 
     /** Who signs the next member list. While a handover waits for its heads, that is not the steward in force. */
     public PeerId newestSteward() {
         return newest.steward();
+    }
+
+    /** Those of the newest member list, which the next one changes. */
+    public List<PeerId> newestWitnesses() {
+        return newest.list().members().witnesses();
+    }
+
+    /** Whether the newest member list names statements that the node lacks, even if they may be on their way. */
+    public boolean lacksHeads() {
+        return !newest.missingHeads(archive).isEmpty();
     }
 
     /** Whether the list in force or the newest one names this node as the steward. */

@@ -29,7 +29,7 @@ class LostHeadTest {
         club.run(Club.HOUR);
         for (Member member : club.members) {
             assertTrue(
-                    member.node().listWarning().orElseThrow().contains("abandon the lost heads and sign a new list"));
+                    member.node().listWarning().orElseThrow().contains("that no neighbour has sent"));
         }
 
         steward.run(node -> node.confirmRestore(club.now()));
