@@ -124,13 +124,18 @@ final class NodePayCommand implements Callable<Integer> {
         } else if (payment.path("paid_before").asBoolean()) {
             terminal.out().println("paid: this payment was made before, and is not made again");
         } else if (isPaid) {
-            terminal.out()
-                    .println("paid: " + peer
-                            + (payment.path("payee_connected").asBoolean()
-                                    ? " can spend it now"
-                                    : " is not connected, and gets it from any member that has heard of it"));
+            terminal.out().println("paid: " + delivery(payment));
         }
         return (isPaid ? CliExit.HELD : CliExit.INCONCLUSIVE).code();
+    }
+
+    private String delivery(JsonNode payment) {
+        if (payment.path("payee_connected").asBoolean()) {
+            return peer + " can spend it now";
+        }
+        return payment.path("peers_connected").asInt() > 0
+                ? peer + " is not connected, and gets it from any member that has heard of it"
+                : "no member is connected, so only this node holds the payment; keep it running until one is";
     }
 
     /** Protocol v2, where the payee takes a lock. */

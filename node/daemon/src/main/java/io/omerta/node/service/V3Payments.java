@@ -142,7 +142,8 @@ final class V3Payments {
         return answer(session, "paid")
                 .put("statement", payment.id().toHex())
                 .put("firm", payment.state() == Transfer.State.FIRM)
-                .put("payee_connected", node.isConnected(payment.payee()));
+                .put("payee_connected", node.isConnected(payment.payee()))
+.put("peers_connected", node.connected().size());
     }
 
     private static ObjectNode answer(Hash session, String state) {

@@ -59,6 +59,15 @@ class PayOutcomeIT {
     }
 
     @Test
+    void theAnswerSaysIfNoMemberCanHaveHeardOfThePayment() throws Exception {
+        assertEquals(1, pay().path("peers_connected").asInt());
+        net.stop(ann);
+        TestNodes.await(() -> bob.connected().isEmpty());
+
+        assertEquals(0, pay().path("peers_connected").asInt(-1));
+    }
+
+    @Test
     void aNodeThatStopsAfterItHasSignedReportsNoErrorAndPaysOnce() throws Exception {
         RunningNode payer = bob;
         Thread stopping = new Thread(() -> net.stop(payer));
