@@ -18,7 +18,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "admit",
         description =
-                "Put peers on the member list, which only the steward signs, and create their grants. Under protocol v2 they receive portions from the reserve of the node that admits them.",
+                "Put peers on the member list, and create their grants. Only the steward signs that list. Under protocol v2 they receive portions from the reserve of the node that admits them.",
         footer = {"", "Example:", "  omerta node admit laptop"},
         sortOptions = false)
 final class NodeAdmitCommand implements Callable<Integer> {

@@ -80,7 +80,8 @@ final class NodeAskCommand implements Callable<Integer> {
         }
         if (question == NodeQuestion.REKEY) {
             spec.addOption(CommandLine.Model.OptionSpec.builder("--abandon-lost-heads")
-                    .description("Give up the lost steward's admissions and seals that no member has. The command says when this is needed.")
+                    .description(
+                            "Give up the lost steward's admissions and seals that no member has. The command says when this is needed.")
                     .build());
         }
         return commandLine;

@@ -17,7 +17,7 @@ import picocli.CommandLine.Parameters;
 /** Prints the statement of an account, or exports the whole history of a node of protocol v3. */
 @Command(
         name = "history",
-        description = "Show all that has changed an account's balance, or export the history. The node need not run.",
+        description = "Show the statement of an account, or export the history. The node need not run.",
         footer = {
             "",
             "Examples:",

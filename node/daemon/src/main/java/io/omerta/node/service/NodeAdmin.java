@@ -253,7 +253,10 @@ final class NodeAdmin implements AdminSocket.Handler {
     }
 
     private synchronized ObjectNode rekey(JsonNode request) {
-        return new NodeRekey(node).rekey(request.path("key").asText(), request.path("abandon_lost_heads").asBoolean());
+        return new NodeRekey(node)
+                .rekey(
+                        request.path("key").asText(),
+                        request.path("abandon_lost_heads").asBoolean());
     }
 
     private ObjectNode sessions(String session) {

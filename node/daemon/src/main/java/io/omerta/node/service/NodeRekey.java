@@ -42,7 +42,8 @@ final class NodeRekey {
      */
     ObjectNode rekey(String key, boolean abandonsLostHeads) {
         if (abandonsLostHeads && !key.isEmpty()) {
-            throw new NodeRefusedException(UNCHANGED + ", because --abandon-lost-heads is only for the member that creates it; leave it out");
+            throw new NodeRefusedException(
+                    UNCHANGED + ", because --abandon-lost-heads is only for the member that creates it; leave it out");
         }
         ObjectNode details = JSON.createObjectNode();
         if (key.equals("done")) {

@@ -153,9 +153,12 @@ final class V3Admissions implements Admissions {
         if (!ledger.read(own -> own.node().lacksHeads())) {
             return false;
         } else if (ledger.read(own -> own.node().isReconciling())) {
-            throw new NodeRefusedException(outcome + ", because this node is still asking its neighbours for what the member list names; try again in a moment");
+            throw new NodeRefusedException(
+                    outcome
+                            + ", because this node is still asking its neighbours for what the member list names; try again in a moment");
         } else if (ledger.read(own -> !own.node().unheardPeers().isEmpty())) {
-            throw new NodeRefusedException(outcome + ", because " + obstacle(node.peerId()).orElse("this node was restored"));
+            throw new NodeRefusedException(
+                    outcome + ", because " + obstacle(node.peerId()).orElse("this node was restored"));
         }
         ledger.order(new LedgerCommand.AbandonLostHeads());
         return true;

@@ -62,8 +62,8 @@ final class V3Payments {
             // The node may have signed, or sign yet, and its owner must not be told otherwise.
             return answer(session, "signing");
         }
-        Transfer payment = signed
-                .orElseThrow(() -> new NodeRefusedException("nothing was paid now: a payment with the id \"" + id
+        Transfer payment =
+                signed.orElseThrow(() -> new NodeRefusedException("nothing was paid now: a payment with the id \"" + id
                         + "\" was signed before this node's history was damaged, and no neighbour has sent it back yet."
                         + " Ask the payee; if it never arrives there, pay with another id"));
         if (!payment.payee().equals(payee) || payment.amountMicros() != micros) {
@@ -143,7 +143,7 @@ final class V3Payments {
                 .put("statement", payment.id().toHex())
                 .put("firm", payment.state() == Transfer.State.FIRM)
                 .put("payee_connected", node.isConnected(payment.payee()))
-.put("peers_connected", node.connected().size());
+                .put("peers_connected", node.connected().size());
     }
 
     private static ObjectNode answer(Hash session, String state) {

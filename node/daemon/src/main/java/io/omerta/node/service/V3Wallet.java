@@ -70,7 +70,9 @@ final class V3Wallet {
         }
         return limit.isByOwner()
                 ? "set by \"omerta node trust\""
-                : limit.isByAdmission() ? "admitted" + (trusted.isAnchor() ? ", and an anchor" : "") : WalletText.why(trusted);
+                : limit.isByAdmission()
+                        ? "admitted" + (trusted.isAnchor() ? ", and an anchor" : "")
+                        : WalletText.why(trusted);
     }
 
     /** Those with most at risk first. */

@@ -51,10 +51,14 @@ final class V3Witnesses {
     }
 
     private ObjectNode change(List<PeerId> next, boolean abandons) {
-        boolean isLost = abandons ? node.admissions().abandonLostHeads(UNCHANGED) : ledger.read(own -> own.node().listWarning().isPresent());
+        boolean isLost = abandons
+                ? node.admissions().abandonLostHeads(UNCHANGED)
+                : ledger.read(own -> own.node().listWarning().isPresent());
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         if (abandons && isLost) {
-            answer.put("abandoned", "the admissions and seals that no neighbour has sent; \"omerta node supply\" shows who lacks a grant");
+            answer.put(
+                    "abandoned",
+                    "the admissions and seals that no neighbour has sent; \"omerta node supply\" shows who lacks a grant");
         } else if (isLost) {
             throw new NodeRefusedException(
                     UNCHANGED

@@ -34,7 +34,7 @@ public record LedgerReport(
                 readings.finality(nowMillis),
                 ledger.node().isReconciling(),
                 ledger.node().listWarning(),
- ledger.node().newestSteward(),
+                ledger.node().newestSteward(),
                 readings.repeated(nowMillis),
                 readings.debtMicros(),
                 readings.floods());

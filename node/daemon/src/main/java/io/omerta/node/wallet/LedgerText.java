@@ -116,7 +116,8 @@ public record LedgerText(LedgerReport report, PeerId self, Function<PeerId, Stri
     }
 
     private String withCommand(String listWarning) {
-        return listWarning + ". If none has, they must be given up. " + stewardRuns("omerta node witnesses --abandon-lost-heads");
+        return listWarning + ". If none has, they must be given up. "
+                + stewardRuns("omerta node witnesses --abandon-lost-heads");
     }
 
     private Optional<String> silence() {

@@ -115,7 +115,8 @@ class LostHeadsIT {
         awaitQuiet(bob);
 
         assertTrue(refusal(bob, "rekey").endsWith("add --abandon-lost-heads"));
-        assertTrue(refusal(bob, "rekey", "key", "done", "abandon_lost_heads", true).endsWith("leave it out"));
+        assertTrue(
+                refusal(bob, "rekey", "key", "done", "abandon_lost_heads", true).endsWith("leave it out"));
         assertEquals(key, bob.folder().network().networkId());
         assertFalse(warning(bob).isEmpty());
 

@@ -46,7 +46,8 @@ class LedgerTextTest {
     }
 
     private static LedgerReport report(Finality finality) {
-        return new LedgerReport(NOW_MILLIS, finality, false, Optional.empty(), id("ann"), List.of(), 0, new TreeMap<>());
+        return new LedgerReport(
+                NOW_MILLIS, finality, false, Optional.empty(), id("ann"), List.of(), 0, new TreeMap<>());
     }
 
     private static Map<String, String> status(LedgerReport report) {
@@ -143,7 +144,7 @@ class LedgerTextTest {
                 finality(List.of(), present("ann")),
                 false,
                 Optional.of("a head is lost"),
-id("lab"),
+                id("lab"),
                 List.of(),
                 50_001_000,
                 new TreeMap<>(Map.of(id("eve"), 25_000))));
@@ -152,7 +153,7 @@ id("lab"),
         assertHas(
                 status.get("warnings"),
                 "a head is lost",
-"Ask the steward lab to run \"omerta node witnesses --abandon-lost-heads\"",
+                "Ask the steward lab to run \"omerta node witnesses --abandon-lost-heads\"",
                 "in debt by 50.001 credits",
                 "eve has signed 25000 statements",
                 "omerta node expel");

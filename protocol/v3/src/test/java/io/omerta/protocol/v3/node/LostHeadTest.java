@@ -28,8 +28,7 @@ class LostHeadTest {
         club.linkAll(club.members);
         club.run(Club.HOUR);
         for (Member member : club.members) {
-            assertTrue(
-                    member.node().listWarning().orElseThrow().contains("that no neighbour has sent"));
+            assertTrue(member.node().listWarning().orElseThrow().contains("that no neighbour has sent"));
         }
 
         steward.run(node -> node.confirmRestore(club.now()));
