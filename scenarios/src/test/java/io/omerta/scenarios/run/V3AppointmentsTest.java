@@ -79,6 +79,14 @@ class V3AppointmentsTest {
         assertTrue(result.toString().contains("the appointed steward left"), result::toString);
     }
 
+    @Test
+    void theStewardHearsAPayeeWhoseLinkWasSlowBeforeItSealsASplit() throws IOException {
+        PlanResult result =
+                run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/slow-payee.yaml")));
+
+        assertEquals(0, Objects.requireNonNull(result.figures()).lostFirmPayments());
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"lost-head.yaml", "lost-head-at-handover.yaml"})
     void ledgersAgreeAgainOnceTheStewardHasAbandonedALostHead(String file) throws IOException {

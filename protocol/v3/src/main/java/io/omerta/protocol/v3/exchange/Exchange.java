@@ -38,8 +38,11 @@ public final class Exchange {
     /** So long after a change, a node reconciles with all neighbours, in case every other means has failed. */
     static final long SAFETY_NET_MILLIS = 24 * 3_600_000;
 
-    /** The pause before a silent listed neighbour is asked again, while the node knows that it lacks statements. */
-    static final long LACKING_MILLIS = 10 * 60_000;
+    /**
+     * The pause before a listed neighbour that has not answered is asked again. While its link is up, the steward and the owner take
+     * it as heard, so the pause must be shorter than the time for which a steward listens before it seals a split.
+     */
+    static final long RETRY_MILLIS = 5 * 60_000;
 
     /** The rate at which an unlisted neighbour's requests are answered. A request of a few bytes can ask for a full message. */
     static final int UNLISTED_BYTES_PER_MILLI = 1 << 10;
@@ -64,7 +67,6 @@ public final class Exchange {
     private long listNumber;
     private long questions;
     private boolean hasNews;
-    private boolean isLacking;
     private long actedMillis = Long.MIN_VALUE;
     private long batchMillis = Long.MIN_VALUE;
     private long announceMillis = NEVER;
@@ -211,21 +213,6 @@ public final class Exchange {
         } else if (link.reconciliation == null) {
             ask(link, new Reconciliation(archive), archive.digest(), nowMillis);
         }
-    }
-
-    /**
-     * Says whether the member list names statements that the node lacks. It then keeps asking, or its owner could take a link that was
-     * slow for a while as proof that they are lost.
-     */
-    public void setLacking(boolean lacks, long nowMillis) {
-        if (lacks && !isLacking) {
-            for (Link link : links.values()) {
-                if (link.isListed && link.reconciliation == null) {
-                    link.askAgainMillis = atMost(link.askAgainMillis, nowMillis + LACKING_MILLIS);
-                }
-            }
-        }
-        isLacking = lacks;
     }
 
     public void reconcileWithListed(long nowMillis) {
@@ -443,7 +430,7 @@ public final class Exchange {
         } else {
             // The link is up but does not answer. The sets may differ until it does.
             fail(link);
-            link.askAgainMillis = nowMillis + (isLacking && link.isListed ? LACKING_MILLIS : SAFETY_NET_MILLIS);
+            link.askAgainMillis = nowMillis + (link.isListed ? RETRY_MILLIS : SAFETY_NET_MILLIS);
         }
     }
 
