@@ -182,6 +182,12 @@ final class NodeAskCommand implements Callable<Integer> {
             return answer;
         } catch (IOException e) {
             folder.requireNode();
+            if (folder.isInUse()) {
+                throw new InvalidInputException(
+                        folder.root()
+                                + ": the node is starting or stopping, and does not answer; try again in a moment",
+                        e);
+            }
             throw new InvalidInputException(
                     folder.root() + ": no node runs here; start it with \"omerta node start --data " + folder.root()
                             + "\"",
