@@ -11,8 +11,22 @@ public record OddSpace(Span span, int codePoint) {
 
     /** The first in a line, which counts from 1. */
     public static Optional<OddSpace> in(Source source, int line) {
+        return between(source, line, 0, source.line(line).length());
+    }
+
+    /** The first in a span, or right after it. */
+    static Optional<OddSpace> in(Span span) {
+        String text = span.source().line(span.line());
+        int columns = text.codePointCount(0, text.length());
+        int first = Math.max(0, Math.min(span.column() - 1, columns));
+        int from = text.offsetByCodePoints(0, first);
+        int to = text.offsetByCodePoints(from, Math.min(span.length() + 1, columns - first));
+        return between(span.source(), span.line(), from, to);
+    }
+
+    private static Optional<OddSpace> between(Source source, int line, int from, int to) {
         String text = source.line(line);
-        Matcher found = ANY.matcher(text);
+        Matcher found = ANY.matcher(text).region(from, to);
         return found.find()
                 ? Optional.of(new OddSpace(
                         new Span(source, line, text.codePointCount(0, found.start()) + 1, 1),

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -20,10 +21,10 @@ public final class Problems {
 
     /** Adds a problem; the same one again changes nothing. */
     public void add(Span span, String message, String hint) {
-        String odd = OddSpace.in(span.source(), span.line())
-                .filter(space -> space.span().column() >= span.column()
-                        && space.span().column() <= span.column() + span.length())
-                .map(space -> "column " + space.span().column() + " has " + space.name() + ", which counts as text")
+        // One long line can have a great many problems, and each search walks it.
+        Optional<OddSpace> found = problems.size() < MOST_KEPT ? OddSpace.in(span) : Optional.empty();
+        String odd = found.map(
+                        space -> "column " + space.span().column() + " has " + space.name() + ", which counts as text")
                 .orElse("");
         add(new Problem(span, message, odd.isEmpty() || hint.isEmpty() ? odd + hint : odd + "; " + hint));
     }
