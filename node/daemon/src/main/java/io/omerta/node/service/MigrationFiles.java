@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.migration.Carried;
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.v3.statement.BaseDocument;
@@ -89,7 +90,25 @@ record MigrationFiles(NodeFolder folder) {
                         .array());
     }
 
-    /** Sets aside what an earlier switch has left in a folder over which an older backup was copied. */
+    /**
+     * The terms of a folder that is being restored with an invite. A node that has switched never returns to protocol v2, and what it has
+     * carried or stored for one base is void with another.
+     */
+    NetworkTerms reconcile(NetworkTerms invited) {
+        NetworkTerms own = hasSwitched() && Files.exists(folder.terms()) ? TermsFile.read(folder.terms()) : null;
+        Hash base = own == null ? null : own.base();
+        if (own != null && base != null && (invited.base() == null || base.equals(invited.base()))) {
+            return own;
+        }
+        if (base != null && Files.exists(folder.chain())) {
+            throw new NodeRefusedException(
+                    "the invite has another base than the backup, so the network was moved to protocol v3 twice; to change sides, name a folder with the keys instead of the backup");
+        }
+        forgetEarlierSwitch();
+        return invited;
+    }
+
+    /** Sets aside what an earlier switch has left, as in a folder over which an older backup was copied. */
     void forgetEarlierSwitch() {
         for (Path stale : new Path[] {file(CARRIED), formerJournal()}) {
             try {

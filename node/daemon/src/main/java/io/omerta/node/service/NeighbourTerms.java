@@ -99,6 +99,15 @@ final class NeighbourTerms {
                 .isPresent();
     }
 
+    /** Connected members that have left protocol v2, with any base. */
+    List<PeerId> switched() {
+        return answers.entrySet().stream()
+                .filter(answer -> answer.getValue().map(TermsSummary::base).isPresent())
+                .map(Map.Entry::getKey)
+                .sorted()
+                .toList();
+    }
+
     /** Connected members whose programs know no grace period. */
     List<PeerId> older() {
         return answers.entrySet().stream()

@@ -316,7 +316,7 @@ public final class NodeBackup {
                             + " backup without the invite and give that to \"omerta node rekey\"");
         }
 
-        TermsFile.write(to.terms(), AgreedTerms.of(invite));
+        TermsFile.write(to.terms(), new MigrationFiles(to).reconcile(AgreedTerms.of(invite)));
         StewardFile.namedBy(invite).ifPresent(new StewardFile(to)::write);
         introduce(invite.bootstrap(), to);
     }

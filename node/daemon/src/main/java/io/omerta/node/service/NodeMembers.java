@@ -102,7 +102,9 @@ final class NodeMembers {
                     .orElse(NO_STEWARD));
         }
         PeerId next = command instanceof MemberCommand.HandOver to ? to.successor() : node.peerId();
+        boolean needsLedger = command instanceof MemberCommand.Admit || command instanceof MemberCommand.HandOver;
         return frozen(list)
+                .or(() -> needsLedger ? V2BaseWatch.obstacle(node) : Optional.empty())
                 .or(() -> node.admissions().obstacle(next))
                 .or(() -> node.look(
                         peer -> peer.memberNode().flatMap(members -> members.refusal(command, peer.chain()))));

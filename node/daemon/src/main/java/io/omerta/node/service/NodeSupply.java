@@ -168,6 +168,9 @@ final class NodeSupply {
     }
 
     ObjectNode admit(PeerId member, boolean undo) {
+        if (!undo) {
+            V2BaseWatch.requireNoBase(node);
+        }
         money.terms();
         money.requireActing();
         String name = node.names().text(member);

@@ -34,7 +34,7 @@ final class V2BaseWatch {
     private boolean isDecided;
     private int asked;
     private int settlingSteps;
-    private volatile String obstacle = "";
+    private volatile String waiting = "";
 
     V2BaseWatch(RunningNode node, UdpMesh mesh, EventLog log) {
         this.node = node;
@@ -49,9 +49,28 @@ final class V2BaseWatch {
                 .or(() -> LedgerList.base(node.look(Peer::members).extension()));
     }
 
+    /**
+     * For what the switch would drop, or charge to the owner: the base has fixed the grants, the reserves and the grace period, and the
+     * list that names it the first witness.
+     */
+    static Optional<String> obstacle(RunningNode node) {
+        return named(node)
+                .filter(base -> node.peer().terms().v3() == null)
+                .map(
+                        base ->
+                                "the network has moved to protocol v3, and this node has not switched yet; repeat this command when it has. \"omerta node status\" says what it waits for");
+    }
+
+    /** @throws NodeRefusedException if there is an {@link #obstacle} */
+    static void requireNoBase(RunningNode node) {
+        obstacle(node).ifPresent(why -> {
+            throw new NodeRefusedException("nothing was changed, because " + why);
+        });
+    }
+
     /** For {@code status}. */
     Optional<String> warning() {
-        return Optional.of(obstacle).filter(text -> !text.isEmpty());
+        return Optional.of(waiting).filter(text -> !text.isEmpty());
     }
 
     void step() {
@@ -66,10 +85,10 @@ final class V2BaseWatch {
         }
         String text =
                 why.isEmpty() ? "" : "the network has moved to protocol v3, and this node has not switched yet; " + why;
-        if (!text.isEmpty() && !text.equals(obstacle)) {
+        if (!text.isEmpty() && !text.equals(waiting)) {
             log.info(text);
         }
-        obstacle = text;
+        waiting = text;
     }
 
     /** Returns what the switch waits for. */

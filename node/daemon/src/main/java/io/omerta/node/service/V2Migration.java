@@ -55,6 +55,7 @@ final class V2Migration {
             throw new NodeRefusedException(
                     "this node still runs protocol v2, so there is no difference to settle; run --settle on the steward once it has switched");
         }
+        node.neighbourTerms().refreshAll();
         // The reserve pays no portion between the base and the list that names it.
         synchronized (node.community().steward()) {
             requireAllowed();
@@ -71,7 +72,7 @@ final class V2Migration {
                     || !supply(base).equals(supply(now))) {
                 throw new NodeRefusedException(
                         UNCHANGED
-                                + ", because members, grants or reserves are no longer those that were shown; run \"omerta node migrate\" again");
+                                + ", because members, grants or reserves are no longer those that were shown, or another base was shown since; run \"omerta node migrate\" again");
             }
             publish(base);
             return describe(base)
@@ -99,6 +100,14 @@ final class V2Migration {
                             + " moves the network, so " + UNCHANGED
                             + "; ask its owner to run this command, or replace a lost steward with \"omerta node rekey\". Other members only upgrade omerta");
         }
+        List<PeerId> switched = node.neighbourTerms().switched();
+        if (!switched.isEmpty()) {
+            throw new NodeRefusedException(
+                    UNCHANGED
+                            + ", because a second base would split the network. These members have switched to protocol v3 already: "
+                            + members.names(switched)
+                            + ". If this node does not follow by itself, run \"omerta node rekey INVITE\" with an invite from one of them");
+        }
         new NodeMoney(node).terms();
         if (Objects.requireNonNull(node.peer().terms().metered()).carried().fromSeconds()
                 > node.peer().nowMillis() / 1_000) {
@@ -110,10 +119,14 @@ final class V2Migration {
 
     private BaseDocument take() {
         NodeIdentity self = NodeFolder.inProtocol(node.identity().signer());
-        BaseDocument base = node.look(peer -> V2Base.take(
-                ProtocolV2.money(peer).orElseThrow(), self, peer.members().listed(), supply(peer)));
+        return withinLimits(node.look(peer -> V2Base.take(
+                ProtocolV2.money(peer).orElseThrow(), self, peer.members().listed(), supply(peer))));
+    }
+
+    /** @throws NodeRefusedException if members could not read this base */
+    static BaseDocument withinLimits(BaseDocument base) {
         try {
-            var unused = base.network(self.hasher());
+            var unused = base.network(new Sha256Hasher());
             return base;
         } catch (IllegalArgumentException tooLarge) {
             throw new NodeRefusedException(

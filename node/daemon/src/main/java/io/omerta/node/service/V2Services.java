@@ -97,6 +97,9 @@ final class V2Services implements LedgerServices {
 
     @Override
     public Optional<JsonNode> answer(RunningNode node, String command, JsonNode request) {
+        if (changesWhatABaseFixes(command, request)) {
+            V2BaseWatch.requireNoBase(node);
+        }
         return Optional.ofNullable(
                 switch (command) {
                     case "wallet" -> request.path("spend_disputed").asBoolean()
@@ -125,6 +128,16 @@ final class V2Services implements LedgerServices {
                     case "restore" -> new NodeRestore(node).answer(request);
                     default -> null;
                 });
+    }
+
+    private static boolean changesWhatABaseFixes(String command, JsonNode request) {
+        return switch (command) {
+            case "carry", "grace" -> true;
+            case "supply" -> Stream.of("reserve", "target", "portion", "grant", "received")
+                    .anyMatch(request::has);
+            case "pay" -> request.path("from_reserve").asBoolean();
+            default -> false;
+        };
     }
 
     private static PeerId peer(RunningNode node, JsonNode request) {

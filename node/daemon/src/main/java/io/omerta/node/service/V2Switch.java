@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import io.omerta.node.database.DiskStore;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.migration.Carried;
 import io.omerta.node.migration.V2Departure;
@@ -72,8 +73,9 @@ final class V2Switch {
             MoneyNode ledger = ProtocolV2.money(past).orElseThrow();
             Carried carried =
                     V2Departure.of(ledger, past.chain().history(), V2Reserve.micros(past), self.identity(), base.get());
-            if (V2Departure.mayHaveForgotten(ledger, base.get())) {
-                // A steward must not seal a rival of what it has sealed before the restore.
+            if (V2Departure.mayHaveForgotten(ledger, base.get()) || DiskStore.existsIn(folder.root())) {
+                // The node may have run protocol v3 before. It must not sign a rival of a block, list or seal of that
+                // time.
                 folder.origin().doubt();
             }
             journal.replace(V2Journal.withoutLedger(past, former));

@@ -3,7 +3,6 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.migration.Carried;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.udp.UdpMesh;
@@ -114,10 +113,8 @@ final class V3Migration {
         }
         String name = text.substring(0, equals).strip();
         // The steward's own balance can differ too.
-        boolean isSelf = List.of(
-                        ShortPeerId.of(node.peerId()).hex(), node.peerId().toHex())
-                .contains(name);
-        PeerId member = isSelf ? node.peerId() : new PeerLookup(node).find(name);
+        PeerLookup lookup = new PeerLookup(node);
+        PeerId member = lookup.isSelf(name) ? node.peerId() : lookup.findAnybody(name);
         try {
             long totalMicros = Amount.micros(text.substring(equals + 1));
             long before = addedMicros(member);

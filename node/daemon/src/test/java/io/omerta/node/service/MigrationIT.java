@@ -1,37 +1,29 @@
 package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
-import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.identity.ShortPeerId;
-import io.omerta.node.peer.GracePeriod;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.rent.payment.MeteredPayment;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.store.FileJournal;
 import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -52,24 +44,7 @@ class MigrationIT {
     @BeforeEach
     void found() throws Exception {
         net = new MovingNetwork(temporary, Instant.now().plusSeconds(60));
-        Map<PeerId, Long> money = new TreeMap<>();
-        for (String name : List.of("ann", "bob", "carol")) {
-            money.put(net.folder(name).prepare(null, new SecureRandom()), 100 * CREDIT);
-        }
-        NetworkKey key = new NetworkKey(new byte[NetworkKey.BYTES]);
-        net.folder("ann").make(key, null, List.of(), self -> {
-            new StewardFile(net.folder("ann")).appoint(self, key);
-            return NetworkTerms.founded(money).withGrace(GracePeriod.DEFAULT);
-        });
-        net.start("ann");
-        for (String name : List.of("bob", "carol")) {
-            net.join(name, "ann");
-            net.ask("ann", "admit", "peer", net.id(name).toHex());
-        }
-        net.await(
-                "they are listed",
-                () -> net.node("bob").look(Peer::members).isListed(net.id("carol"))
-                        && net.node("carol").look(Peer::members).isListed(net.id("carol")));
+        net.found("ann", "bob", "carol");
     }
 
     @AfterEach
@@ -82,13 +57,13 @@ class MigrationIT {
         net.stop("carol");
         net.payUnderV2("ann", "bob", "7");
         net.payUnderV2("bob", "ann", "2");
-        Map<String, Path> blocked = Map.of("ann", block("ann", "terms"), "bob", block("bob", "base"));
+        Map<String, Path> blocked = Map.of("ann", net.block("ann", "terms"), "bob", net.block("bob", "base"));
 
-        Path base = block("ann", "base");
+        Path base = net.block("ann", "base");
         assertTrue(assertThrows(NodeRefusedException.class, () -> net.migrate("ann"))
                 .getMessage()
                 .contains("base: cannot be written"));
-        unblock(base);
+        net.unblock(base);
         // A crash between the base and the list that names it.
         Files.writeString(temporary.resolve("ann/base"), "a base that no list names");
         crash("ann");
@@ -99,8 +74,8 @@ class MigrationIT {
 
         net.await("Bob cannot keep the base", () -> net.warnings("bob").contains("base: cannot be written"));
         crash("bob");
-        Path bobsTerms = block("bob", "terms");
-        unblock(blocked.get("bob"));
+        Path bobsTerms = net.block("bob", "terms");
+        net.unblock(blocked.get("bob"));
         for (String name : List.of("bob", "ann")) {
             net.await(name + " cannot decide", () -> net.warnings(name).contains("terms: cannot be written"));
             crash(name);
@@ -118,17 +93,17 @@ class MigrationIT {
     }
 
     private void switchThroughEveryFault(String name, Path blockedTerms) throws Exception {
-        unblock(blockedTerms);
+        net.unblock(blockedTerms);
         TestNodes.await(net.node(name)::isToRestart);
         net.halt(name);
         List<String> old = entries(net.folder(name).journal());
         List<String> written = List.of("journal.v2", "journal", "carried");
         for (V2Switch.Step last : V2Switch.Step.values()) {
-            Path draft = block(name, written.get(last.ordinal()));
+            Path draft = net.block(name, written.get(last.ordinal()));
             assertTrue(assertThrows(NodeRefusedException.class, () -> net.start(name))
                     .getMessage()
                     .contains(name));
-            unblock(draft);
+            net.unblock(draft);
             assertThrows(
                     InterruptedByCrash.class,
                     () -> V2Switch.finish(net.setup(name), step -> {
@@ -237,6 +212,24 @@ class MigrationIT {
                 .contains("twice"));
         assertEquals(100 * CREDIT, net.balanceMicros("bob", "ann"));
         assertEquals(100 * CREDIT, net.balanceMicros("bob", "bob"));
+
+        Invite chosen = InviteLink.parse(net.invite("bob"), Instant.now());
+        net.stop("ann", "carol");
+        NodeBackup.write(net.folder("carol"), temporary.resolve("backup"), null, null);
+        Path former = Files.move(temporary.resolve("carol"), temporary.resolve("former"));
+        assertTrue(assertThrows(
+                        NodeRefusedException.class,
+                        () -> NodeBackup.restore(
+                                temporary.resolve("backup"), net.folder("carol"), List.of(), chosen, null, null))
+                .getMessage()
+                .contains("another base"));
+        NodeBackup.restore(former, net.folder("carol"), List.of(), chosen, null, null);
+        net.start("carol");
+        net.awaitSwitch("carol");
+        assertEquals(
+                net.ask("bob", "status").path("base"),
+                net.ask("carol", "status").path("base"));
+        assertEquals(100 * CREDIT, net.balanceMicros("carol", "carol"));
     }
 
     @Test
@@ -289,13 +282,25 @@ class MigrationIT {
     }
 
     @Test
-    void aBaseThatWasNotShownIsRefused() {
-        net.ask("ann", "migrate");
-        assertTrue(assertThrows(NodeRefusedException.class, () -> net.ask("ann", "migrate", "base", "00"))
-                .getMessage()
-                .startsWith("nothing was changed"));
-        assertTrue(V2BaseWatch.named(net.node("ann")).isEmpty());
-        assertFalse(Files.exists(temporary.resolve("ann/base")));
+    void aNewStewardTakesNoSecondBaseBesideAMemberThatHasSwitched() throws Exception {
+        net.stop("carol");
+        net.migrate("ann");
+        net.awaitSwitch("ann", "bob");
+        net.stop("ann", "bob");
+        net.start("carol");
+        net.ask("carol", "rekey");
+        net.start("bob");
+        net.await("they meet", () -> net.node("carol").isConnected(net.id("bob")));
+
+        assertTrue(refusal("carol").contains("a second base would split the network"));
+
+        String invite = net.invite("bob");
+        net.ask("carol", "rekey", "key", "done");
+        net.ask("carol", "rekey", "key", invite);
+        net.awaitSwitch("carol");
+        assertEquals(
+                net.ask("bob", "status").path("base"),
+                net.ask("carol", "status").path("base"));
     }
 
     private static final class InterruptedByCrash extends RuntimeException {
@@ -332,16 +337,6 @@ class MigrationIT {
         net.halt(name);
         net.start(name);
         net.await(name + " is back", () -> net.node(name).troubles().isEmpty());
-    }
-
-    /** Makes every write of a file fail, by taking the name of its draft. */
-    private Path block(String name, String file) throws IOException {
-        return Files.createDirectories(temporary.resolve(name).resolve(file + ".next/taken"));
-    }
-
-    private static void unblock(Path taken) throws IOException {
-        Files.delete(taken);
-        Files.deleteIfExists(taken.getParent());
     }
 
     private static List<String> entries(Path journal) {

@@ -11,11 +11,15 @@ import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.InviteLink;
+import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.ops.EventLog;
+import io.omerta.node.peer.GracePeriod;
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.store.ChainFile;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
@@ -28,9 +32,11 @@ import java.time.Instant;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 
 /** Real nodes on loopback whose clock a test winds forward. A node that switches is started again, as {@code omerta node start} does. */
 final class MovingNetwork implements AutoCloseable, HostClock {
@@ -104,6 +110,36 @@ final class MovingNetwork implements AutoCloseable, HostClock {
 
     String invite(String inviter) {
         return ask(inviter, "invite").path("invite").asText();
+    }
+
+    /** Starts a network of protocol v2 in which each has 100 credits and is listed. */
+    void found(String steward, String... members) throws Exception {
+        Map<PeerId, Long> money = new TreeMap<>();
+        for (String name : Stream.concat(Stream.of(steward), Stream.of(members)).toList()) {
+            money.put(folder(name).prepare(null, new SecureRandom()), 100_000_000L);
+        }
+        NetworkKey key = new NetworkKey(new byte[NetworkKey.BYTES]);
+        folder(steward).make(key, null, List.of(), self -> {
+            new StewardFile(folder(steward)).appoint(self, key);
+            return NetworkTerms.founded(money).withGrace(GracePeriod.DEFAULT);
+        });
+        start(steward);
+        for (String name : members) {
+            join(name, steward);
+            ask(steward, "admit", "peer", id(name).toHex());
+        }
+        await("they are listed", () -> Stream.of(members)
+                .allMatch(name -> node(name).look(Peer::members).listed().size() > members.length));
+    }
+
+    /** Makes every write of a file fail, by taking the name of its draft. */
+    Path block(String name, String file) throws IOException {
+        return Files.createDirectories(root.resolve(name).resolve(file + ".next/taken"));
+    }
+
+    void unblock(Path taken) throws IOException {
+        Files.delete(taken);
+        Files.deleteIfExists(taken.getParent());
     }
 
     void join(String name, String inviter) throws Exception {

@@ -1,0 +1,40 @@
+package io.omerta.node.service;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.v3.statement.BaseDocument;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.nio.ByteBuffer;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+class BaseLimitTest {
+    @Test
+    void membersReadTheLargestBaseAndALargerOneIsRefused() {
+        int rowBytes = (base(2_000).bytes().length() - base(1_000).bytes().length()) / 1_000;
+        int most = 1_000 + (BaseDocument.BYTES_MAX - base(1_000).bytes().length()) / rowBytes;
+
+        BaseDocument largest = V2Migration.withinLimits(base(most));
+        String message = assertThrows(NodeRefusedException.class, () -> V2Migration.withinLimits(base(most + 1)))
+                .getMessage();
+
+        assertEquals(
+                Optional.of(largest),
+                MigrationFiles.parse(largest.bytes().toByteArray(), largest.id(new Sha256Hasher())));
+        assertTrue(message.startsWith("nothing was changed") && message.contains("at most 1048576"), message);
+    }
+
+    private static BaseDocument base(int accounts) {
+        List<BaseDocument.Row> rows = IntStream.range(0, accounts)
+                .mapToObj(i -> ByteBuffer.allocate(PeerId.BYTES).putInt(i).array())
+                .map(bytes -> new BaseDocument.Row(PeerId.of(bytes), Hash.of(bytes), 1, 0, 0, 0))
+                .toList();
+        return new BaseDocument(rows.get(0).account(), 0, 14, rows, List.of());
+    }
+}
