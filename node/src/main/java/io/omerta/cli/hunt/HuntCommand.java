@@ -223,7 +223,8 @@ public final class HuntCommand implements Callable<Integer> {
                 failing,
                 faults(scenario),
                 new Trials(budget),
-                less -> progress.update(() -> "minimising: " + FoundFile.size(less) + ", " + budget.runs() + " runs"));
+                less -> progress.update(
+                        () -> "minimising: " + FoundFile.size(less) + ", " + FoundFile.runs(budget.runs())));
     }
 
     private boolean hunt(Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries) {

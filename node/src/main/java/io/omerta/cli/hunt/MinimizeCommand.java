@@ -95,8 +95,8 @@ public final class MinimizeCommand implements Callable<Integer> {
                     Failing least = Minimiser.minimise(
                             failing,
                             trials,
-                            smaller -> progress.update(
-                                    () -> "minimising: " + FoundFile.size(smaller) + ", " + budget.runs() + " runs"));
+                            smaller -> progress.update(() ->
+                                    "minimising: " + FoundFile.size(smaller) + ", " + FoundFile.runs(budget.runs())));
                     foundFile.write(terminal, scenario.name(), least, 0, budget.runs());
                     return (interruption.token().isCancelled() ? CliExit.INTERRUPTED : CliExit.VIOLATED).code();
                 }
