@@ -33,12 +33,12 @@ class DifferencesTest {
     private static final Path PAGE = Path.of("docs", "devnet.md");
     private static final Path SCENARIO = Path.of("..", "scenarios", "protocol", "on-live-nodes.yaml");
 
-    /** Limits of live peers. */
+    /** Limits of live peers of protocol v2. */
     private static PeerLimits live(NodeConfig config) throws ReflectiveOperationException {
         Method limits = Class.forName("io.omerta.node.service.NodeSettings")
-                .getDeclaredMethod("ofPeer", NodeConfig.class, boolean.class);
+                .getDeclaredMethod("ofPeer", NodeConfig.class, NetworkTerms.class);
         limits.setAccessible(true);
-        return (PeerLimits) limits.invoke(null, config, true);
+        return (PeerLimits) limits.invoke(null, config, NetworkTerms.founded(Map.of()));
     }
 
     private static String ids(List<TransactionSpec> transactions) {
