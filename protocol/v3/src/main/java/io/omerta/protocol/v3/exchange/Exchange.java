@@ -38,12 +38,6 @@ public final class Exchange {
     /** So long after a change, a node reconciles with all neighbours, in case every other means has failed. */
     static final long SAFETY_NET_MILLIS = 24 * 3_600_000;
 
-    /**
-     * The pause before a listed neighbour that has not answered is asked again. While its link is up, the steward and the owner take
-     * it as heard, so the pause must be shorter than the time for which a steward listens before it seals a split.
-     */
-    static final long RETRY_MILLIS = 5 * 60_000;
-
     /** The rate at which an unlisted neighbour's requests are answered. A request of a few bytes can ask for a full message. */
     static final int UNLISTED_BYTES_PER_MILLI = 1 << 10;
 
@@ -224,6 +218,11 @@ public final class Exchange {
         Link link = requireNonNull(links.get(peer), "a message from a peer without a link");
         if (!link.isVisitor && tree.hear(peer, message.place(), message.isToParent(), nowMillis)) {
             reviewTree();
+        }
+        if (link.isListed && link.reconciliation == null && link.askAgainMillis != NEVER) {
+            // It was given up as silent. A steward or an owner would take its link as heard, so this cannot wait for a
+            // day.
+            link.askAgainMillis = nowMillis;
         }
         if (message.body() instanceof Message.News news) {
             List<Hash> missing =
@@ -430,7 +429,7 @@ public final class Exchange {
         } else {
             // The link is up but does not answer. The sets may differ until it does.
             fail(link);
-            link.askAgainMillis = nowMillis + (link.isListed ? RETRY_MILLIS : SAFETY_NET_MILLIS);
+            link.askAgainMillis = nowMillis + SAFETY_NET_MILLIS;
         }
     }
 
