@@ -38,6 +38,9 @@ public final class Exchange {
     /** So long after a change, a node reconciles with all neighbours, in case every other means has failed. */
     static final long SAFETY_NET_MILLIS = 24 * 3_600_000;
 
+    /** The pause before a silent listed neighbour is asked again, while the node knows that it lacks statements. */
+    static final long LACKING_MILLIS = 10 * 60_000;
+
     /** The rate at which an unlisted neighbour's requests are answered. A request of a few bytes can ask for a full message. */
     static final int UNLISTED_BYTES_PER_MILLI = 1 << 10;
 
@@ -61,6 +64,7 @@ public final class Exchange {
     private long listNumber;
     private long questions;
     private boolean hasNews;
+    private boolean isLacking;
     private long actedMillis = Long.MIN_VALUE;
     private long batchMillis = Long.MIN_VALUE;
     private long announceMillis = NEVER;
@@ -209,6 +213,21 @@ public final class Exchange {
         }
     }
 
+    /**
+     * Says whether the member list names statements that the node lacks. It then keeps asking, or its owner could take a link that was
+     * slow for a while as proof that they are lost.
+     */
+    public void setLacking(boolean lacks, long nowMillis) {
+        if (lacks && !isLacking) {
+            for (Link link : links.values()) {
+                if (link.isListed && link.reconciliation == null) {
+                    link.askAgainMillis = atMost(link.askAgainMillis, nowMillis + LACKING_MILLIS);
+                }
+            }
+        }
+        isLacking = lacks;
+    }
+
     public void reconcileWithListed(long nowMillis) {
         links.keySet().stream().filter(isListed).toList().forEach(peer -> reconcile(peer, nowMillis));
     }
@@ -218,11 +237,6 @@ public final class Exchange {
         Link link = requireNonNull(links.get(peer), "a message from a peer without a link");
         if (!link.isVisitor && tree.hear(peer, message.place(), message.isToParent(), nowMillis)) {
             reviewTree();
-        }
-        if (link.isListed && link.reconciliation == null && link.askAgainMillis != NEVER) {
-            // It was given up as silent. A steward or an owner would take its link as heard, so this cannot wait for a
-            // day.
-            link.askAgainMillis = nowMillis;
         }
         if (message.body() instanceof Message.News news) {
             List<Hash> missing =
@@ -429,7 +443,7 @@ public final class Exchange {
         } else {
             // The link is up but does not answer. The sets may differ until it does.
             fail(link);
-            link.askAgainMillis = nowMillis + SAFETY_NET_MILLIS;
+            link.askAgainMillis = nowMillis + (isLacking && link.isListed ? LACKING_MILLIS : SAFETY_NET_MILLIS);
         }
     }
 

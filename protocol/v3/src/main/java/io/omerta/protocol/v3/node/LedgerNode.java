@@ -129,6 +129,7 @@ public final class LedgerNode {
             }
         } while (hasSigned);
         next = Math.min(next, Math.min(provider.act(nowMillis), intake.nextMillis()));
+        exchange.setLacking(newest.isPending(), nowMillis);
         wakeMillis = Math.min(next, exchange.act(nowMillis));
         if (restore.follows(newest.numberInForce())
                 || (splits.hasNewAnswer() && !abstentions.containsKey(Role.STEWARD))) {

@@ -38,6 +38,11 @@ final class NewestList {
         return numberInForce;
     }
 
+    /** Whether the list has not reached the ledger. */
+    boolean isPending() {
+        return isPending;
+    }
+
     boolean isListed(PeerId peer) {
         return listed.test(peer);
     }

@@ -81,6 +81,8 @@ final class Splits {
         if (hasNewAnswer) {
             hasNewAnswer = false;
             answeredMillis = nowMillis;
+            // The others may have been given up as silent, in the same outage that has delayed this answer.
+            askNeighbours.accept(nowMillis);
         }
         if (answeredMillis != Millis.NEVER) {
             if (nowMillis < answeredMillis + LISTENING_MILLIS) {
