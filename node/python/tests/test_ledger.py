@@ -12,7 +12,8 @@ from omerta import ledger
 # The histories that the node's own ledger is tested with.
 VECTORS = Path(__file__).parents[3] / "protocol/v3/src/test/resources/io/omerta/protocol/v3/ledger"
 HISTORIES = [json.loads(line) for file in sorted(VECTORS.glob("*.jsonl.gz")) for line in gzip.open(file)]  # noqa: SIM115
-RICH = next(history for history in HISTORIES if history["firm"]["balances"] and history["firm"]["heads"])
+# Without a base, all its money comes from admissions.
+RICH = next(each for each in HISTORIES if not each.get("base") and each["firm"]["balances"] and each["firm"]["heads"])
 
 
 def check(tmp_path, content):

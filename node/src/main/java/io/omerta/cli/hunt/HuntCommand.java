@@ -192,7 +192,8 @@ public final class HuntCommand implements Callable<Integer> {
                     + " than the fault-free one, as in a message storm, or if a program's check at the end runs out of time. They are marked inconclusive in "
                     + tries.file()));
         }
-        long withoutVerdict = result.unjudged();
+        // Aborted runs alone only warn: scripts rely on status 0 for them.
+        long withoutVerdict = 0;
         for (InconclusiveChecks.Tally tally : trials.inconclusive()) {
             if (result.failing() == null && !known.contains(tally.id())) {
                 progress.println(

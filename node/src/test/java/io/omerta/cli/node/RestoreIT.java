@@ -71,7 +71,7 @@ class RestoreIT {
                     List.of(network.id("laptop")),
                     network.running("founder").look(peer -> V2Reserve.of(peer).admitted()));
             LocalNetwork.Result audit = network.run("server", "supply", "--audit", network.key("founder"));
-            assertEquals(2, audit.status());
+            assertEquals(2, audit.status(), audit.toString());
             assertTrue(audit.out().contains("gap from a restore"), audit.out());
         }
     }
