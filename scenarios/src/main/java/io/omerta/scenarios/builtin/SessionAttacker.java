@@ -1,6 +1,5 @@
 package io.omerta.scenarios.builtin;
 
-import io.omerta.protocol.v3.fuzz.Control;
 import io.omerta.scenarios.load.ScenarioParts;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.workload.Moves;

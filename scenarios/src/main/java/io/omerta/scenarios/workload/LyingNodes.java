@@ -1,6 +1,5 @@
 package io.omerta.scenarios.workload;
 
-import io.omerta.protocol.v3.fuzz.Control;
 import io.omerta.scenarios.workload.PlanVocabulary.MoveType;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.schema.SchemaNode;
