@@ -33,12 +33,18 @@ public final class HuntTries implements AutoCloseable {
 
     /** @throws io.omerta.scenarios.model.InvalidInputException if the file cannot be written */
     public HuntTries(Path file, Scenario scenario) {
-        Stream.concat(Stream.of(scenario), scenario.variants().stream().map(Variant::scenario))
+        List<Scenario> hunted = Stream.concat(
+                        Stream.of(scenario), scenario.variants().stream().map(Variant::scenario))
+                .toList();
+        if (hunted.stream().anyMatch(each -> Adversary.of(each).controls() != null)) {
+            settings.add("workload.liars"); // even if the workload has no such key: the table's format has it there
+        }
+        hunted.stream()
                 .filter(each -> Attacker.of(each).control() != Attacker.Control.DECLARED
                         || Adversary.of(each).controls() != null)
                 .flatMap(each -> Attacker.of(each).moveKeys().stream())
                 .distinct()
-                .filter(key -> !SETTINGS.contains(key))
+                .filter(key -> !settings.contains(key))
                 .forEach(settings::add);
         List<String> columns = new ArrayList<>(MEASURED);
         columns.addAll(settings);
