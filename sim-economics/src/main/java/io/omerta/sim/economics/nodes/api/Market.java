@@ -37,4 +37,25 @@ public interface Market {
 
     /** Tomorrow a newcomer of its group takes its place and its spendable money, with a new trader. */
     void rename();
+
+    /**
+     * Publishes or renews this member's complaint about a provider, true or not.
+     *
+     * @return false if the network has no complaints, the member is not listed, or it names itself
+     */
+    default boolean complain(PeerId provider) {
+        return false;
+    }
+
+    default void withdrawComplaint(PeerId provider) {}
+
+    /** How many members' complaints about a provider have reached this member. */
+    default int complaints(PeerId provider) {
+        return 0;
+    }
+
+    /** Every market that the simulator passes to a trader has a board. */
+    default Board board() {
+        throw new UnsupportedOperationException("this market is not part of a simulation");
+    }
 }

@@ -11,6 +11,11 @@ public interface TraderSpec {
     /** The trader of one member in one replication. */
     Trader create();
 
+    /** The traders of one group in one replication. Override it if they share state; {@link #create} is then not called. */
+    default Team team() {
+        return this::create;
+    }
+
     /** The day on which its attack begins, or -1 for an honest trader. Attackers are left out of the honest members' metrics. */
     default int attackDay() {
         return -1;

@@ -1,0 +1,18 @@
+package io.omerta.sim.economics.nodes.api;
+
+import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.study.ReplicationModel;
+import java.util.Map;
+import java.util.function.BiFunction;
+
+/** A study whose groups have traders. It lets a run connect them to what lies outside the simulation, such as a language model. */
+public interface TradingStudy {
+    int days();
+
+    /** By the name of the group, in the scenario's order. */
+    Map<String, TraderSpec> traders();
+
+    /** @param teams makes the team of a group from its name and its trader, in place of {@link TraderSpec#team} */
+    ReplicationModel model(EventKernel kernel, RandomStreams streams, BiFunction<String, TraderSpec, Team> teams);
+}
