@@ -147,7 +147,7 @@ public final class ProtocolV3 implements ProtocolVersion {
             // The request may have overtaken the exchange.
             ledger.reconcile(from);
         }
-        if (!ledger.node().isReconcilingWith(from)) {
+        if (!ledger.node().links().isReconcilingWith(from)) {
             return false;
         }
         Input input = new Input.MessageReceived(message.from(), frame.content());
@@ -179,7 +179,7 @@ public final class ProtocolV3 implements ProtocolVersion {
                         && (isCommand || each.peer().equals(peer)))
                 .count();
         if (ofSameSender >= (isCommand ? COMMANDS_MAX : REQUESTS_MAX)
-                || !ledger.node().isReconcilingWith(peer)) {
+                || !ledger.node().links().isReconcilingWith(peer)) {
             action.accept(turn);
             return;
         }
@@ -192,7 +192,7 @@ public final class ProtocolV3 implements ProtocolVersion {
     @Override
     public void afterInput(PeerTurn turn) {
         if (!waiting.isEmpty()) {
-            release(each -> !ledger.node().isReconcilingWith(each.peer()), turn);
+            release(each -> !ledger.node().links().isReconcilingWith(each.peer()), turn);
         }
     }
 

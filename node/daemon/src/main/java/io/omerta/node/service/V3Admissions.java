@@ -143,20 +143,22 @@ final class V3Admissions implements Admissions {
     @Override
     public Optional<String> obstacle(PeerId nextSteward) {
         return ledger.read(own -> own.node()
+                .office()
                 .listRefusal(nextSteward)
-                .map(why ->
-                        own.node().unheardPeers().isEmpty() ? why : why + " with \"omerta node restore --confirm\""));
+                .map(why -> own.node().office().unheardPeers().isEmpty()
+                        ? why
+                        : why + " with \"omerta node restore --confirm\""));
     }
 
     @Override
     public boolean abandonLostHeads(String outcome) {
-        if (!ledger.read(own -> own.node().lacksHeads())) {
+        if (!ledger.read(own -> own.node().office().lacksHeads())) {
             return false;
-        } else if (ledger.read(own -> own.node().isReconciling())) {
+        } else if (ledger.read(own -> own.node().links().isReconciling())) {
             throw new NodeRefusedException(
                     outcome
                             + ", because this node is still asking its neighbours for what the member list names; try again in a moment");
-        } else if (ledger.read(own -> !own.node().unheardPeers().isEmpty())) {
+        } else if (ledger.read(own -> !own.node().office().unheardPeers().isEmpty())) {
             throw new NodeRefusedException(
                     outcome + ", because " + obstacle(node.peerId()).orElse("this node was restored"));
         }
@@ -166,7 +168,8 @@ final class V3Admissions implements Admissions {
 
     @Override
     public Optional<String> appointmentObstacle() {
-        boolean isRestored = ledger.read(own -> !own.node().unheardPeers().isEmpty());
+        boolean isRestored =
+                ledger.read(own -> !own.node().office().unheardPeers().isEmpty());
         return obstacle(node.peerId()).map(why -> isRestored ? why : why + ". If none has, add --abandon-lost-heads");
     }
 

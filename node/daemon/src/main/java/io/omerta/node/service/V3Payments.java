@@ -95,7 +95,7 @@ final class V3Payments {
         // Any node reconciles now and then, which explains nothing once it has its money.
         boolean isNew = account.grantMicros() + account.carriedMicros() == 0;
         if (incomplete.isPresent()
-                && (isNew || ledger.read(own -> own.node().download().isPresent()))) {
+                && (isNew || ledger.read(own -> own.node().links().download().isPresent()))) {
             next = "; " + incomplete.get();
         } else if (account.debtMicros() > 0) {
             next = ", since it is in debt by " + Amount.text(account.debtMicros())

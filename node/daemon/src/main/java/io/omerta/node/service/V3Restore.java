@@ -57,12 +57,13 @@ final class V3Restore {
     }
 
     private static boolean lacksHistory(LedgerNode ledger) {
-        return ledger.isReconciling() || ledger.history().ledger().accounts().isEmpty();
+        return ledger.links().isReconciling()
+                || ledger.history().ledger().accounts().isEmpty();
     }
 
     /** How far a long download has come. */
     private Optional<String> download() {
-        return read(LedgerNode::download)
+        return read(node -> node.links().download())
                 .filter(download -> download.statements() >= DOWNLOAD_STATEMENTS_MIN)
                 .map(V3Restore::text);
     }
@@ -74,11 +75,11 @@ final class V3Restore {
 
     private Optional<String> waiting() {
         return read(ledger -> {
-            if (!ledger.dutiesWait()) {
+            if (!ledger.office().dutiesWait()) {
                 return Optional.empty();
             }
             return Optional.of(
-                    ledger.isSteward()
+                    ledger.office().isSteward()
                             ? "this steward was restored. It pays, but signs no member list, testimony or seal until it has heard from "
                                     + unheard(ledger)
                                     + ". Wait until they have been online. If they have left for good, run \"omerta node restore"
@@ -88,7 +89,7 @@ final class V3Restore {
     }
 
     private String unheard(LedgerNode ledger) {
-        return RestoreText.list(ledger.unheardPeers(), node.names()::text);
+        return RestoreText.list(ledger.office().unheardPeers(), node.names()::text);
     }
 
     /** The admin command: says what the node waits for, after the owner's confirmation if the request has one. */
@@ -96,7 +97,7 @@ final class V3Restore {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         if (request.path("confirm").asBoolean()) {
             Optional<String> unheard =
-                    read(ledger -> ledger.dutiesWait() ? Optional.of(unheard(ledger)) : Optional.empty());
+                    read(ledger -> ledger.office().dutiesWait() ? Optional.of(unheard(ledger)) : Optional.empty());
             answer.put("confirmed", unheard.isPresent());
             if (unheard.isPresent()) {
                 node.v3().ledger().order(new LedgerCommand.ConfirmRestore());

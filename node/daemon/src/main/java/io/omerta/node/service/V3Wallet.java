@@ -91,8 +91,9 @@ final class V3Wallet {
     private static Limit limit(V3Ledger ledger, Wallet.Trusted earned) {
         PeerId peer = earned.peer();
         boolean isByOwner = ledger.readings().hasOwnLimit(peer);
-        long riskMicros = ledger.node().memberRiskMicros(peer);
-        long memberMicros = isByOwner || earned.isLiar() ? 0 : ledger.node().memberSpareMicros(peer) + riskMicros;
+        long riskMicros = ledger.node().serving().memberRiskMicros(peer);
+        long memberMicros =
+                isByOwner || earned.isLiar() ? 0 : ledger.node().serving().memberSpareMicros(peer) + riskMicros;
         return new Limit(
                 new Wallet.Trusted(
                         peer,

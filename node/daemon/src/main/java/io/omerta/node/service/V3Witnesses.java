@@ -53,7 +53,7 @@ final class V3Witnesses {
     private ObjectNode change(List<PeerId> next, boolean abandons) {
         boolean isLost = abandons
                 ? node.admissions().abandonLostHeads(UNCHANGED)
-                : ledger.read(own -> own.node().listWarning().isPresent());
+                : ledger.read(own -> own.node().office().listWarning().isPresent());
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
         if (abandons && isLost) {
             answer.put(
@@ -78,7 +78,7 @@ final class V3Witnesses {
 
     /** A list that waits for its heads has other witnesses than those in force, and the next list continues it. */
     private List<PeerId> present() {
-        return ledger.read(own -> own.node().newestWitnesses());
+        return ledger.read(own -> own.node().office().newestWitnesses());
     }
 
     private List<PeerId> listedOf(List<PeerId> peers) {

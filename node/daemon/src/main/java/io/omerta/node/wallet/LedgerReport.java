@@ -32,9 +32,9 @@ public record LedgerReport(
         return new LedgerReport(
                 nowMillis,
                 readings.finality(nowMillis),
-                ledger.node().isReconciling(),
-                ledger.node().listWarning(),
-                ledger.node().newestSteward(),
+                ledger.node().links().isReconciling(),
+                ledger.node().office().listWarning(),
+                ledger.node().office().newestSteward(),
                 readings.repeated(nowMillis),
                 readings.debtMicros(),
                 readings.floods());

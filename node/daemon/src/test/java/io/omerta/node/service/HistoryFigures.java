@@ -106,6 +106,7 @@ public final class HistoryFigures {
     private static long await(RunningNode node, long wanted) throws InterruptedException {
         while (true) {
             long taken = node.v3().ledger().read(ledger -> ledger.node()
+                    .links()
                     .download()
                     .map(Download::statements)
                     .orElse(ledger.node().history().ledger().accounts().size() < 100 ? 0 : wanted));

@@ -59,7 +59,7 @@ final class LongHistory {
             V3Ledger ledger = V3Setup.of(reader, store, steward.id, 0).open(self.identity(), MoneyObserver.none());
             ledger.node().fallSilent();
             Runnable deliver = () -> {
-                ledger.node().takeAgain(signed, nowMillis);
+                ledger.node().links().takeAgain(signed, nowMillis);
                 ledger.advance(nowMillis);
                 store.commit();
                 signed.clear();

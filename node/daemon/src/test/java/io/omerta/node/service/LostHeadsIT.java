@@ -84,7 +84,7 @@ class LostHeadsIT {
     }
 
     private static void awaitQuiet(RunningNode node) throws InterruptedException {
-        TestNodes.await(() -> node.v3().ledger().read(own -> !own.node().isReconciling()));
+        TestNodes.await(() -> node.v3().ledger().read(own -> !own.node().links().isReconciling()));
     }
 
     @Test

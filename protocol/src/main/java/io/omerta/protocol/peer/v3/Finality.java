@@ -62,12 +62,12 @@ public record Finality(
             }
         }
         contests.sort(Comparator.comparing(Contest::isDecided));
-        List<PeerId> silent = node.silentWitnesses(nowMillis);
+        List<PeerId> silent = node.office().silentWitnesses(nowMillis);
         List<Witness> witnesses = IntStream.range(0, behind.length)
                 .mapToObj(i -> new Witness(
                         peers.get(i),
                         behind[i],
-                        node.owingSinceMillis(peers.get(i)),
+                        node.office().owingSinceMillis(peers.get(i)),
                         silent.contains(peers.get(i)),
                         slots.doubleTestimonies().get(peers.get(i))))
                 .toList();

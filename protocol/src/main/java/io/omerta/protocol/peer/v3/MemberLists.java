@@ -80,7 +80,7 @@ final class MemberLists {
 
     /** Goes back to the steward and witnesses in force, by a list that names nothing that the node lacks. */
     void abandonLostHeads() {
-        followed.put(FOLLOWED, node.withoutMissingHeads());
+        followed.put(FOLLOWED, node.office().withoutMissingHeads());
         node.follow(newest(), this::isListed, clock.millis());
     }
 
@@ -143,7 +143,9 @@ final class MemberLists {
         try {
             return new ListProposal.Amended(
                     grantMicros,
-                    node.nextList(witnesses, grantMicros, clock.millis()).extension(network));
+                    node.office()
+                            .nextList(witnesses, grantMicros, clock.millis())
+                            .extension(network));
         } catch (IllegalStateException | IllegalArgumentException refusal) {
             return new ListProposal.Refused(String.valueOf(refusal.getMessage()));
         }
@@ -183,7 +185,7 @@ final class MemberLists {
             if (newest.steward().equals(self)
                     && members.mayHaveGrant(member)
                     && node.history().ledger().account(member).grantMicros() < newest.grantMicros()) {
-                node.admit(member, newest.grantMicros(), clock.millis());
+                node.office().admit(member, newest.grantMicros(), clock.millis());
             }
         }
     }

@@ -96,7 +96,7 @@ record QueryNatives(Reader reader, LedgerNode node, InputTime clock) {
     private Value hear(PeerId from, ValueList statements, long most) {
         boolean areFew = statements.size() <= most;
         if (areFew) {
-            node.receive(from, statements.elements(ByteString.class), clock.millis());
+            node.links().receive(from, statements.elements(ByteString.class), clock.millis());
         }
         return LedgerNatives.truth(areFew);
     }

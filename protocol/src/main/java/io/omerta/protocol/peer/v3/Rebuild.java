@@ -52,7 +52,7 @@ public final class Rebuild {
 
     /** @param statements by their rank, with testimony last, so that little is unsealed at any time */
     public void take(List<ByteString> statements) {
-        ledger.node().takeAgain(statements, nowMillis);
+        ledger.node().links().takeAgain(statements, nowMillis);
         ledger.advance(nowMillis);
     }
 

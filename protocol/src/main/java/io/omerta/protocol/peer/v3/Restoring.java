@@ -67,7 +67,7 @@ final class Restoring {
 
     /** Must be called before the node follows the list, which may end its wait. */
     void listed(List<PeerId> members) {
-        if (known.size() > 1 && node.unheardPeers().isEmpty()) {
+        if (known.size() > 1 && node.office().unheardPeers().isEmpty()) {
             end();
         } else if (!known.isEmpty()) {
             add(members);
@@ -87,7 +87,9 @@ final class Restoring {
     }
 
     long dueMillis() {
-        if (known.isEmpty() || !node.isSteward() || node.unheardPeers().isEmpty()) {
+        if (known.isEmpty()
+                || !node.office().isSteward()
+                || node.office().unheardPeers().isEmpty()) {
             return PeerLedger.NO_TICK;
         }
         // After the clock was set back, nobody can tell how long the pause has lasted.
@@ -98,14 +100,14 @@ final class Restoring {
         if (clock.millis() < dueMillis()) {
             return;
         }
-        List<PeerId> unheard = node.unheardPeers();
+        List<PeerId> unheard = node.office().unheardPeers();
         pauseMillis =
                 unheard.size() == unheardWhenAsked ? Math.min(2 * pauseMillis, PAUSE_MILLIS_MAX) : PAUSE_MILLIS_MIN;
         unheardWhenAsked = unheard.size();
         askedMillis = clock.millis();
         for (PeerId peer : unheard.subList(0, Math.min(unheard.size(), ASKED_MAX))) {
-            node.visit(peer, askedMillis);
-            node.reconcile(peer, askedMillis);
+            node.links().visit(peer, askedMillis);
+            node.links().reconcile(peer, askedMillis);
         }
     }
 

@@ -29,7 +29,7 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
             // The consumer's clock is far behind. It would pay the fee for a lock that is declined.
             return Beginning.NEVER;
         }
-        return beginning(node.wouldServe(draft, unpaidMicros(draft), clock.millis()), draft);
+        return beginning(node.serving().wouldServe(draft, unpaidMicros(draft), clock.millis()), draft);
     }
 
     /** A running VM pauses only for {@link Beginning#NEVER}, so that is what any wait means once it has started. */
@@ -39,7 +39,7 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
         if (deal == null) {
             return Beginning.NEVER;
         }
-        Service service = node.serve(lock, deal.totalMicros() + unpaidMicros(deal.lock()), clock.millis());
+        Service service = node.serving().serve(lock, deal.totalMicros() + unpaidMicros(deal.lock()), clock.millis());
         if (service instanceof Service.LimitReached limit) {
             setup.observer().limitReached(lock, limit.missingWitnesses());
         }
@@ -60,7 +60,7 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
     @Override
     public long aheadSeconds(PeerId consumer, long rateMicros) {
         long unpaid = Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, rateMicros, MoneyTerms.AMOUNT_MAX);
-        return node.memberSpareMicros(consumer) >= unpaid
+        return node.serving().memberSpareMicros(consumer) >= unpaid
                 ? 0
                 : Allowance.aheadSeconds(trust.belief(), consumer, rateMicros, clock.seconds());
     }

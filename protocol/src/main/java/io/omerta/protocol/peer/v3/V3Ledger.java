@@ -114,8 +114,8 @@ public final class V3Ledger implements PeerLedger {
     /** Begins to exchange statements with a peer, which need not be a neighbour. */
     public void reconcile(PeerId peer) {
         if (!peer.equals(self)) {
-            node.visit(peer, clock.millis());
-            node.reconcile(peer, clock.millis());
+            node.links().visit(peer, clock.millis());
+            node.links().reconcile(peer, clock.millis());
         }
     }
 
@@ -132,14 +132,14 @@ public final class V3Ledger implements PeerLedger {
         if (command instanceof LedgerCommand.Pay pay) {
             setup.observer().paid(pay.payee(), pay.micros(), readings.requests().pay(pay, nowMillis));
         } else if (command instanceof LedgerCommand.Grant grant) {
-            node.admit(grant.member(), grant.micros(), nowMillis);
+            node.office().admit(grant.member(), grant.micros(), nowMillis);
         } else if (command instanceof LedgerCommand.Add add) {
             migrating.add(add, nowMillis);
         } else if (command instanceof LedgerCommand.Carry carry) {
             migrating.carry(carry, nowMillis);
         } else if (command instanceof LedgerCommand.ConfirmRestore) {
             restoring.end();
-            node.confirmRestore(nowMillis);
+            node.office().confirmRestore(nowMillis);
         } else if (command instanceof LedgerCommand.AbandonLostHeads) {
             lists.abandonLostHeads();
         } else if (command instanceof LedgerCommand.Abstain abstain) {
@@ -154,7 +154,8 @@ public final class V3Ledger implements PeerLedger {
                                 "the node has not taken the statement: it is invalid, not due, or names what the node lacks");
             }
         } else if (command instanceof LedgerCommand.Send send) {
-            requireNonNull(effects).send(send.to(), new Parcel.Bytes(node.encodeNews(send.to(), send.statements())));
+            requireNonNull(effects)
+                    .send(send.to(), new Parcel.Bytes(node.links().encodeNews(send.to(), send.statements())));
         }
     }
 
@@ -251,23 +252,23 @@ public final class V3Ledger implements PeerLedger {
     public void join(PeerId neighbour, long nowMillis) {
         lists.join(neighbour);
         restoring.join(neighbour);
-        node.linkUp(neighbour, nowMillis);
+        node.links().linkUp(neighbour, nowMillis);
     }
 
     @Override
     public void leave(PeerId neighbour) {
         lists.leave(neighbour);
-        node.linkDown(neighbour, clock.millis());
+        node.links().linkDown(neighbour, clock.millis());
     }
 
     @Override
     public void receive(PeerId from, Parcel payload, long nowMillis) {
-        node.visit(from, nowMillis);
+        node.links().visit(from, nowMillis);
         Message message = MessageParcel.messageIn(payload, setup.reader());
         if (message == null) {
-            node.receive(from, payload.bytes(), nowMillis);
+            node.links().receive(from, payload.bytes(), nowMillis);
         } else {
-            node.receive(from, message, nowMillis);
+            node.links().receive(from, message, nowMillis);
         }
     }
 

@@ -210,7 +210,7 @@ final class V3Natives implements SessionCalls {
         if (deal == null || !deal.lock().provider().equals(self)) {
             return Optional.empty();
         }
-        node.served(lock, Math.max(owedMicros, deal.totalMicros()), clock.millis());
+        node.serving().served(lock, Math.max(owedMicros, deal.totalMicros()), clock.millis());
         return knownClosing(lock)
                 .filter(closing -> total(closing) >= deal.totalMicros())
                 .or(() -> Optional.of(writer.closing(lock, deal.totalMicros(), deal.receipt())));

@@ -61,7 +61,7 @@ class BadInputOnV3Test {
         sendGarbage(town, victim, 1_000);
         PeerId first = stranger(town, 0);
         Message.News news = new Message.News(List.of(payment), List.of());
-        victim.node().receive(first, new Message(new Place(0, first, 0), false, news), town.nowMillis);
+        victim.node().links().receive(first, new Message(new Place(0, first, 0), false, news), town.nowMillis);
 
         assertEquals(1_000, victim.node().refusals().get(Refusal.MALFORMED));
         assertFalse(victim.node().archive().holds(payment.id()), "a message without a link is ignored");
@@ -76,7 +76,7 @@ class BadInputOnV3Test {
         sendGarbage(town, payer, 1_000);
         payer.node().wake(town.nowMillis);
 
-        assertTrue(payer.node().isReconcilingWith(town.get(4).id));
+        assertTrue(payer.node().links().isReconcilingWith(town.get(4).id));
     }
 
     @Test

@@ -53,7 +53,7 @@ class MishapsOnV3Test {
         town.get(3).pay(town.get(4), CREDIT);
         town.run(5 * MINUTE);
 
-        assertEquals(List.of(), steward.node().unheardPeers());
+        assertEquals(List.of(), steward.node().office().unheardPeers());
         assertTrue(town.get(4).ledger().firm().counts(town.get(3).payments.get(0)));
     }
 
@@ -67,12 +67,12 @@ class MishapsOnV3Test {
         long sent = steward.ledger().messagesSent();
 
         town.run(10 * HOUR);
-        assertEquals(town.ids(3, 4), steward.node().unheardPeers());
+        assertEquals(town.ids(3, 4), steward.node().office().unheardPeers());
         assertTrue(steward.ledger().messagesSent() - sent <= 30);
         town.heal();
         town.run(3 * DAY);
 
-        assertEquals(List.of(), steward.node().unheardPeers());
+        assertEquals(List.of(), steward.node().office().unheardPeers());
         assertEquals(Map.of(), steward.timers);
     }
 
@@ -104,7 +104,7 @@ class MishapsOnV3Test {
             town.run(2 * DAY);
 
             assertTrue(payee.ledger().firm().counts(payment.id()), "the backup knows nobody: " + knowsNobody);
-            assertEquals(List.of(), steward.node().unheardPeers());
+            assertEquals(List.of(), steward.node().office().unheardPeers());
             town.assertAgreement();
         }
     }
@@ -234,7 +234,7 @@ class MishapsOnV3Test {
         town.isLost = (from, frame) -> false;
         town.run(2 * MINUTE);
 
-        assertFalse(payer.node().isReconciling());
+        assertFalse(payer.node().links().isReconciling());
         assertEquals(BALANCE + CREDIT, town.get(0).balanceOf(town.get(0)));
         town.run(3 * DAY);
         assertEquals(Map.of(), payer.timers);

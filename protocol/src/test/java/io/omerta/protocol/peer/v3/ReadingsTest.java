@@ -206,13 +206,13 @@ class ReadingsTest {
     void theOwnersLimitReplacesTheTrustThatAdmissionGrants() {
         Town town = Town.founded(4, 1);
         Resident provider = town.get(1);
-        assertEquals(72 * Town.RATE, provider.node().memberSpareMicros(town.get(2).id));
+        assertEquals(72 * Town.RATE, provider.node().serving().memberSpareMicros(town.get(2).id));
 
         provider.take(new PeerCommand.Trust(town.get(2).id, 0).toInput());
         provider.restart();
 
-        assertEquals(0, provider.node().memberSpareMicros(town.get(2).id));
-        assertEquals(72 * Town.RATE, provider.node().memberSpareMicros(town.get(3).id));
+        assertEquals(0, provider.node().serving().memberSpareMicros(town.get(2).id));
+        assertEquals(72 * Town.RATE, provider.node().serving().memberSpareMicros(town.get(3).id));
     }
 
     @Test

@@ -59,7 +59,7 @@ class RentalsOnV3Test {
             Settled firm = town.get(2).ledger().firm();
             assertEquals(BALANCE + rental.signedMicros(), firm.freeMicros(provider.id));
             assertEquals(BALANCE - rental.signedMicros() - FEE, firm.freeMicros(consumer.id));
-            assertEquals(0, provider.node().memberRiskMicros(consumer.id));
+            assertEquals(0, provider.node().serving().memberRiskMicros(consumer.id));
             assertEquals(
                     Wallet.Step.COUNTS,
                     provider.ledger().wallet().deals().get(0).step());
@@ -274,11 +274,11 @@ class RentalsOnV3Test {
 
         assertEquals("PAUSED", rental.vmState());
         assertEquals(List.of(town.get(0).id), provider.missingWitnesses);
-        assertEquals(Town.RATE, provider.node().memberRiskMicros(town.get(2).id));
+        assertEquals(Town.RATE, provider.node().serving().memberRiskMicros(town.get(2).id));
         town.heal();
         town.run(MINUTE);
         assertTrue(rental.isRunning());
-        assertEquals(0, provider.node().memberRiskMicros(town.get(2).id));
+        assertEquals(0, provider.node().serving().memberRiskMicros(town.get(2).id));
     }
 
     @Test

@@ -110,7 +110,7 @@ class StewardOnV3Test {
                 List.of(town.get(0).id, town.get(1).id, town.get(3).id, town.get(4).id),
                 town.get(3).witnesses());
         assertEquals(BALANCE, town.get(3).balanceOf(town.get(2)));
-        assertEquals(0, town.get(3).node().memberSpareMicros(town.get(2).id));
+        assertEquals(0, town.get(3).node().serving().memberSpareMicros(town.get(2).id));
     }
 
     @Test
@@ -166,7 +166,7 @@ class StewardOnV3Test {
         steward.restart();
         steward.order(new MemberCommand.SetGrant(2 * BALANCE));
 
-        assertEquals(town.ids(2, 3), steward.node().unheardPeers());
+        assertEquals(town.ids(2, 3), steward.node().office().unheardPeers());
         assertTrue(steward.refusals.get(0).startsWith("this node was restored"));
         assertEquals(BALANCE + CREDIT, steward.balanceOf(town.get(1)));
         assertFalse(steward.ledger().firm().counts(steward.payments.get(0)));

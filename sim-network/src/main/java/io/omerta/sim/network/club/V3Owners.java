@@ -123,7 +123,7 @@ final class V3Owners {
                         && club.plan.hasBeenAway(other, ClubPlan.Kind.LEAVES, goodbyeMinutes, minute))
                 .mapToObj(club::peer);
         long clockMillis = SessionWorkload.clockMillis(club.network.clockNanos(node));
-        return Stream.concat(saidGoodbye, ledger(node).silentWitnesses(clockMillis).stream())
+        return Stream.concat(saidGoodbye, ledger(node).office().silentWitnesses(clockMillis).stream())
                 .toList();
     }
 
@@ -142,7 +142,7 @@ final class V3Owners {
     /** Returns whether the owner has given a command. */
     private boolean actAsSteward(int office, int minute) {
         Member member = club.member(office);
-        if (!ledger(office).unheardPeers().isEmpty()) {
+        if (!ledger(office).office().unheardPeers().isEmpty()) {
             int waitMinutes = member.isPatient ? PATIENCE_MINUTES : ClubSteward.ADMISSION_MINUTES;
             parts.agenda().wakeAt((long) member.restoredMinute + waitMinutes);
             if (minute >= member.restoredMinute + waitMinutes) {

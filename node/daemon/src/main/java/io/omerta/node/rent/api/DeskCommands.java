@@ -82,24 +82,26 @@ final class DeskCommands implements MachineDesk.Handler {
                 yield null;
             }
             case "keep" -> {
-                tenant.keep(tenant.find(id));
+                tenant.rentals().keep(tenant.rentals().find(id));
                 yield object();
             }
-            case "extend" -> extend(tenant.tenancy(id).rented, request, client);
+            case "extend" -> extend(tenant.rentals().tenancy(id).rented, request, client);
             case "list" -> list();
             case "release" -> release(id);
-            case "console" -> object().put("text", tenant.console(tenant.find(id)));
+            case "console" -> object().put(
+                            "text", tenant.console(tenant.rentals().find(id)));
             case "forward" -> object().put(
                             "port",
-                            tenant.tenancy(id)
+                            tenant.rentals()
+                                    .tenancy(id)
                                     .forward(port(request, "local_port", 0), port(request, "machine_port", 1)));
             case "close_forward" -> {
-                tenant.tenancy(id).closeForward(port(request, "local_port", 1));
+                tenant.rentals().tenancy(id).closeForward(port(request, "local_port", 1));
                 yield object();
             }
-            case "find" -> rented(tenant.tenancy(id).rented);
+            case "find" -> rented(tenant.rentals().tenancy(id).rented);
             case "connect" -> {
-                connections.open(tenant.tenancy(id), port(request, "machine_port", 1), request, client);
+                connections.open(tenant.rentals().tenancy(id), port(request, "machine_port", 1), request, client);
                 yield null;
             }
             case "end_input" -> connections.endInput(request);
@@ -139,11 +141,11 @@ final class DeskCommands implements MachineDesk.Handler {
         }
         try {
             if (lent) {
-                tenant.lend(rented, client.channel()); // before the answer, which "keep" may follow at once
+                tenant.rentals().lend(rented, client.channel()); // before the answer, which "keep" may follow at once
             }
             client.done(rented(rented).put("lent", lent));
         } catch (IOException gone) {
-            tenant.release(rented);
+            tenant.rentals().release(rented);
             throw gone;
         }
         if (!lent) {
@@ -159,7 +161,7 @@ final class DeskCommands implements MachineDesk.Handler {
             throw new RentException(
                     "a VM is extended by up to 366 days at once; ask for less, and extend it again later");
         }
-        Rental rental = tenant.rental(rented);
+        Rental rental = tenant.rentals().rental(rented);
         CompletableFuture<String> outcome = rental.extend(seconds, microsPerHourMax);
         for (long waited = 0;
                 !outcome.isDone() && !rental.waitsLong() && waited < RENEWAL_SECONDS_MAX;
@@ -234,9 +236,9 @@ final class DeskCommands implements MachineDesk.Handler {
     private ObjectNode list() {
         ObjectNode answer = object();
         ArrayNode machines = answer.putArray("machines");
-        for (Rented rented : tenant.list()) {
-            Rental rental = tenant.rental(rented);
-            Payment.Standing standing = tenant.standing(rented);
+        for (Rented rented : tenant.rentals().list()) {
+            Rental rental = tenant.rentals().rental(rented);
+            Payment.Standing standing = tenant.rentals().standing(rented);
             ObjectNode machine = machines.addObject()
                     .put("id", rented.id())
                     .put("provider", rented.provider().toHex())
@@ -251,23 +253,25 @@ final class DeskCommands implements MachineDesk.Handler {
                     .put("credits_per_hour", Amount.text(rental.current().microsPerHour()))
                     .put("credits_per_hour_max", Amount.text(rental.current().microsPerHourMax()))
                     .put("credits_paid", Amount.text(standing.paidMicros()))
-                    .put("problem", tenant.isLost(rented) ? LOST : standing.problem());
+                    .put("problem", tenant.rentals().isLost(rented) ? LOST : standing.problem());
             members.identify(machine, "provider");
             if (standing.stage() == Payment.Stage.RUNNING) {
                 rental.describe(machine);
                 Optional.of(rental.holdUp())
                         .filter(why -> !why.isEmpty())
                         .ifPresent(why -> machine.put("paused_because", members.annotate(why)));
-                tenant.notice(rented)
+                tenant.rentals()
+                        .notice(rented)
                         .ifPresent(notice -> machine.set("notice", describe(notice, rented.id(), tenant.nowMillis())));
-                tenant.overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds)
+                tenant.rentals().overdueSeconds(rented).ifPresent(seconds -> machine.put("silent_seconds", seconds)
                         .put("silent_because", tenant.obstacle(rented.provider())));
             }
             ObjectNode forwards = machine.putObject("forwarded_ports");
-            tenant.forwards(rented)
+            tenant.rentals()
+                    .forwards(rented)
                     .forEach(forward -> forwards.put(Integer.toString(forward.port()), forward.machinePort()));
             ObjectNode refusals = machine.putObject("refused_places");
-            tenant.refusals(rented).forEach(refusals::put);
+            tenant.rentals().refusals(rented).forEach(refusals::put);
         }
         return answer;
     }
@@ -281,8 +285,8 @@ final class DeskCommands implements MachineDesk.Handler {
     }
 
     private ObjectNode release(String id) {
-        Rented rented = tenant.find(id);
-        tenant.release(rented);
+        Rented rented = tenant.rentals().find(id);
+        tenant.rentals().release(rented);
         return rented(rented);
     }
 

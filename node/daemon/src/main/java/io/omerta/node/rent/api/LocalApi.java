@@ -158,8 +158,8 @@ final class LocalApi implements MachineDesk.Handler {
     }
 
     private String machine(JsonNode request) {
-        machines.retain(consumer.list().stream().map(Rented::id).collect(Collectors.toSet()));
-        return consumer.tenancy(text(request, "id")).rented.id();
+        machines.retain(consumer.rentals().list().stream().map(Rented::id).collect(Collectors.toSet()));
+        return consumer.rentals().tenancy(text(request, "id")).rented.id();
     }
 
     /** Packs the input files of a job, and passes the request on. */
@@ -212,7 +212,7 @@ final class LocalApi implements MachineDesk.Handler {
     private JsonNode exec(JsonNode request, MachineDesk.Client client) throws Exception {
         GuestCommand command = new GuestCommand(machines, machine(request), GuestCommand.newName());
         byte[] input = Base64.getDecoder().decode(request.path("input").asText());
-        try (NoticeEvents unused = new NoticeEvents(consumer, consumer.find(text(request, "id")), client)) {
+        try (NoticeEvents unused = new NoticeEvents(consumer, consumer.rentals().find(text(request, "id")), client)) {
             GuestCommand.Exit exit = onVm(
                     request,
                     client,
@@ -227,7 +227,8 @@ final class LocalApi implements MachineDesk.Handler {
     }
 
     private <T> T onVm(JsonNode request, MachineDesk.Client client, Callable<T> work) throws Exception {
-        return NoticeEvents.explaining(consumer, consumer.find(text(request, "id")), () -> client.whileConnected(work));
+        return NoticeEvents.explaining(
+                consumer, consumer.rentals().find(text(request, "id")), () -> client.whileConnected(work));
     }
 
     private static OutputStream events(MachineDesk.Client client, String key) {

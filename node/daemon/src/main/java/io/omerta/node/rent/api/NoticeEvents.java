@@ -33,7 +33,7 @@ final class NoticeEvents implements AutoCloseable {
         if (isClosed) {
             return;
         }
-        Optional<Notice> notice = consumer.notice(rented);
+        Optional<Notice> notice = consumer.rentals().notice(rented);
         try {
             if (notice.isPresent() && !notice.equals(told)) {
                 client.write(MachineDesk.JSON
@@ -52,7 +52,8 @@ final class NoticeEvents implements AutoCloseable {
         try {
             return work.call();
         } catch (IOException | RentException e) {
-            Notice notice = consumer.notice(rented)
+            Notice notice = consumer.rentals()
+                    .notice(rented)
                     .filter(given -> given.secondsLeft(consumer.nowMillis()) <= LAST_SECONDS)
                     .orElseThrow(() -> e);
             throw new RentException(

@@ -243,8 +243,8 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         }
         ConsumerService known = tenant;
         ConsumerService mine = known != null ? known : openConsumer(opened, peer, own);
-        mine.knowSessions(acts);
-        if (!isTrading && mayTrade && !mine.hasUnknownRentals()) {
+        mine.rentals().knowSessions(acts);
+        if (!isTrading && mayTrade && !mine.rentals().hasUnknownRentals()) {
             opened.onTunnel(tunnels::received);
             opened.onRequest(new Questions(this::answered, answering));
             isTrading = true;
@@ -287,7 +287,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                 setup.folder().resolve("rented"),
                 setup.log());
         mine.providerRecords().follow(setup.preference());
-        mine.remember(network -> Jobs.isKept(swarms(), network));
+        mine.rentals().remember(network -> Jobs.isKept(swarms(), network));
         tenant = mine;
         return mine;
     }
@@ -324,7 +324,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         try {
             ConsumerService mine = tenant;
             if (mine != null) {
-                mine.look();
+                mine.rentals().look();
             }
             hosting.look();
         } catch (RuntimeException e) {
@@ -340,7 +340,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         try {
             ConsumerService mine = tenant;
             if (mine != null && question.about().equals(NoticeNotes.QUESTION)) {
-                return mine.noticed(from, question).encode();
+                return mine.rentals().noticed(from, question).encode();
             }
             byte[] ofInputs = mine == null ? null : mine.inputs().piece(from, question);
             if (ofInputs != null) {
@@ -394,7 +394,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
     @Override
     public boolean isConnected(Hash session, PeerId provider) {
         ConsumerService mine = tenant;
-        Boolean known = mine == null ? null : mine.isConnected(session);
+        Boolean known = mine == null ? null : mine.rentals().isConnected(session);
         return known == null ? setup.connected().test(provider) : known;
     }
 
@@ -418,7 +418,9 @@ public final class RentalServices implements ComputePort, AutoCloseable {
     public void releaseAll(Predicate<PeerId> peers) {
         ConsumerService mine = tenant;
         if (mine != null) {
-            mine.list().stream().filter(rented -> peers.test(rented.provider())).forEach(mine::release);
+            mine.rentals().list().stream()
+                    .filter(rented -> peers.test(rented.provider()))
+                    .forEach(mine.rentals()::release);
         }
         for (HostedVm vm : hosted()) {
             if (vm.microsPerHour() == 0 && peers.test(vm.consumer())) {

@@ -147,32 +147,33 @@ public final class JobFleet implements Fleet {
     }
 
     private List<Rented> rented() {
-        return tenant.list().stream()
-                .filter(rented -> rented.network().equals(wish.network()) && tenant.isFollowed(rented))
+        return tenant.rentals().list().stream()
+                .filter(rented -> rented.network().equals(wish.network())
+                        && tenant.rentals().isFollowed(rented))
                 .toList();
     }
 
     @Override
     public List<Machine> present() {
         for (Rented rented : rented()) {
-            if (tenant.standing(rented).stage().compareTo(Payment.Stage.RUNNING) < 0) {
-                tenant.release(rented); // nobody waits for it any more
+            if (tenant.rentals().standing(rented).stage().compareTo(Payment.Stage.RUNNING) < 0) {
+                tenant.rentals().release(rented); // nobody waits for it any more
             }
         }
         return rented().stream()
-                .filter(rented -> tenant.standing(rented).stage() == Payment.Stage.RUNNING)
+                .filter(rented -> tenant.rentals().standing(rented).stage() == Payment.Stage.RUNNING)
                 .<Machine>map(JobMachine::new)
                 .toList();
     }
 
     @Override
     public long spentMicros() {
-        return tenant.ever(wish.network()).stream()
+        return tenant.rentals().ever(wish.network()).stream()
                 .mapToLong(rented -> {
-                    Payment.Standing standing = tenant.standing(rented);
+                    Payment.Standing standing = tenant.rentals().standing(rented);
                     return standing.stage() == Payment.Stage.OVER
                             ? standing.paidMicros()
-                            : tenant.rental(rented).costMicrosMax();
+                            : tenant.rentals().rental(rented).costMicrosMax();
                 })
                 .sum();
     }
@@ -181,12 +182,12 @@ public final class JobFleet implements Fleet {
     public Cost cost() {
         Map<String, Long> micros = new TreeMap<>();
         boolean isFinal = true;
-        for (Rented rented : tenant.ever(wish.network())) {
-            Payment.Standing standing = tenant.standing(rented);
+        for (Rented rented : tenant.rentals().ever(wish.network())) {
+            Payment.Standing standing = tenant.rentals().standing(rented);
             String provider = ShortPeerId.of(rented.provider()).hex();
             if (standing.stage() == Payment.Stage.OVER) {
                 micros.merge(provider, standing.paidMicros(), Long::sum);
-            } else if (tenant.rental(rented) instanceof PaidRental open) {
+            } else if (tenant.rentals().rental(rented) instanceof PaidRental open) {
                 micros.merge(provider, open.signedMicros(), Long::sum);
                 isFinal = false;
             }
@@ -231,7 +232,7 @@ public final class JobFleet implements Fleet {
         @Override
         public String offer(Path file, LongConsumer sent) throws IOException {
             try {
-                return tenant.tenancy(rented.session().toHex()).offer(file, sent);
+                return tenant.rentals().tenancy(rented.session().toHex()).offer(file, sent);
             } catch (RentException over) {
                 throw new IOException(over.getMessage(), over);
             }
@@ -239,7 +240,7 @@ public final class JobFleet implements Fleet {
 
         @Override
         public Optional<Term> term() {
-            Rental rental = tenant.rental(rented);
+            Rental rental = tenant.rentals().rental(rented);
             return rental.endMillis().stream()
                     .mapToObj(end -> new Term(end, rental.current().microsPerHourMax()))
                     .findAny();
@@ -247,13 +248,13 @@ public final class JobFleet implements Fleet {
 
         @Override
         public Optional<Notice> notice() {
-            return tenant.notice(rented);
+            return tenant.rentals().notice(rented);
         }
 
         @Override
         public CompletableFuture<String> extend(long seconds) {
             try {
-                return tenant.rental(rented).extend(seconds, 0);
+                return tenant.rentals().rental(rented).extend(seconds, 0);
             } catch (RentException e) {
                 return CompletableFuture.completedFuture(String.valueOf(e.getMessage()));
             }
@@ -261,12 +262,12 @@ public final class JobFleet implements Fleet {
 
         @Override
         public Optional<JobEvent.PriceRose> rise() {
-            return tenant.rental(rented).rise(tenant.renewalLimitMicros(wish, rented));
+            return tenant.rentals().rental(rented).rise(tenant.renewalLimitMicros(wish, rented));
         }
 
         @Override
         public void acceptPrice(long microsPerHour) {
-            tenant.rental(rented).acceptPrice(microsPerHour);
+            tenant.rentals().rental(rented).acceptPrice(microsPerHour);
         }
 
         @Override
@@ -276,7 +277,7 @@ public final class JobFleet implements Fleet {
 
         @Override
         public String trouble() {
-            Payment.Standing standing = tenant.standing(rented);
+            Payment.Standing standing = tenant.rentals().standing(rented);
             if (standing.stage().compareTo(Payment.Stage.RUNNING) > 0) {
                 return standing.problem().isEmpty() ? "its time is over" : standing.problem();
             }
@@ -285,22 +286,22 @@ public final class JobFleet implements Fleet {
 
         @Override
         public String holdUp() {
-            return tenant.rental(rented).holdUp();
+            return tenant.rentals().rental(rented).holdUp();
         }
 
         @Override
         public boolean isSilent() {
-            return tenant.silentNanos(rented) > Tenancy.FRESH_NANOS;
+            return tenant.rentals().silentNanos(rented) > Tenancy.FRESH_NANOS;
         }
 
         @Override
         public Leave leave() {
-            return tenant.leave(rented);
+            return tenant.rentals().leave(rented);
         }
 
         @Override
         public void release() {
-            tenant.release(rented);
+            tenant.rentals().release(rented);
             interrupt();
         }
     }

@@ -77,13 +77,14 @@ public final class RentingSteps {
         if (suiting.isEmpty()) {
             throw Offer.noneSuits(offers, wish, tenant.ownPrice());
         }
-        int number = tenant.networks()
+        int number = tenant.rentals()
+                .networks()
                 .reserve(wish.network())
                 .orElseThrow(() -> new RentException("the private network \"" + wish.network() + "\" is full"));
         try {
             return take(suiting, number, bounded);
         } finally {
-            tenant.networks().release(wish.network(), number);
+            tenant.rentals().networks().release(wish.network(), number);
         }
     }
 
@@ -166,7 +167,7 @@ public final class RentingSteps {
                 }
             } catch (RentException e) {
                 // Money may be locked by now, so nobody else is tried unasked.
-                if (!e.lacksMoney() && tenant.notices().cause(rented).isEmpty()) {
+                if (!e.lacksMoney() && tenant.rentals().notices().cause(rented).isEmpty()) {
                     tenant.providerRecords()
                             .add(ProviderRecords.id(offer.provider()), ProviderRecord.failure(tenant.nowMillis()));
                 }
@@ -278,7 +279,7 @@ public final class RentingSteps {
 
     private void use(Rented rented, Image image, ByteString salt, long firstSeconds, long renewalMicrosMax)
             throws IOException {
-        Tenancy tenancy = tenant.begin(rented, firstSeconds, renewalMicrosMax);
+        Tenancy tenancy = tenant.rentals().begin(rented, firstSeconds, renewalMicrosMax);
         boolean up = false;
         try {
             if (rented.microsPerHour() == 0) {
@@ -287,7 +288,8 @@ public final class RentingSteps {
                 lock(rented, salt, firstSeconds);
             }
             await(rented, Payment.Stage.RUNNING);
-            if (tenant.rental(rented)
+            if (tenant.rentals()
+                    .rental(rented)
                     .made()
                     .filter(made -> made.contradicts(image.digest(rented.size())))
                     .isPresent()) {
@@ -297,7 +299,7 @@ public final class RentingSteps {
             up = true;
         } finally {
             if (!up) {
-                tenant.release(rented); // what was locked comes back
+                tenant.rentals().release(rented); // what was locked comes back
             }
         }
     }
@@ -309,7 +311,7 @@ public final class RentingSteps {
                     + " h, and this node must be online to renew it; the whole time costs "
                     + Amount.text(Credits.price(rented.microsPerHour(), rented.seconds())) + " credits");
         }
-        long limit = tenant.rental(rented).current().microsPerHourMax();
+        long limit = tenant.rentals().rental(rented).current().microsPerHourMax();
         if (limit > rented.microsPerHour()) {
             say.line("a renewal may cost more, and is accepted up to " + Amount.text(limit)
                     + " credits an hour; --price-max sets that limit");
@@ -325,7 +327,7 @@ public final class RentingSteps {
                             rented.microsPerHour(),
                             wish.mayLeave()));
         } catch (RentException nothingLocked) {
-            tenant.forget(rented);
+            tenant.rentals().forget(rented);
             throw nothingLocked;
         }
         await(rented, Payment.Stage.LOCKED);
@@ -349,9 +351,9 @@ public final class RentingSteps {
         long firmAt = System.nanoTime() + ports.payment().firmMillis() * 1_000_000;
         long askedAt = System.nanoTime();
         while (true) {
-            Payment.Standing standing = tenant.standing(rented);
+            Payment.Standing standing = tenant.rentals().standing(rented);
             if (standing.stage() == Payment.Stage.OVER && wanted == Payment.Stage.LOCKED) {
-                tenant.forget(rented);
+                tenant.rentals().forget(rented);
             }
             if (standing.stage().compareTo(Payment.Stage.RUNNING) > 0) {
                 String trouble = trouble(rented); // has the end of the console, which says more than the session does
@@ -409,7 +411,7 @@ public final class RentingSteps {
                     .ask(rented.provider(), Note.about("state").with("session", rented.session()));
             // The end of the session may overtake the notice.
             NoticeNotes.read(state, tenant.nowMillis())
-                    .ifPresent(notice -> tenant.notices().hear(rented, Optional.of(notice)));
+                    .ifPresent(notice -> tenant.rentals().notices().hear(rented, Optional.of(notice)));
             return state.text("trouble");
         } catch (RentException silent) {
             return "";

@@ -43,7 +43,7 @@ final class V3Advice implements Advice {
             return "This node is not admitted yet; ask the steward's owner to run \"omerta node admit " + id(self)
                     + "\"";
         }
-        return node(peer).isReconciling()
+        return node(peer).links().isReconciling()
                 ? "This node is still fetching the history; \"omerta node status\" shows how far it is"
                 : "";
     }

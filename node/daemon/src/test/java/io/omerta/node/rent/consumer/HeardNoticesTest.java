@@ -88,38 +88,41 @@ class HeardNoticesTest implements Payment {
 
     /** @param reason empty for a withdrawal */
     private Note tell(PeerId from, String reason, long seconds) {
-        return consumer.noticed(
-                from,
-                Note.about("notice")
-                        .with("machine", VM.session())
-                        .with("reason", reason)
-                        .with("ends_in_seconds", seconds));
+        return consumer.rentals()
+                .noticed(
+                        from,
+                        Note.about("notice")
+                                .with("machine", VM.session())
+                                .with("reason", reason)
+                                .with("ends_in_seconds", seconds));
     }
 
     private void lookAt(long millis) {
         nowMillis = millis;
-        consumer.look();
+        consumer.rentals().look();
     }
 
     @Test
     void onlyTheVmsProviderCanGiveNotice() {
         assertFalse(tell(SELF, "owner", 5).refusal().isEmpty());
-        assertEquals(Optional.empty(), consumer.notice(VM));
+        assertEquals(Optional.empty(), consumer.rentals().notice(VM));
         assertEquals(NoticeNotes.HEARD, tell(PROVIDER, "a later word", -7).about());
-        assertEquals(Optional.of(new Notice(Reason.OWNER, 0)), consumer.notice(VM));
+        assertEquals(
+                Optional.of(new Notice(Reason.OWNER, 0)), consumer.rentals().notice(VM));
     }
 
     @Test
     void aTurnCanBeWithdrawnOrCutShortButAnUrgentNoticeStays() {
         tell(PROVIDER, "turn", Long.MAX_VALUE);
         tell(PROVIDER, "", 0);
-        assertEquals(Optional.empty(), consumer.notice(VM));
+        assertEquals(Optional.empty(), consumer.rentals().notice(VM));
         tell(PROVIDER, "turn", 900);
         tell(PROVIDER, "stop", 25);
         tell(PROVIDER, "turn", 900);
         tell(PROVIDER, "stop", 24);
         tell(PROVIDER, "", 0);
-        assertEquals(Optional.of(new Notice(Reason.STOP, 25_000)), consumer.notice(VM));
+        assertEquals(
+                Optional.of(new Notice(Reason.STOP, 25_000)), consumer.rentals().notice(VM));
     }
 
     @Test
@@ -140,6 +143,8 @@ class HeardNoticesTest implements Payment {
         assertEquals(
                 failures,
                 consumer.providerRecords().of(ProviderRecords.id(PROVIDER)).failures());
-        assertEquals(failures == 0, consumer.standing(VM).problem().startsWith("it ended after a notice, because"));
+        assertEquals(
+                failures == 0,
+                consumer.rentals().standing(VM).problem().startsWith("it ended after a notice, because"));
     }
 }

@@ -68,7 +68,7 @@ class HoldersTest {
     @BeforeEach
     void rent() throws IOException {
         start();
-        tenant.begin(rented);
+        tenant.rentals().begin(rented);
     }
 
     @AfterEach
@@ -83,7 +83,7 @@ class HoldersTest {
 
     private boolean isEnded() {
         ended.clear();
-        tenant.look();
+        tenant.rentals().look();
         return ended.contains(SESSION);
     }
 
@@ -99,7 +99,7 @@ class HoldersTest {
         try (ServerSocketChannel desk =
                 ServerSocketChannel.open(StandardProtocolFamily.UNIX).bind(address)) {
             SocketChannel command = SocketChannel.open(address);
-            tenant.lend(rented, desk.accept());
+            tenant.rentals().lend(rented, desk.accept());
             return command;
         }
     }
@@ -124,7 +124,7 @@ class HoldersTest {
     void aKeptMachineOutlastsItsConnectionAndTheNode() throws IOException {
         SocketChannel command = lend();
 
-        tenant.keep(rented);
+        tenant.rentals().keep(rented);
         command.close();
 
         assertFalse(isEnded());
@@ -133,10 +133,10 @@ class HoldersTest {
 
     @Test
     void aMachineThatWasGivenBackStaysSo() throws IOException {
-        tenant.keep(rented);
-        tenant.release(rented);
+        tenant.rentals().keep(rented);
+        tenant.rentals().release(rented);
 
-        assertThrows(RentException.class, () -> tenant.keep(rented));
+        assertThrows(RentException.class, () -> tenant.rentals().keep(rented));
         assertTrue(isEndedAfterARestart());
     }
 }

@@ -58,14 +58,14 @@ class JobFleetTest {
         rented.write(folder);
         try (Tunnels tunnels = new Tunnels((to, message) -> {})) {
             try (ConsumerService first = tenant(folder, tunnels, PAID)) {
-                first.look();
+                first.rentals().look();
             }
             try (ConsumerService second = tenant(folder, tunnels, UNKNOWN)) {
-                assertEquals(PAID, second.standing(rented));
+                assertEquals(PAID, second.rentals().standing(rented));
             }
             Files.writeString(folder.resolve(SESSION.toHex() + ".bill"), "{\"paid_micros\":1");
             try (ConsumerService third = tenant(folder, tunnels, UNKNOWN)) {
-                assertEquals(UNKNOWN, third.standing(rented));
+                assertEquals(UNKNOWN, third.rentals().standing(rented));
             }
         }
     }
@@ -78,9 +78,9 @@ class JobFleetTest {
         rented.write(folder);
         try (Tunnels tunnels = new Tunnels((to, message) -> {});
                 ConsumerService tenant = tenant(folder, tunnels, UNKNOWN)) {
-            tenant.look();
+            tenant.rentals().look();
 
-            assertEquals(lost, tenant.isLost(rented));
+            assertEquals(lost, tenant.rentals().isLost(rented));
         }
     }
 
@@ -101,8 +101,8 @@ class JobFleetTest {
         try (Tunnels tunnels = new Tunnels((to, message) -> {});
                 ConsumerService tenant =
                         tenant(folder, tunnels, new Payment.Standing(Payment.Stage.SETTLING, problem, 0))) {
-            tenant.look();
-            tenant.look();
+            tenant.rentals().look();
+            tenant.rentals().look();
             ProviderRecord record = tenant.providerRecords().of(ProviderRecords.id(PEER));
             assertEquals(List.of(completed, failures), List.of(record.completed(), record.failures()));
         }
@@ -117,9 +117,9 @@ class JobFleetTest {
         rented.write(folder);
         try (Tunnels tunnels = new Tunnels((to, message) -> {});
                 ConsumerService tenant = tenant(folder, tunnels, new Payment.Standing(Payment.Stage.SETTLING, "", 0))) {
-            tenant.tenancy(rented.id()).aliveAt = System.nanoTime() - silentSeconds * 1_000_000_000;
+            tenant.rentals().tenancy(rented.id()).aliveAt = System.nanoTime() - silentSeconds * 1_000_000_000;
 
-            tenant.release(rented);
+            tenant.rentals().release(rented);
 
             assertEquals(
                     new ProviderRecord(completed, 0, 0, 0, 0),
@@ -135,12 +135,12 @@ class JobFleetTest {
                 ConsumerService tenant = tenant(folder, tunnels, PAID)) {
             JobFleet fleet = new JobFleet(
                     tenant, folder.resolve("socket"), new Wish(List.of(), "small", SIZE, 3_600, 1, List.of(), "abc"));
-            tenant.remember("abc"::equals);
-            tenant.look();
+            tenant.rentals().remember("abc"::equals);
+            tenant.rentals().look();
             assertEquals(7, fleet.spentMicros());
-            assertEquals(List.of(), tenant.list(), "it is listed for a day");
-            tenant.remember(network -> false);
-            tenant.look();
+            assertEquals(List.of(), tenant.rentals().list(), "it is listed for a day");
+            tenant.rentals().remember(network -> false);
+            tenant.rentals().look();
             assertFalse(Files.exists(Rented.file(folder, SESSION)));
             assertFalse(Files.exists(folder.resolve(SESSION.toHex() + ".bill")));
         }
@@ -158,8 +158,8 @@ class JobFleetTest {
             tenant.providerRecords()
                     .follow(() -> new Preference(ProviderOrder.ADMITTED_FIRST, any -> true, BalancePrice.START));
 
-            tenant.begin(rented, 3_600, tenant.renewalLimitMicros(wish, rented)).hasBooted = true;
-            tenant.look();
+            tenant.rentals().begin(rented, 3_600, tenant.renewalLimitMicros(wish, rented)).hasBooted = true;
+            tenant.rentals().look();
 
             assertEquals(9, RentalState.read(folder, rented).current.microsPerHourMax());
             assertEquals(

@@ -105,7 +105,7 @@ final class CheatingWorld extends World {
             if (club.now() + Club.HOUR < lock.dueSeconds() * Club.SECOND
                     && requireNonNull(club.byId.get(lock.payee())).firm().counts(lock.id())
                     && !isWitnessRestored
-                    && steward.node().unheardPeers().isEmpty()
+                    && steward.node().office().unheardPeers().isEmpty()
                     && honestWitnesses.stream().allMatch(witness -> witness.holds(closing.id()))
                     && trade.closings().stream()
                             .noneMatch(other -> other.slot().equals(closing.slot())

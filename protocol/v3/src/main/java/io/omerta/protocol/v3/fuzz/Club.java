@@ -79,7 +79,7 @@ public final class Club {
         while (members.size() < size) {
             join(identity(), founder.id);
         }
-        members.forEach(member -> steward.call(node -> node.admit(member.id, GRANT, steward.now())));
+        members.forEach(member -> steward.call(node -> node.office().admit(member.id, GRANT, steward.now())));
         return steward;
     }
 
@@ -159,8 +159,8 @@ public final class Club {
     public void unlink(Member one, Member other) {
         if (one.links.remove(other) != null) {
             other.links.remove(one);
-            one.run(node -> node.linkDown(other.id, one.now()));
-            other.run(node -> node.linkDown(one.id, other.now()));
+            one.run(node -> node.links().linkDown(other.id, one.now()));
+            other.run(node -> node.links().linkDown(one.id, other.now()));
         }
     }
 

@@ -61,7 +61,7 @@ final class HonestWorld extends World {
                 && steward.roll().number() == newest
                 && members.equals(steward.roll().list().members())
                 && members.steward().equals(steward.id)
-                && steward.node().unheardPeers().isEmpty()) {
+                && steward.node().office().unheardPeers().isEmpty()) {
             Member next = draws.oneIn(2) ? steward : draws.any(present);
             signList(next);
             // A copy of the list and of what it names must survive.

@@ -198,7 +198,7 @@ public final class Member implements Transport {
     }
 
     public Service serve(Statement lock, long totalMicros) {
-        return call(own -> own.serve(lock.id(), totalMicros, now()));
+        return call(own -> own.serving().serve(lock.id(), totalMicros, now()));
     }
 
     /** A peer without a node pushes statements, and answers nothing. */
@@ -208,23 +208,23 @@ public final class Member implements Transport {
 
     public void tell(PeerId from, Message message) {
         if (outsiders.add(from)) {
-            node.linkUp(from, now());
+            node.links().linkUp(from, now());
         }
-        run(own -> own.receive(from, message, now()));
+        run(own -> own.links().receive(from, message, now()));
     }
 
     public void dropOutsiders() {
-        outsiders.forEach(peer -> run(own -> own.linkDown(peer, now())));
+        outsiders.forEach(peer -> run(own -> own.links().linkDown(peer, now())));
         outsiders.clear();
     }
 
     void linkUp(Member other) {
-        run(own -> own.linkUp(other.id, now()));
+        run(own -> own.links().linkUp(other.id, now()));
         gossip(other);
     }
 
     public void signList(List<PeerId> witnesses, Collection<PeerId> listed) {
-        LedgerList list = call(own -> own.nextList(witnesses, Club.GRANT, now()));
+        LedgerList list = call(own -> own.office().nextList(witnesses, Club.GRANT, now()));
         hear(new Club.Roll(roll.number() + 1, list, new LinkedHashSet<>(listed)));
     }
 
@@ -316,9 +316,9 @@ public final class Member implements Transport {
 
     private void deliver(PeerId from, Message message) {
         if (club.encodes()) {
-            node.receive(from, MessageCodec.encode(message), now());
+            node.links().receive(from, MessageCodec.encode(message), now());
         } else {
-            node.receive(from, message, now());
+            node.links().receive(from, message, now());
         }
         afterInput();
     }

@@ -88,7 +88,7 @@ final class Trade {
             losses.served(provider, lock.id(), total);
         }
         long total = served;
-        provider.run(node -> node.served(lock.id(), total, provider.now()));
+        provider.run(node -> node.serving().served(lock.id(), total, provider.now()));
         log.note(club.name(consumer) + " locks " + Log.credits(lock.lock().amountMicros()) + " for " + provider
                 + ", which serves " + Log.credits(total));
         return total;

@@ -106,8 +106,8 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         firmness.replaces(member.id, club.members);
         // So does a restored steward that still waits for it: it may forget what it alone would have told that steward.
         club.members.stream()
-                .filter(other ->
-                        other.node().isSteward() && other.node().unheardPeers().contains(member.id))
+                .filter(other -> other.node().office().isSteward()
+                        && other.node().office().unheardPeers().contains(member.id))
                 .forEach(steward -> firmness.replaces(steward.id, club.members));
         restore(member, backup);
         firmness.restored(member, club.members);
@@ -132,16 +132,16 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         if (!newest.steward().equals(member.id)) {
             return;
         }
-        if (member.node().listWarning().isPresent()) {
+        if (member.node().office().listWarning().isPresent()) {
             log.note(member + " is warned that its member list names a lost head, and signs another");
             log.count(Count.LISTS_WITH_A_LOST_HEAD, 1);
-            member.run(node -> node.confirmRestore(member.now()));
-            member.run(node ->
-                    node.follow(node.withoutMissingHeads(), member.roll().listed()::contains, member.now()));
+            member.run(node -> node.office().confirmRestore(member.now()));
+            member.run(node -> node.follow(
+                    node.office().withoutMissingHeads(), member.roll().listed()::contains, member.now()));
             member.signList(newest.witnesses(), member.roll().listed());
-        } else if (!Club.ids(present).containsAll(member.node().unheardPeers())) {
+        } else if (!Club.ids(present).containsAll(member.node().office().unheardPeers())) {
             log.note(member + " waits for a member that has left, so its owner confirms the restore");
-            member.run(node -> node.confirmRestore(member.now()));
+            member.run(node -> node.office().confirmRestore(member.now()));
         }
     }
 
@@ -189,9 +189,11 @@ abstract sealed class World permits HonestWorld, CheatingWorld {
         claim.require(held.stream().allMatch(first::holds), "a statement has not reached " + first);
         for (Member member : present) {
             String pair = first + " and " + member;
-            claim.require(member.node().listWarning().isEmpty(), member + " does not follow the newest member list");
             claim.require(
-                    !member.node().isSteward() || member.node().unheardPeers().isEmpty(),
+                    member.node().office().listWarning().isEmpty(), member + " does not follow the newest member list");
+            claim.require(
+                    !member.node().office().isSteward()
+                            || member.node().office().unheardPeers().isEmpty(),
                     member + " still waits for its peers after a restore");
             long wakeMillis = member.node().wakeMillis();
             claim.require(

@@ -35,7 +35,7 @@ final class Clubs {
     static Identity funded(Club club, boolean isListed) {
         Identity identity = club.identity();
         Member steward = club.get(0);
-        steward.call(node -> node.admit(identity.id, Club.GRANT, steward.now()));
+        steward.call(node -> node.office().admit(identity.id, Club.GRANT, steward.now()));
         if (isListed) {
             steward.signList(
                     steward.roll().list().members().witnesses(),

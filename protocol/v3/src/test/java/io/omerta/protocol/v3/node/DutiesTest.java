@@ -185,13 +185,13 @@ class DutiesTest {
         payer.pay(payee, 1);
         club.run(2 * Millis.DAY);
 
-        assertEquals(List.of(payee.id), steward.node().unheardPeers());
+        assertEquals(List.of(payee.id), steward.node().office().unheardPeers());
         assertEquals(List.of(3L, 0L), List.of(Clubs.count(steward, Kind.TESTIMONY), Clubs.count(steward, Kind.SEAL)));
         assertThrows(
                 IllegalStateException.class,
                 () -> steward.signList(List.of(steward.id), steward.roll().listed()));
 
-        steward.run(node -> node.confirmRestore(club.now()));
+        steward.run(node -> node.office().confirmRestore(club.now()));
 
         assertEquals(List.of(4L, 1L), List.of(Clubs.count(steward, Kind.TESTIMONY), Clubs.count(steward, Kind.SEAL)));
     }
@@ -215,7 +215,7 @@ class DutiesTest {
         club.run(Club.HOUR);
         assertEquals(8, steward.firm().paidMicros(second));
         assertEquals(Map.of(), steward.slots().doubleTestimonies());
-        assertFalse(witness.node().unheardPeers().isEmpty());
+        assertFalse(witness.node().office().unheardPeers().isEmpty());
     }
 
     @Test
@@ -241,12 +241,12 @@ class DutiesTest {
         club.members.forEach(member -> member.gossipInstead(backup.roll()));
         club.linkAll(club.members);
         club.run(Millis.MINUTE);
-        assertEquals(5, steward.node().unheardPeers().size());
+        assertEquals(5, steward.node().office().unheardPeers().size());
 
         steward.hear(newest);
         club.run(Club.HOUR);
 
-        assertEquals(List.of(), steward.node().unheardPeers());
+        assertEquals(List.of(), steward.node().office().unheardPeers());
         assertEquals(Set.of(), payee.slots().unsealed());
         assertTrue(payee.firm().counts(rivals.get(0).id()));
     }
@@ -255,7 +255,7 @@ class DutiesTest {
     void anAppointedStewardKeepsTheGrantsAndTheFormerOneCreatesNoMore() {
         club.isolate(steward);
         payer.signList(List.of(payer.id), steward.roll().listed());
-        steward.call(node -> node.admit(club.identity().id, 5, club.now()));
+        steward.call(node -> node.office().admit(club.identity().id, 5, club.now()));
 
         club.linkAll(club.members);
         club.run(Millis.MINUTE);
@@ -285,11 +285,13 @@ class DutiesTest {
 
     @Test
     void onlyTheStewardAdmitsAndTheGrantNeverFalls() {
-        assertThrows(IllegalStateException.class, () -> payer.node().admit(payee.id, 1, club.now()));
+        assertThrows(IllegalStateException.class, () -> payer.node().office().admit(payee.id, 1, club.now()));
         assertThrows(
-                IllegalStateException.class, () -> payer.node().nextList(List.of(payee.id), Club.GRANT, club.now()));
-        assertThrows(IllegalArgumentException.class, () -> steward.node()
-                .nextList(List.of(steward.id), Club.GRANT - 1, club.now()));
+                IllegalStateException.class,
+                () -> payer.node().office().nextList(List.of(payee.id), Club.GRANT, club.now()));
+        assertThrows(
+                IllegalArgumentException.class,
+                () -> steward.node().office().nextList(List.of(steward.id), Club.GRANT - 1, club.now()));
     }
 
     @Test
@@ -316,11 +318,11 @@ class DutiesTest {
         club.run(20 * Millis.DAY);
         payer.pay(payee, 1);
         club.run(13 * Millis.DAY);
-        assertEquals(List.of(), steward.node().silentWitnesses(club.now()));
+        assertEquals(List.of(), steward.node().office().silentWitnesses(club.now()));
 
         club.run(2 * Millis.DAY);
 
-        assertEquals(List.of(club.get(3).id), steward.node().silentWitnesses(club.now()));
+        assertEquals(List.of(club.get(3).id), steward.node().office().silentWitnesses(club.now()));
     }
 
     @Test
@@ -332,7 +334,7 @@ class DutiesTest {
         payee.submit(payee.identity.closing(lock.id(), payer.identity, 20));
         club.run(15 * Millis.DAY);
 
-        assertEquals(List.of(), steward.node().silentWitnesses(club.now()));
+        assertEquals(List.of(), steward.node().office().silentWitnesses(club.now()));
     }
 
     @Test
@@ -344,7 +346,7 @@ class DutiesTest {
         club.link(payee, payer);
         club.run(15 * Millis.DAY);
 
-        assertEquals(List.of(), payee.node().silentWitnesses(club.now()));
+        assertEquals(List.of(), payee.node().office().silentWitnesses(club.now()));
     }
 
     @Test

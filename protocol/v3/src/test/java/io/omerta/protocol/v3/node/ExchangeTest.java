@@ -253,7 +253,7 @@ class ExchangeTest {
         Member node = club.get(0);
         List<PeerId> peers = Stream.generate(() -> club.identity().id).limit(4).toList();
 
-        node.run(own -> own.reconcile(peers.get(0), club.now()));
+        node.run(own -> own.links().reconcile(peers.get(0), club.now()));
         node.tell(peers.get(1), List.of());
         node.dropOutsiders();
         node.tell(peers.get(2), List.of());

@@ -78,7 +78,7 @@ class GrowthTest {
                 new LedgerList(new Members(steward.id, witnesses, Club.GRANT, List.of()), List.of()),
                 peer -> true,
                 club.now());
-        node.linkUp(steward.id, club.now());
+        node.links().linkUp(steward.id, club.now());
         return node;
     }
 
@@ -92,7 +92,7 @@ class GrowthTest {
         long before = threads.getCurrentThreadCpuTime();
         for (Statement statement : signed) {
             Message.News news = new Message.News(List.of(statement), List.of());
-            node.receive(steward.id, new Message(new Place(0, steward.id, 0), false, news), club.now());
+            node.links().receive(steward.id, new Message(new Place(0, steward.id, 0), false, news), club.now());
             node.spendableMicros();
         }
         cpuNanos += threads.getCurrentThreadCpuTime() - before;
@@ -201,12 +201,12 @@ class GrowthTest {
             store.accesses = 0;
             lock = give(consumer.lock(lock, own.id, 1_000, club.now()));
             deliver(node);
-            assertEquals(new Service.Serve(false), node.serve(lock, 1_000, club.now()));
+            assertEquals(new Service.Serve(false), node.serving().serve(lock, 1_000, club.now()));
             accesses.add(store.accesses);
         }
 
         assertEquals(accesses.get(2), accesses.get(199));
-        assertEquals(200_000, node.memberRiskMicros(consumer.id));
+        assertEquals(200_000, node.serving().memberRiskMicros(consumer.id));
     }
 
     private List<Hash> unknownIds() {
@@ -224,7 +224,7 @@ class GrowthTest {
 
     private void answer(LedgerNode node, int served, List<Message.Description> descriptions) {
         Message.Answer answer = new Message.Answer(lastAsk().number(), served, List.of(), descriptions, 0);
-        node.receive(steward.id, new Message(new Place(0, steward.id, 0), false, answer), club.now());
+        node.links().receive(steward.id, new Message(new Place(0, steward.id, 0), false, answer), club.now());
     }
 
     /** Drives the newcomer's reconciliation by hand, so that every step is seen. */
@@ -237,10 +237,10 @@ class GrowthTest {
         long before = threads.getCurrentThreadCpuTime();
         for (; !toOld.isEmpty(); steps++) {
             sent.clear();
-            old.receive(steward.id, toOld.remove(), club.now());
+            old.links().receive(steward.id, toOld.remove(), club.now());
             sent.stream()
                     .filter(message -> message.body() instanceof Message.Answer)
-                    .forEach(message -> newcomer.receive(steward.id, message, club.now()));
+                    .forEach(message -> newcomer.links().receive(steward.id, message, club.now()));
             assertEquals(0, newcomer.waitingStatements());
             rowsMax = Math.max(rowsMax, its.summaryRows());
         }

@@ -126,8 +126,9 @@ class IntakeTest {
 
         assertRefused(Refusal.OVERSIZED, () -> node.node()
                 .submit(with(longest.struct(), "ids", ValueList.of(ids)), club.now()));
-        assertRefused(Refusal.OVERSIZED, () -> node.node()
-                .receive(member.id, new byte[MessageCodec.MESSAGE_BYTES_MAX + 1], club.now()));
+        assertRefused(
+                Refusal.OVERSIZED,
+                () -> node.node().links().receive(member.id, new byte[MessageCodec.MESSAGE_BYTES_MAX + 1], club.now()));
     }
 
     @Test
@@ -146,7 +147,7 @@ class IntakeTest {
                         "before",
                         member.author.before(null))));
         node.tell(member.id, List.of(lock, member.author.repeat(null, lock.id())));
-        node.node().linkDown(member.id, club.now());
+        node.node().links().linkDown(member.id, club.now());
 
         assertNull(node.ledger().head(member.id));
         assertEquals(2, Clubs.refused(node, Refusal.INCOMPLETE));
@@ -171,8 +172,8 @@ class IntakeTest {
             for (int place = 0; place < bytes.length; place++) {
                 byte[] damaged = bytes.clone();
                 damaged[place] ^= (byte) (1 << club.draws.below(8));
-                node.node().receive(member.id, damaged, club.now());
-                node.node().receive(member.id, Arrays.copyOf(bytes, place), club.now());
+                node.node().links().receive(member.id, damaged, club.now());
+                node.node().links().receive(member.id, Arrays.copyOf(bytes, place), club.now());
             }
         }
 
@@ -223,7 +224,7 @@ class IntakeTest {
     void aListReachesTheLedgerOnlyWithTheHeadsThatItNames() {
         Member steward = club.get(0);
         club.isolate(node);
-        steward.call(own -> own.admit(club.identity().id, 5, club.now()));
+        steward.call(own -> own.office().admit(club.identity().id, 5, club.now()));
         steward.signList(List.of(club.get(2).id), steward.roll().listed());
 
         node.hear(steward.roll());
@@ -308,7 +309,7 @@ class IntakeTest {
         message[0] = 2;
         extension[0] = 2;
 
-        assertRefused(Refusal.OTHER_VERSION, () -> node.node().receive(member.id, message, club.now()));
+        assertRefused(Refusal.OTHER_VERSION, () -> node.node().links().receive(member.id, message, club.now()));
         assertEquals(
                 new Parsed.Unreadable<>("the ledger's part of the member list has format version 2, and this release"
                         + " reads version 1; upgrade this node"),
@@ -344,8 +345,8 @@ class IntakeTest {
         noise[0] = MessageCodec.VERSION;
 
         for (int i = 0; i < 20; i++) {
-            node.node().receive(stranger, noise, club.now());
-            node.node().receive(member.id, noise, club.now());
+            node.node().links().receive(stranger, noise, club.now());
+            node.node().links().receive(member.id, noise, club.now());
         }
 
         assertEquals(

@@ -28,17 +28,17 @@ class LostHeadTest {
         club.linkAll(club.members);
         club.run(Club.HOUR);
         for (Member member : club.members) {
-            assertTrue(member.node().listWarning().orElseThrow().contains("that no neighbour has sent"));
+            assertTrue(member.node().office().listWarning().orElseThrow().contains("that no neighbour has sent"));
         }
 
-        steward.run(node -> node.confirmRestore(club.now()));
-        steward.run(node -> node.follow(node.withoutMissingHeads(), stuck.listed()::contains, club.now()));
+        steward.run(node -> node.office().confirmRestore(club.now()));
+        steward.run(node -> node.follow(node.office().withoutMissingHeads(), stuck.listed()::contains, club.now()));
         steward.signList(stuck.list().members().witnesses(), stuck.listed());
         Hash payment = club.get(2).pay(former, Club.GRANT / 2);
         club.run(Club.HOUR);
 
         for (Member member : club.members) {
-            assertEquals(Optional.empty(), member.node().listWarning());
+            assertEquals(Optional.empty(), member.node().office().listWarning());
             assertEquals(
                     stuck.list().members().witnesses(),
                     member.node().history().members().witnesses());

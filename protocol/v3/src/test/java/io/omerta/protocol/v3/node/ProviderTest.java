@@ -31,7 +31,7 @@ class ProviderTest {
     }
 
     private void close(Statement lock, Identity payer, long micros) {
-        provider.run(node -> node.served(lock.id(), micros, club.now()));
+        provider.run(node -> node.serving().served(lock.id(), micros, club.now()));
         provider.submit(provider.identity.closing(lock.id(), payer, micros));
     }
 
@@ -64,7 +64,7 @@ class ProviderTest {
         club.link(provider, club.get(1));
         club.run(Millis.MINUTE);
 
-        assertEquals(0, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(0, provider.node().serving().memberRiskMicros(consumer.id));
         assertEquals(Member.ALLOWANCE, provider.belief().leftMicros(club.now() / 1000));
     }
 
@@ -77,10 +77,10 @@ class ProviderTest {
         provider.restart();
 
         club.run(14 * Millis.DAY - 1);
-        assertEquals(900, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(900, provider.node().serving().memberRiskMicros(consumer.id));
         club.run(1);
 
-        assertEquals(0, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(0, provider.node().serving().memberRiskMicros(consumer.id));
         assertEquals(0, provider.belief().believedMicros(consumer.id, club.now() / 1000));
     }
 
@@ -99,7 +99,7 @@ class ProviderTest {
         club.get(0).dropOutsiders();
         club.run(100 * Millis.DAY);
 
-        assertEquals(HOURS_72, provider.node().memberRiskMicros(cheat.id));
+        assertEquals(HOURS_72, provider.node().serving().memberRiskMicros(cheat.id));
         assertTrue(club.isAtRest());
     }
 
@@ -116,13 +116,13 @@ class ProviderTest {
         club.meet(consumer, club.get(0));
         club.link(provider, club.get(0));
         club.run(60 * Millis.DAY);
-        assertEquals(HOURS_72, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(HOURS_72, provider.node().serving().memberRiskMicros(consumer.id));
 
         club.link(consumer, provider);
         club.run(Club.HOUR);
 
         assertEquals(HOURS_72, provider.firm().paidMicros(lock.id()));
-        assertEquals(0, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(0, provider.node().serving().memberRiskMicros(consumer.id));
     }
 
     @Test
@@ -176,12 +176,12 @@ class ProviderTest {
     @Test
     void withoutAClosingItChargesTheWholeLockUntilThatIsFirm() {
         serveAndForget(900, 7, false);
-        assertEquals(900, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(900, provider.node().serving().memberRiskMicros(consumer.id));
 
         club.linkAll(club.members);
         club.run(Club.HOUR);
 
-        assertEquals(0, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(0, provider.node().serving().memberRiskMicros(consumer.id));
     }
 
     @Test
@@ -189,10 +189,10 @@ class ProviderTest {
         serveAndForget(900, 7, true);
 
         club.run(13 * Millis.DAY - Club.HOUR);
-        assertEquals(7, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(7, provider.node().serving().memberRiskMicros(consumer.id));
         club.run(2 * Club.HOUR);
 
-        assertEquals(0, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(0, provider.node().serving().memberRiskMicros(consumer.id));
     }
 
     @Test
@@ -203,7 +203,7 @@ class ProviderTest {
 
         provider.restore(provider.backup());
 
-        assertEquals(900, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(900, provider.node().serving().memberRiskMicros(consumer.id));
     }
 
     @Test
@@ -213,7 +213,7 @@ class ProviderTest {
 
         lock(HOURS_72);
 
-        assertEquals(7, provider.node().memberRiskMicros(consumer.id));
+        assertEquals(7, provider.node().serving().memberRiskMicros(consumer.id));
     }
 
     @Test

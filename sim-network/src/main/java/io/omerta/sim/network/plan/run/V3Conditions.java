@@ -44,8 +44,8 @@ final class V3Conditions {
         }
         return reason(
                 arena.staying().mapToObj(arena::ledger).allMatch(ledger -> {
-                    int steward = arena.members.node(ledger.newestSteward());
-                    return ledger.listWarning().isPresent()
+                    int steward = arena.members.node(ledger.office().newestSteward());
+                    return ledger.office().listWarning().isPresent()
                             && (steward < 0 || !arena.challenge.world().stays(steward));
                 }),
                 "the member list names a lost seal or admission, and no honest steward is left");

@@ -41,7 +41,7 @@ final class V3Stewardship {
     private void dropSilentWitnesses(int node) {
         List<PeerId> witnesses = new ArrayList<>(arena.history(node).members().witnesses());
         if (witnesses.get(0).equals(members.peer(node))
-                && witnesses.removeAll(arena.ledger(node).silentWitnesses(1000 * arena.clockSeconds()))) {
+                && witnesses.removeAll(arena.ledger(node).office().silentWitnesses(1000 * arena.clockSeconds()))) {
             order(node, new MemberCommand.SetWitnesses(witnesses));
         }
     }
@@ -62,7 +62,8 @@ final class V3Stewardship {
         if (!arena.isOnline(signer)) {
             return Optional.of(Challenge.nodeName(signer) + " is offline");
         }
-        Optional<String> refusal = present < 0 ? arena.ledger(successor).listRefusal(next) : Optional.empty();
+        Optional<String> refusal =
+                present < 0 ? arena.ledger(successor).office().listRefusal(next) : Optional.empty();
         if (refusal.isPresent()) {
             return Optional.of(Challenge.nodeName(successor) + " cannot sign a list: " + refusal.get());
         }
@@ -92,7 +93,8 @@ final class V3Stewardship {
                 && !arena.challenge.world().stays(members.node(last.steward()))
                 && arena.watch.newestList().steward().equals(last.steward())
                 && arena.staying()
-                        .noneMatch(node -> arena.ledger(node).newestSteward().equals(last.steward()));
+                        .noneMatch(node ->
+                                arena.ledger(node).office().newestSteward().equals(last.steward()));
     }
 
     /** An appointment is each owner's own setting, which no peer can bring back. So the owner of a restored node enters it again. */
@@ -106,8 +108,8 @@ final class V3Stewardship {
     void heedWarning() {
         for (int node = 0; node < arena.nodes(); node++) {
             if (arena.isOnline(node)
-                    && arena.ledger(node).newestSteward().equals(members.peer(node))
-                    && arena.ledger(node).listWarning().isPresent()) {
+                    && arena.ledger(node).office().newestSteward().equals(members.peer(node))
+                    && arena.ledger(node).office().listWarning().isPresent()) {
                 arena.full.command(node, new LedgerCommand.ConfirmRestore().toInput());
                 arena.full.command(node, new LedgerCommand.AbandonLostHeads().toInput());
                 order(

@@ -194,7 +194,7 @@ final class V3Watch {
         if (steward >= 0) {
             passedOver.clear(steward);
         }
-        if (steward >= 0 && arena.ledger(steward).unheardPeers().isEmpty()) {
+        if (steward >= 0 && arena.ledger(steward).office().unheardPeers().isEmpty()) {
             noteSealed(steward);
         }
     }
@@ -301,7 +301,7 @@ final class V3Watch {
     /** Seals of which the steward has been told again after a restore are not new, and vouch for nothing. */
     private void noteSealed(int steward) {
         Ledger firm = arena.history(steward).firm();
-        if (arena.ledger(steward).unheardPeers().isEmpty()) {
+        if (arena.ledger(steward).office().unheardPeers().isEmpty()) {
             entries.values().stream()
                     .filter(entry -> firm.counts(entry.id))
                     .forEach(entry -> entry.sealed.put(steward, new FirmPayment(entry.id, firm.paidMicros(entry.id))));

@@ -1,0 +1,395 @@
+package io.omerta.node.rent.consumer;
+
+import io.omerta.node.egress.Forward;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.offer.Note;
+import io.omerta.node.rent.offer.NoticeNotes;
+import io.omerta.node.rent.payment.Bills;
+import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.swarm.Fleet;
+import io.omerta.protocol.rental.Notice;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.channels.SocketChannel;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.ExecutorService;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** The machines that this node has rented, from their first file until they are forgotten. For use by several threads. */
+public final class Rentals {
+    private static final long LOCKING_MILLIS_MAX = 1_800_000;
+
+    /** For how long the machines that are over are listed. */
+    private static final long LISTED_MILLIS = 86_400_000;
+
+    private final ConsumerService.Ports ports;
+    private final SshKey key;
+    private final RentalRatings ratings;
+    private final Path folder;
+    private final Rental.Ports renewing;
+    private final Holders holders;
+    private final PrivateNetworks networks = new PrivateNetworks();
+    private final HeardNotices notices;
+    private final Map<Hash, Tenancy> tenancies = new ConcurrentHashMap<>();
+    private final Map<Hash, Rental> known = new ConcurrentHashMap<>();
+    private final ExecutorService lookups = Tenancy.lookupThreads();
+
+    private volatile Predicate<String> remembered = network -> false;
+    private volatile boolean knowsSessions = true;
+
+    Rentals(ConsumerService.Ports ports, Path folder, SshKey key, RentalRatings ratings, Consumer<String> warn)
+            throws IOException {
+        this.ports = ports;
+        this.folder = folder;
+        this.key = key;
+        this.ratings = ratings;
+        this.renewing = new Rental.Ports(
+                ports.self(),
+                ports.payment(),
+                new Bills(folder, ports.payment()),
+                ports.asking(),
+                ports.nowMillis(),
+                warn);
+        this.notices = new HeardNotices(ports.nowMillis(), warn);
+        this.holders = new Holders(folder);
+        for (Rented rented : Rented.readAll(folder)) {
+            known.put(rented.session(), Rental.of(rented, RentalState.read(folder, rented), renewing));
+            Payment.Stage stage = standing(rented).stage();
+            // Of an old session the journal may say nothing any more.
+            boolean isGone = stage == Payment.Stage.LOCKING && isOld(rented, nowMillis());
+            if (stage != Payment.Stage.OVER && !isGone) {
+                Tenancy tenancy = tenancy(rented);
+                tenancy.unwanted = holders.isUnkept(rented.session());
+                tenancy.hasBooted = !tenancy.unwanted;
+                tenancies.put(rented.session(), tenancy);
+            }
+        }
+    }
+
+    private Tenancy tenancy(Rented rented) {
+        Tenancy tenancy = new Tenancy(rented, key, ports.tunnels(), ports.names(), lookups);
+        if (!rented.network().isEmpty()) {
+            networks.join(rented.network(), tenancy::join);
+        }
+        return tenancy;
+    }
+
+    PrivateNetworks networks() {
+        return networks;
+    }
+
+    /** While the peer has not repeated its journal, only it knows the state of paid rentals, and they are left alone. */
+    public void knowSessions(boolean hasRepeatedJournal) {
+        knowsSessions = hasRepeatedJournal;
+    }
+
+    boolean isFollowed(Rented rented) {
+        return knowsSessions || rented.microsPerHour() == 0;
+    }
+
+    /** Whether a paid rental may still run, which only the peer can tell. */
+    public boolean hasUnknownRentals() {
+        return tenancies.values().stream().anyMatch(tenancy -> !isFollowed(tenancy.rented));
+    }
+
+    /** Lets a machine outlast the connection to which it was lent, and this life of the node; one that was given back stays so. */
+    public void keep(Rented rented) throws IOException {
+        synchronized (holders) {
+            Tenancy tenancy = tenancies.get(rented.session());
+            if (tenancy == null || tenancy.unwanted) {
+                throw new RentException("the VM " + rented.id() + " has ended, or was released");
+            }
+            holders.forget(rented.session());
+        }
+    }
+
+    /** Has a machine given back when a connection ends, unless it is kept before. */
+    public void lend(Rented rented, SocketChannel connection) throws IOException {
+        holders.lend(rented.session(), connection);
+    }
+
+    /** For how long a machine has said nothing. */
+    long silentNanos(Rented rented) {
+        Tenancy tenancy = tenancies.get(rented.session());
+        return tenancy == null ? Long.MAX_VALUE : tenancy.silentNanos();
+    }
+
+    /** For how long a machine has said nothing, if that is longer than one that is there would. */
+    public OptionalLong overdueSeconds(Rented rented) {
+        Tenancy tenancy = tenancies.get(rented.session());
+        long nanos = tenancy == null ? 0 : tenancy.silentNanos();
+        return nanos < Tenancy.FRESH_NANOS ? OptionalLong.empty() : OptionalLong.of(nanos / 1_000_000_000);
+    }
+
+    /** Lets a machine go on while this node is away. */
+    Fleet.Leave leave(Rented rented) {
+        return rental(rented).leave();
+    }
+
+    /** Begins to be the network of a machine, which is on the disk before money is. */
+    Tenancy begin(Rented rented) throws IOException {
+        return begin(rented, rented.seconds(), rented.microsPerHour());
+    }
+
+    /** @param firstSeconds what the first lock covers */
+    Tenancy begin(Rented rented, long firstSeconds, long renewalMicrosMax) throws IOException {
+        RentalState state = new RentalState(folder, rented, firstSeconds);
+        if (!state.current.isLast()) {
+            state.current = state.current.upTo(renewalMicrosMax);
+        }
+        state.save();
+        rented.write(folder);
+        holders.markUnkept(rented.session());
+        Tenancy tenancy = tenancy(rented);
+        tenancies.put(rented.session(), tenancy); // first: a known rental without one counts as released
+        known.put(rented.session(), Rental.of(rented, state, renewing));
+        return tenancy;
+    }
+
+    /** Forgets a machine of which nothing has come, before money was moved. */
+    void forget(Rented rented) throws IOException {
+        Tenancy tenancy = tenancies.remove(rented.session());
+        if (tenancy != null) {
+            tenancy.close();
+        }
+        delete(rented);
+    }
+
+    private void delete(Rented rented) throws IOException {
+        Rental rental = rental(rented);
+        known.remove(rented.session());
+        notices.forget(rented);
+        holders.forget(rented.session());
+        rental.delete();
+        Files.deleteIfExists(Rented.file(folder, rented.session()));
+    }
+
+    /** All machines that are rented, or were until lately. */
+    public List<Rented> list() {
+        long nowMillis = nowMillis();
+        return known.values().stream()
+                .map(rental -> rental.rented())
+                .filter(rented -> !isOld(rented, nowMillis))
+                .sorted(Comparator.comparingLong(Rented::sinceMillis))
+                .toList();
+    }
+
+    private boolean isOld(Rented rented, long nowMillis) {
+        return !tenancies.containsKey(rented.session())
+                && nowMillis - rental(rented).current().untilMillis() > LISTED_MILLIS;
+    }
+
+    /** Lets the machines of some private networks be remembered however old they are: what they have cost still counts. */
+    public void remember(Predicate<String> theirNetworks) {
+        remembered = theirNetworks;
+    }
+
+    /** All machines of a private network that are remembered, listed or not. */
+    List<Rented> ever(String network) {
+        return known.values().stream()
+                .map(rental -> rental.rented())
+                .filter(rented -> rented.network().equals(network))
+                .toList();
+    }
+
+    public Payment.Standing standing(Rented rented) {
+        Payment.Standing standing = rental(rented).standing();
+        return notices.cause(rented)
+                .filter(reason -> standing.stage().compareTo(Payment.Stage.RUNNING) > 0)
+                .map(reason -> new Payment.Standing(
+                        standing.stage(),
+                        "it ended after a notice, because " + reason.meaning(),
+                        standing.paidMicros()))
+                .orElse(standing);
+    }
+
+    /** Takes a provider's notice, or its withdrawal, and answers it. */
+    public Note noticed(PeerId from, Note question) {
+        Hash machine = question.hash("machine");
+        Rental rental = machine == null ? null : known.get(machine);
+        if (rental == null || !rental.rented().provider().equals(from)) {
+            return Note.refusal("it has no such VM of yours");
+        }
+        if (tenancies.containsKey(rental.rented().session())) {
+            notices.hear(rental.rented(), NoticeNotes.read(question, nowMillis()));
+        }
+        return Note.about(NoticeNotes.HEARD);
+    }
+
+    /** The provider's notice for a VM, also after the VM has ended. Does not block. */
+    public Optional<Notice> notice(Rented rented) {
+        return notices.of(rented);
+    }
+
+    HeardNotices notices() {
+        return notices;
+    }
+
+    /** The sessions of a VM; of one that is forgotten, only the first. */
+    public Rental rental(Rented rented) {
+        Rental rental = known.get(rented.session());
+        return rental != null ? rental : Rental.of(rented, new RentalState(folder, rented, rented.seconds()), renewing);
+    }
+
+    /** Whether a machine is given up although its session is not known to have ended. */
+    public boolean isLost(Rented rented) {
+        return !tenancies.containsKey(rented.session()) && standing(rented).stage() == Payment.Stage.LOCKING;
+    }
+
+    /**
+     * The machine that somebody means.
+     *
+     * @param id beginning of its id
+     * @throws RentException if none is meant, or several are
+     */
+    public Rented find(String id) {
+        List<Rented> meant = list().stream()
+                .filter(rented -> !id.isEmpty() && rented.session().toHex().startsWith(id))
+                .toList();
+        if (meant.size() != 1) {
+            throw new RentException(
+                    meant.isEmpty()
+                            ? "no VM has an id that begins with \"" + id + "\"; \"omerta machine list\" shows all"
+                            : "\"" + id + "\" is the beginning of " + meant.size() + " VMs' ids");
+        }
+        return meant.get(0);
+    }
+
+    /** What there is of a machine that is in use. */
+    public Tenancy tenancy(String id) {
+        Rented rented = find(id);
+        Tenancy tenancy = tenancies.get(rented.session());
+        if (tenancy == null) {
+            throw new RentException("the VM " + rented.id() + " is over"
+                    + notices.cause(rented)
+                            .map(reason -> ": " + reason.meaning())
+                            .orElse(""));
+        }
+        return tenancy;
+    }
+
+    /** Notes that a machine has let its consumer in. */
+    void booted(Rented rented) {
+        Tenancy tenancy = tenancies.get(rented.session());
+        if (tenancy != null) {
+            tenancy.hasBooted = true;
+        }
+    }
+
+    /** Ends a machine, now or as soon as that is possible. */
+    public void release(Rented rented) {
+        synchronized (holders) {
+            Tenancy tenancy = tenancies.get(rented.session());
+            if (tenancy != null) {
+                tenancy.giveUp();
+                holders.markUnkept(rented.session());
+            }
+        }
+        look();
+    }
+
+    /** Where a machine wanted to go and was not let, with how often. */
+    public Map<String, Long> refusals(Rented rented) {
+        Tenancy tenancy = tenancies.get(rented.session());
+        return tenancy == null ? Map.of() : tenancy.refusals();
+    }
+
+    public List<Forward> forwards(Rented rented) {
+        Tenancy tenancy = tenancies.get(rented.session());
+        return tenancy == null ? List.of() : tenancy.forwards();
+    }
+
+    /** Renews what is due, and ends what is over or unwanted. To be called every second or so. */
+    public void look() {
+        long nowMillis = nowMillis();
+        for (Tenancy tenancy : List.copyOf(tenancies.values())) {
+            if (!isFollowed(tenancy.rented)) {
+                continue;
+            }
+            Payment.Stage stage = standing(tenancy.rented).stage();
+            // After a notice nothing more is signed, even if the provider's last word is lost.
+            if (holders.hasLeft(tenancy.rented.session()) || notices.isDue(tenancy.rented)) {
+                tenancy.giveUp();
+            }
+            if (stage == Payment.Stage.RUNNING) {
+                if (tenancy.machineKey == null) {
+                    rental(tenancy.rented).made().ifPresent(made -> tenancy.machineKey = made.key());
+                }
+            } else if (stage.compareTo(Payment.Stage.RUNNING) > 0 || isForgotten(tenancy, stage, nowMillis)) {
+                if (tenancies.remove(tenancy.rented.session()) != null) {
+                    notices.ended(tenancy.rented);
+                    // A failed boot is recorded already, and a job rates its VMs itself.
+                    if (tenancy.hasBooted && notices.cause(tenancy.rented).isEmpty() && !isRemembered(tenancy.rented)) {
+                        ratings.ended(
+                                tenancy,
+                                rental(tenancy.rented).current(),
+                                standing(tenancy.rented).problem(),
+                                nowMillis);
+                    }
+                }
+                holders.dismiss(tenancy.rented.session());
+                tenancy.close();
+            }
+        }
+        for (Rental rental : List.copyOf(known.values())) {
+            Rented rented = rental.rented();
+            if (!isFollowed(rented)) {
+                continue;
+            }
+            if (isOld(rented, nowMillis) && !isRemembered(rented)) {
+                deleteQuietly(rented);
+            } else {
+                Tenancy tenancy = tenancies.get(rented.session());
+                rental.look(tenancy != null && !tenancy.unwanted);
+            }
+        }
+    }
+
+    /** A lock takes minutes; one that is still being made has been lost with an earlier life of the node. */
+    private static boolean isForgotten(Tenancy tenancy, Payment.Stage stage, long nowMillis) {
+        return stage == Payment.Stage.LOCKING && nowMillis - tenancy.rented.sinceMillis() > LOCKING_MILLIS_MAX;
+    }
+
+    private void deleteQuietly(Rented rented) {
+        try {
+            delete(rented);
+        } catch (IOException e) {
+            // It is only listed again after the next start.
+        }
+    }
+
+    /** Whether the machine of a session answers; nothing if this node has rented none for it. */
+    public @Nullable Boolean isConnected(Hash session) {
+        for (Rental rental : known.values()) {
+            Tenancy tenancy = tenancies.get(rental.rented().session());
+            if (tenancy != null && rental.has(session)) {
+                return tenancy.isConnected();
+            }
+        }
+        return null;
+    }
+
+    private boolean isRemembered(Rented rented) {
+        return !rented.network().isEmpty() && remembered.test(rented.network());
+    }
+
+    private long nowMillis() {
+        return ports.nowMillis().getAsLong();
+    }
+
+    void close() {
+        tenancies.values().forEach(Tenancy::close);
+        holders.close();
+        lookups.shutdownNow();
+    }
+}

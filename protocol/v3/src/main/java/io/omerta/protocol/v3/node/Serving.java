@@ -1,0 +1,45 @@
+package io.omerta.protocol.v3.node;
+
+import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.util.function.LongConsumer;
+
+/** What a provider's sessions ask of the ledger. Calls that pass a time are inputs of the {@link LedgerNode}. */
+public final class Serving {
+    private final Provider provider;
+    private final LongConsumer wake;
+
+    Serving(Provider provider, LongConsumer wake) {
+        this.provider = provider;
+        this.wake = wake;
+    }
+
+    /** Whether to serve a lock until its price reaches a total. A session asks again before it serves more, and when the ledger changes. */
+    public Service serve(Hash lock, long totalMicros, long nowMillis) {
+        Service service = provider.serve(lock, totalMicros, nowMillis);
+        wake.accept(nowMillis);
+        return service;
+    }
+
+    /** What {@link #serve} would say to a lock that is not signed yet. It charges nothing. */
+    public Service wouldServe(MoneyLock draft, long totalMicros, long nowMillis) {
+        return provider.wouldServe(draft, totalMicros, nowMillis);
+    }
+
+    /** What is left of the trust that admission grants; 0 for a stranger. */
+    public long memberSpareMicros(PeerId member) {
+        return provider.memberSpareMicros(member);
+    }
+
+    /** Says that the service for a lock is over, and what it was worth. */
+    public void served(Hash lock, long totalMicros, long nowMillis) {
+        provider.served(lock, totalMicros, nowMillis);
+        wake.accept(nowMillis);
+    }
+
+    /** What is at risk with a member or lost to it, of the trust that admission grants. */
+    public long memberRiskMicros(PeerId member) {
+        return provider.memberRiskMicros(member);
+    }
+}
