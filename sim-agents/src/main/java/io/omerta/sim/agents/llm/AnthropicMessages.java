@@ -3,6 +3,7 @@ package io.omerta.sim.agents.llm;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.sim.agents.llm.ChatReply.Ending;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 
@@ -51,8 +52,21 @@ final class AnthropicMessages implements WireFormat {
             output.put("effort", settings.reasoningEffort());
         }
         ObjectNode format = output.putObject("format").put("type", "json_schema");
-        StructuredChoice.describe(format.putObject("schema"), request.tools());
+        ObjectNode schema = Json.object();
+        StructuredChoice.describe(schema, request.tools());
+        format.set("schema", withoutLengths(schema.deepCopy()));
         return body;
+    }
+
+    /** The server refuses limits on lengths. They only keep small models from rambling: no answer is illegal without them. */
+    private static JsonNode withoutLengths(JsonNode schema) {
+        for (String limit : List.of("maxItems", "maxLength")) {
+            if (schema.path(limit).isNumber()) {
+                ((ObjectNode) schema).remove(limit);
+            }
+        }
+        schema.forEach(AnthropicMessages::withoutLengths);
+        return schema;
     }
 
     @Override

@@ -41,14 +41,32 @@ public final class Conversations {
      * @param recordings that it has
      * @param origin of what is recorded from now on
      * @param budget of the whole run
+     * @param promptVersion of agents and advisers; recordings keep their own
      */
     public record Rules(
-            Mode mode, String cassette, List<Recording> recordings, Recording.Origin origin, Budget.Limits budget) {
+            Mode mode,
+            String cassette,
+            List<Recording> recordings,
+            Recording.Origin origin,
+            Budget.Limits budget,
+            int promptVersion) {
         /** Nobody talks. */
         public static final Rules NONE = new Rules(Mode.OFF, "", List.of(), Recording.Origin.MODEL, Budget.Limits.NONE);
 
         public Rules {
             recordings = List.copyOf(recordings);
+            if (recordings.stream().anyMatch(Recording::hasFirstPrompt)) {
+                promptVersion = 1;
+            } else if (!recordings.isEmpty()) {
+                promptVersion =
+                        recordings.stream().anyMatch(CommonDialect::isSpokenIn) ? CommonDialect.PROMPT_VERSION : 2;
+            }
+        }
+
+        /** With prompt version 2. */
+        public Rules(
+                Mode mode, String cassette, List<Recording> recordings, Recording.Origin origin, Budget.Limits budget) {
+            this(mode, cassette, recordings, origin, budget, 2);
         }
 
         /** What decisions under these rules are worth. */
@@ -88,8 +106,8 @@ public final class Conversations {
     private final Budget budget;
     private final Set<String> warnings = Collections.synchronizedSet(new TreeSet<>());
 
-    /** A cassette keeps the prompt version that it began with. */
     private final boolean firstPrompt;
+    private final boolean isBounded;
 
     /** By model, once its server has shown which it takes. */
     private final Map<String, WireFormat> formats = Collections.synchronizedMap(new TreeMap<>());
@@ -101,7 +119,8 @@ public final class Conversations {
 
     /** @param recordOption how the user turns recording on, for messages */
     public Conversations(Rules rules, @Nullable Outside outside, String recordOption) {
-        this.firstPrompt = rules.recordings().stream().anyMatch(Recording::hasFirstPrompt);
+        this.firstPrompt = rules.promptVersion() == 1;
+        this.isBounded = rules.promptVersion() >= CommonDialect.PROMPT_VERSION;
         this.rules = rules;
         this.outside = outside;
         this.cassette = new Cassette(
@@ -126,14 +145,22 @@ public final class Conversations {
             };
         }
         Budget own = new Budget("agent " + agent, mind.budget());
-        return new LlmPolicy(mind, own, port(mind, own), firstPrompt ? new Prompt() : new ExplainedPrompt(lockMinutes));
+        return new LlmPolicy(
+                mind,
+                own,
+                inVersion(port(mind, own)),
+                firstPrompt ? new Prompt() : new ExplainedPrompt(lockMinutes, isBounded));
     }
 
     /** A model that advises one search; null if conversations are off. */
     public @Nullable Adviser adviser(LlmMind mind) {
         return rules.mode() == Mode.OFF
                 ? null
-                : new Adviser(mind, port(mind, new Budget("the adviser", mind.budget())), firstPrompt);
+                : new Adviser(mind, inVersion(port(mind, new Budget("the adviser", mind.budget()))), firstPrompt);
+    }
+
+    private ChatPort inVersion(ChatPort model) {
+        return isBounded ? CommonDialect.before(model) : model;
     }
 
     /** A model behind the cassette, budgets and retries, for a caller with prompts of its own. */

@@ -63,12 +63,18 @@ public final class ConversationsSchema {
                     + " show the latter as evidence about models.");
     private static final Key<Budget.Limits> RUN_BUDGET = Key.withDefault(
             "budget", budget(), "{}", "What all agents of all replications may spend; then the run is inconclusive.");
+    private static final Key<Long> PROMPT_VERSION = Key.optional(
+            "prompt_version",
+            new IntegerSchema(1, CommonDialect.PROMPT_VERSION),
+            "the cassette's; else 2, and 4 with schema_version 3",
+            "2 or 4. With 4, a server that enforces schemas lets a model give only legal answers.");
 
     public static final SchemaNode<Conversations.Rules> RULES =
-            ObjectSchema.of("conversations", List.of(MODE, CASSETTE, ORIGIN, RUN_BUDGET), fields -> {
+            ObjectSchema.of("conversations", List.of(MODE, CASSETTE, ORIGIN, RUN_BUDGET, PROMPT_VERSION), fields -> {
                 String path = fields.find(CASSETTE);
                 boolean recorded = fields.get(MODE) == Mode.REPLAY || fields.get(MODE) == Mode.RECORD;
-                return new Conversations.Rules(
+                Long version = fields.find(PROMPT_VERSION);
+                Conversations.Rules rules = new Conversations.Rules(
                         fields.get(MODE),
                         path == null ? "" : fields.reading().files().place(path),
                         path == null || !recorded
@@ -82,7 +88,20 @@ public final class ConversationsSchema {
                                         fields.span(CASSETTE),
                                         fields.reading()),
                         fields.get(ORIGIN),
-                        fields.get(RUN_BUDGET));
+                        fields.get(RUN_BUDGET),
+                        (version == null ? fields.reading().version() < 3 : version < CommonDialect.PROMPT_VERSION)
+                                ? 2
+                                : CommonDialect.PROMPT_VERSION);
+                if (version != null && version != rules.promptVersion()) {
+                    boolean isNew = rules.recordings().isEmpty();
+                    fields.problem(
+                            PROMPT_VERSION,
+                            isNew
+                                    ? "agents cannot begin with prompt version " + version
+                                    : "the cassette has prompt version " + rules.promptVersion(),
+                            isNew ? "write 2 or 4" : "remove this key, or record a new cassette");
+                }
+                return rules;
             });
 
     private static final Key<String> GOAL = Key.required(

@@ -33,10 +33,31 @@ final class DecisionTools {
                 .toList();
     }
 
-    /**
-     * Everything is required and nothing is bounded: the servers of some models accept no other schemas. Bounds are told in
-     * words, and held when the decision is checked.
-     */
+    /** The same with bounds, for {@link CommonDialect}: every instance of a schema is a legal decision. */
+    static List<ChatTool> bounded(List<LegalAction> actions, UnaryOperator<String> meanings) {
+        return actions.stream()
+                .map(action -> new ChatTool(action.name(), action.description(), bounded(action, meanings)))
+                .toList();
+    }
+
+    private static JsonNode bounded(LegalAction action, UnaryOperator<String> meanings) {
+        JsonNode schema = schema(action, meanings);
+        JsonNode properties = schema.get("properties");
+        for (LegalAction.Parameter parameter : action.parameters()) {
+            ObjectNode property = (ObjectNode) properties.get(parameter.name());
+            if (parameter.domain() instanceof Domain.Range range) {
+                property.put("minimum", range.least()).put("maximum", range.greatest());
+            } else if (parameter.domain() instanceof Domain.FreeText text) {
+                property.put("maxLength", text.longest());
+            }
+        }
+        if (properties.get(DELAY) instanceof ObjectNode delay) {
+            delay.put("minimum", 0).put("maximum", LONGEST_DELAY_MINUTES);
+        }
+        return schema;
+    }
+
+    /** Everything is required, as strict servers demand. Bounds are told in words, and held when the decision is checked. */
     private static JsonNode schema(LegalAction action, UnaryOperator<String> meanings) {
         ObjectNode schema = Json.object().put("type", "object").put("additionalProperties", false);
         ObjectNode properties = schema.putObject("properties");

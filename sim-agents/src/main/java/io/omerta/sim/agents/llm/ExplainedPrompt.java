@@ -18,12 +18,13 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prompt version 2: the rules of the protocol in use, and every action with meanings, units and bounds in the messages. Times are
+ * Prompt versions 2 and 4: the rules of the protocol in use, and every action with meanings, units and bounds in the messages. Times are
  * minutes after the action, so a model never handles a clock value.
  *
  * @param lockMinutes the usual length of a lock in protocol v2; null in protocol v1
+ * @param isBounded whether the schemas have bounds, as in version 4
  */
-record ExplainedPrompt(@Nullable Long lockMinutes) implements AgentPrompt {
+record ExplainedPrompt(@Nullable Long lockMinutes, boolean isBounded) implements AgentPrompt {
     /** A day, less the clock skew and the rounding of the usual end. */
     private static final long LONGEST_LOCK_MINUTES = 24 * 60 - 3;
 
@@ -54,7 +55,9 @@ record ExplainedPrompt(@Nullable Long lockMinutes) implements AgentPrompt {
                 Your goal:\s"""
                 + mind.goal();
         DecisionRequest shown = shown(request);
-        List<ChatTool> tools = DecisionTools.of(shown.actions(), ExplainedPrompt::meaning);
+        List<ChatTool> tools = isBounded
+                ? DecisionTools.bounded(shown.actions(), ExplainedPrompt::meaning)
+                : DecisionTools.of(shown.actions(), ExplainedPrompt::meaning);
         return new ChatRequest(
                 mind.settings(), system, ToolText.of(tools) + "\n\n" + Prompt.user(shown.observation()), tools);
     }
