@@ -1,28 +1,77 @@
 package io.omerta.cli;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
-/** Generates the key reference from the JSON Schema of scenarios: one table for each distinct object. */
+/** Generates the key reference from the JSON Schema of scenarios: one table for each distinct object, on a page for each topic. */
 final class KeyReference {
-    private final List<String> sections = new ArrayList<>();
-    private final Map<JsonNode, String> anchorOfObject = new HashMap<>();
+    private static final Page INDEX = new Page("keys.md", "Scenario keys");
+
+    /** @param file relative to the folder of the index */
+    private record Page(String file, String title) {
+        static Page of(String topic) {
+            return new Page("keys/" + anchor(topic) + ".md", "Keys of " + topic);
+        }
+
+        String linkFrom(Page other) {
+            return equals(other)
+                    ? ""
+                    : Path.of("/", other.file)
+                            .getParent()
+                            .relativize(Path.of("/", file))
+                            .toString();
+        }
+    }
+
+    private record Section(Page page, String anchor) {}
+
+    private final Map<Page, List<String>> sections = new LinkedHashMap<>();
+    private final Map<JsonNode, Section> sectionOfObject = new HashMap<>();
     private final Map<String, Integer> anchorUses = new HashMap<>();
 
     private KeyReference() {}
 
-    static String page(JsonNode schema) {
+    /** The text of each page by its file: {@code keys.md}, and the others in the folder {@code keys}. */
+    static Map<String, String> pages(JsonNode schema) {
         KeyReference reference = new KeyReference();
         reference.object("", schema);
-        return "# Scenario keys\n\nGenerated from `omerta schema`. [Scenarios](scenarios.md) introduces the format. `omerta explain KEY` adds\n"
-                + "ranges, units and the defaults that depend on other keys.\n"
-                + String.join("", reference.sections);
+        Map<String, String> pages = new LinkedHashMap<>();
+        reference.sections.forEach((page, sections) -> pages.put(
+                page.file(), "# " + page.title() + "\n\n" + reference.introduction(page) + String.join("", sections)));
+        return pages;
+    }
+
+    private String introduction(Page page) {
+        if (!page.equals(INDEX)) {
+            return "A part of the [scenario keys](../keys.md), generated from `omerta schema`.\n";
+        }
+        return "Generated from `omerta schema`. [Scenarios](scenarios.md) introduces the format. `omerta explain KEY` adds\n"
+                + "ranges, units and the defaults that depend on other keys. These keys have their own pages:\n\n"
+                + sections.keySet().stream()
+                        .skip(1)
+                        .map(other -> "- [" + other.title().replace("Keys of ", "") + "](" + other.file() + ")\n")
+                        .collect(Collectors.joining());
+    }
+
+    /** The page of a path such as {@code workload (gossip).targets}. It does not depend on sizes, so links to it stay valid. */
+    private static Page pageOf(String path) {
+        String topic = path.split("\\.", 2)[0];
+        String key = topic.split(" ", 2)[0];
+        return switch (key) {
+            case "workload" -> Page.of(topic);
+            case "economy" -> Page.of(topic.equals("economy (nodes)") ? topic : key);
+            case "network", "faults", "agents" -> Page.of(key);
+            default -> INDEX;
+        };
     }
 
     /** Describes the allowed values, and adds a section for each object among them. */
@@ -47,27 +96,34 @@ final class KeyReference {
         return schema.path("type").asText("any");
     }
 
-    /** Returns a link to the object's section. */
+    /** Returns a link to the object's section, for the table that holds its key. */
     private String object(String path, JsonNode schema) {
         JsonNode keys = schema.get("properties");
         String kind = "";
         for (JsonNode key : keys) {
             kind = key.path("const").asText(kind);
         }
-        if (!anchorOfObject.containsKey(keys)) {
+        if (!sectionOfObject.containsKey(keys)) {
             String qualified = kind.isEmpty() ? path : path + " (" + kind + ")";
             String heading = path.isEmpty() ? "Top level" : qualified;
-            String anchor = heading.toLowerCase(Locale.ROOT).replace(' ', '-').replaceAll("[^\\w-]", "");
-            int use = anchorUses.merge(anchor, 1, Integer::sum);
-            anchorOfObject.put(keys, use == 1 ? anchor : anchor + "-form-" + use);
-            int place = sections.size();
-            sections.add(""); // before the sections of its keys
-            sections.set(
+            int use = anchorUses.merge(anchor(heading), 1, Integer::sum);
+            heading += use == 1 ? "" : ", form " + use;
+            sectionOfObject.put(keys, new Section(pageOf(qualified), anchor(heading)));
+            List<String> page = sections.computeIfAbsent(pageOf(qualified), added -> new ArrayList<>());
+            int place = page.size();
+            page.add(""); // before the sections of its keys
+            page.set(
                     place,
-                    (path.contains(".") ? "\n### " : "\n## ") + heading + (use == 1 ? "" : ", form " + use) + "\n\n"
+                    (path.contains(".") ? "\n### " : "\n## ") + heading + "\n\n"
                             + table(path.isEmpty() ? "" : qualified + ".", schema));
         }
-        return "[" + (kind.isEmpty() ? "object" : kind) + "](#" + anchorOfObject.get(keys) + ")";
+        Section section = sectionOfObject.get(keys);
+        String file = section.page().linkFrom(path.contains(".") ? pageOf(path) : INDEX);
+        return "[" + (kind.isEmpty() ? "object" : kind) + "](" + file + "#" + section.anchor() + ")";
+    }
+
+    private static String anchor(String heading) {
+        return heading.toLowerCase(Locale.ROOT).replace(' ', '-').replaceAll("[^\\w-]", "");
     }
 
     private String table(String prefix, JsonNode schema) {

@@ -22,7 +22,7 @@ class ManualLinksTest {
     @Test
     void everyLinkLeadsToAFileAndHeading() throws IOException {
         List<String> dead = new ArrayList<>();
-        for (Path page : Stream.concat(Stream.of(README), pages().stream()).toList()) {
+        for (Path page : published()) {
             for (Link link : links(page)) {
                 if (!Files.exists(link.file())
                         || (!link.anchor().isEmpty() && !anchors(link.file()).contains(link.anchor()))) {
@@ -41,6 +41,19 @@ class ManualLinksTest {
         links(contents).forEach(link -> unlisted.remove(link.file()));
         assertEquals(List.of(contents), unlisted);
         assertTrue(links(README).contains(new Link(contents, "")));
+    }
+
+    /** The README and every page that links lead to from there. */
+    private static List<Path> published() throws IOException {
+        List<Path> found = new ArrayList<>(List.of(README));
+        for (int next = 0; next < found.size(); next++) {
+            for (Link link : links(found.get(next))) {
+                if (link.file().toString().endsWith(".md") && Files.exists(link.file()) && !found.contains(link.file())) {
+                    found.add(link.file());
+                }
+            }
+        }
+        return found;
     }
 
     private static List<Path> pages() throws IOException {

@@ -8,6 +8,8 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** The generated pages match the program. {@code -Domerta.update=true} rewrites them. */
@@ -22,8 +24,17 @@ class ReferencePagesTest {
 
     @Test
     void theKeyReferenceIsCurrent() throws IOException {
-        assertCurrent(
-                "scenarios/docs/keys.md", KeyReference.page(new JsonMapper().readTree(Schema.jsonSchema(List.of()))));
+        Map<String, String> pages = KeyReference.pages(new JsonMapper().readTree(Schema.jsonSchema(List.of())));
+        for (Map.Entry<String, String> page : pages.entrySet()) {
+            assertCurrent("scenarios/docs/" + page.getKey(), page.getValue());
+        }
+        try (Stream<Path> files = Files.list(Project.ROOT.resolve("scenarios/docs/keys"))) {
+            assertIterableEquals(
+                    List.of(),
+                    files.filter(file -> !pages.containsKey("keys/" + file.getFileName()))
+                            .toList(),
+                    "no keys belong on these pages; delete them");
+        }
     }
 
     private static void assertCurrent(String name, String expected) throws IOException {
