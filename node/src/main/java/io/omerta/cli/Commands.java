@@ -42,7 +42,7 @@ import picocli.CommandLine;
  */
 final class Commands {
     /** Those that speak of the others. */
-    private static final List<String> ABOUT_ALL = List.of("completion", "manual");
+    private static final List<String> ABOUT_ALL = List.of("help", "completion", "manual");
 
     private static final List<String> VERSION = List.of("--version", "-V");
 
@@ -84,6 +84,7 @@ final class Commands {
         add("devnet", () -> DevnetCommand.commandLine(terminal));
         add("mcp", () -> new McpCommand(terminal));
         add("doctor", () -> new DoctorCommand(terminal));
+        add("help", HelpCommand::new);
         add("completion", () -> new CompletionCommand(terminal));
         add("manual", () -> new ManualCommand(terminal));
     }

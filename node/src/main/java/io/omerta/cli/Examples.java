@@ -5,6 +5,7 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
+import java.util.Collection;
 import java.util.List;
 import java.util.Objects;
 import java.util.stream.Stream;
@@ -20,7 +21,7 @@ final class Examples {
 
     private Examples() {}
 
-    /** A group without examples of its own shows one for each of its first subcommands; the program, one per audience. */
+    /** A group without examples of its own shows one under each heading, or without headings one for each of its first subcommands. */
     static List<String> of(CommandSpec command) {
         List<String> own =
                 footer(command).filter(line -> line.startsWith(PROGRAM)).toList();
@@ -30,8 +31,9 @@ final class Examples {
         if (!own.isEmpty()) {
             return own;
         }
-        return HelpLayout.groups(command).values().stream()
-                .flatMap(group -> group.stream().limit(command.parent() == null ? 1 : 4))
+        Collection<List<CommandSpec>> groups = HelpLayout.groups(command).values();
+        return groups.stream()
+                .flatMap(group -> group.stream().limit(groups.size() > 1 ? 1 : 4))
                 .flatMap(subcommand -> of(subcommand).stream().limit(1))
                 .toList();
     }

@@ -1,6 +1,7 @@
 package io.omerta.cli;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -14,14 +15,24 @@ import picocli.CommandLine.Model.UsageMessageSpec;
 final class HelpLayout {
     private record Audience(String heading, List<String> commands) {}
 
-    private static final List<Audience> AUDIENCES = List.of(
-            new Audience("Run simulations", List.of("run", "sweep", "search", "merge", "paper")),
-            new Audience("Write scenarios and models", List.of("list", "validate", "explain", "schema", "new")),
+    private static final List<Audience> OF_PROGRAM = List.of(
+            new Audience("Run simulations", List.of("run", "sweep", "merge", "search", "paper")),
+            new Audience("Write scenarios and models", List.of("list", "new", "validate", "explain", "schema")),
             new Audience("Inspect results", List.of("report", "view", "events", "replay", "diff")),
             new Audience(
                     "Test protocols", List.of("suite", "hunt", "fuzz", "redteam", "tasks", "minimize", "check", "omt")),
             new Audience("Operate nodes", List.of("node", "devnet")),
             new Audience("Rent VMs", List.of("machine", "swarm", "mcp")));
+
+    private static final List<Audience> OF_NODE = List.of(
+            new Audience("Set up and run", List.of("create", "join", "start", "status", "reload", "stop")),
+            new Audience("Connect to peers", List.of("peers", "connect", "ping", "name", "nat", "relay")),
+            new Audience("Pay and get paid", List.of("wallet", "pay", "history", "trust", "tx")),
+            new Audience("Provide VMs", List.of("machines", "pause", "resume")),
+            new Audience("Manage members", List.of("members", "invite", "admit", "expel", "handover", "rekey")),
+            new Audience("Manage the ledger", List.of("witnesses", "supply", "money")),
+            new Audience("Diagnose and recover", List.of("doctor", "backup", "restore", "repair", "replay", "chain")),
+            new Audience("Networks on the earlier protocol v2", List.of("migrate", "init", "identity")));
 
     private HelpLayout() {}
 
@@ -47,18 +58,26 @@ final class HelpLayout {
                 .distinct()
                 .toList());
         Map<String, List<CommandSpec>> groups = new LinkedHashMap<>();
-        if (parent.parent() == null) {
-            for (Audience audience : AUDIENCES) {
-                List<CommandSpec> members = rest.stream()
-                        .filter(command -> audience.commands().contains(command.name()))
-                        .toList();
-                groups.put(audience.heading(), members);
-                rest.removeAll(members);
-            }
+        for (Audience audience : audiences(parent)) {
+            List<CommandSpec> members = rest.stream()
+                    .filter(command -> audience.commands().contains(command.name()))
+                    .sorted(Comparator.comparing(command -> audience.commands().indexOf(command.name())))
+                    .toList();
+            groups.put(audience.heading(), members);
+            rest.removeAll(members);
         }
         groups.put(groups.isEmpty() ? "Commands" : "Other commands", rest);
         groups.values().removeIf(List::isEmpty);
         return groups;
+    }
+
+    /** None for a command with so few subcommands that they need no headings. */
+    private static List<Audience> audiences(CommandSpec parent) {
+        return switch (parent.qualifiedName()) {
+            case "omerta" -> OF_PROGRAM;
+            case "omerta node" -> OF_NODE;
+            default -> List.of();
+        };
     }
 
     private static String commands(Help help) {

@@ -208,6 +208,21 @@ class CommandsTest {
     }
 
     @Test
+    void listPutsFrozenScenariosLastAndMarksThemButKeepsTheOrderOfItsJson() throws IOException {
+        Path old = Files.copy(Project.ROOT.resolve("scenarios/version-1/happy-path.yaml"), folder.resolve("a.yaml"));
+        String current = gossip(SmallScenario.GOSSIP + "title: Small talk\n");
+
+        List<String> lines = output("list", folder.toString()).lines().toList();
+        assertEquals(
+                List.of("Networks and distributed algorithms:", current + "  Small talk", ""), lines.subList(0, 3));
+        assertTrue(lines.get(3).startsWith("Protocol v1 (frozen"), lines.get(3));
+        assertTrue(lines.get(4).startsWith(old.toString()) && lines.get(4).endsWith(" (frozen)"), lines.get(4));
+        assertEquals(
+                List.of(old.toString(), current),
+                json("list", folder.toString(), "--json").findValuesAsText("file"));
+    }
+
+    @Test
     void aFolderMayBeGivenByALink() throws IOException {
         Path real = Files.createDirectory(folder.resolve("real"));
         SmallScenario.write(real, "small.yaml", SmallScenario.GOSSIP);

@@ -9,6 +9,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import java.nio.file.Files;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 
@@ -61,5 +63,35 @@ class HelpTest {
         assertTrue(help.contains("\nRun simulations:\n  run         Run a scenario and write its report\n"), help);
         assertTrue(help.contains("\nOther commands:\n  doctor "), help);
         assertFalse(help.contains("\n  manual "), help);
+    }
+
+    @Test
+    void everyCommandOfNodeHasAHeading() {
+        String help = PROGRAM.getSubcommands().get("node").getUsageMessage();
+
+        assertTrue(help.contains("\nSet up and run:\n  create "), help);
+        assertFalse(help.contains("Other commands:"), "HelpLayout needs the last of these:\n" + help);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"", "run", "node", "node start", "machine image list", "help"})
+    void theHelpCommandPrintsWhatTheOptionPrints(String command) {
+        Transcript byOption = run(0, command + " --help");
+
+        assertTrue(byOption.out().startsWith("Usage: omerta " + command), byOption.out());
+        assertEquals(byOption.out(), run(0, "help " + command).out());
+    }
+
+    @Test
+    void helpForAnUnknownCommandNamesTheNearest() {
+        assertEquals(
+                "error: unknown command 'walet', nearest match 'wallet'; try \"omerta node --help\"\n",
+                run(3, "help node walet").err());
+    }
+
+    private static Transcript run(int status, String line) {
+        Transcript transcript = Transcript.ofFiles();
+        assertEquals(status, Omerta.run(transcript.terminal(), line.strip().split(" ")), transcript.err());
+        return transcript;
     }
 }

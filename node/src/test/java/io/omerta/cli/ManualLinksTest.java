@@ -48,7 +48,9 @@ class ManualLinksTest {
         List<Path> found = new ArrayList<>(List.of(README));
         for (int next = 0; next < found.size(); next++) {
             for (Link link : links(found.get(next))) {
-                if (link.file().toString().endsWith(".md") && Files.exists(link.file()) && !found.contains(link.file())) {
+                if (link.file().toString().endsWith(".md")
+                        && Files.exists(link.file())
+                        && !found.contains(link.file())) {
                     found.add(link.file());
                 }
             }

@@ -13,7 +13,7 @@ public final class NodeCommand extends CommandGroup {
         super(terminal);
     }
 
-    /** The group with its commands, in the order of use. A new command is added here and nowhere else. */
+    /** The group with its commands, in the order of use. A new command is added here, and to a heading of the help. */
     public static CommandLine commandLine(Terminal terminal) {
         CommandLine group = new CommandLine(new NodeCommand(terminal))
                 .addSubcommand(new NodeCreateCommand(terminal))

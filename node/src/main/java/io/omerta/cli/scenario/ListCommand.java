@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.files.GivenFolder;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.builtin.ScenarioGroup;
 import io.omerta.scenarios.load.FileTitle;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.ShippedFiles;
@@ -12,7 +13,10 @@ import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.EnumMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -56,14 +60,39 @@ public final class ListCommand implements Callable<Integer> {
                     .println(JsonMapper.builder().build().valueToTree(entries).toPrettyString());
             return CliExit.HELD.code();
         }
+        printGroups(entries);
+        ShippedFiles.names().forEach((kind, names) -> terminal.out().println(kind + "s: " + String.join(", ", names)));
+        return CliExit.HELD.code();
+    }
+
+    /** A folder with one kind of current scenario needs no heading. */
+    private void printGroups(List<Entry> entries) {
+        Map<ScenarioGroup, List<Entry>> groups = new EnumMap<>(ScenarioGroup.class);
+        for (Entry entry : entries) {
+            groups.computeIfAbsent(ScenarioGroup.of(Path.of(entry.file())), group -> new ArrayList<>())
+                    .add(entry);
+        }
+        groups.forEach((group, members) -> {
+            if (groups.size() == 1 && !group.isFrozen()) {
+                print(members, "");
+                return;
+            }
+            terminal.out()
+                    .println(group.heading()
+                            + (group.isFrozen() ? " (frozen: runs, but is no longer developed):" : ":"));
+            print(members, group.isFrozen() ? " (frozen)" : "");
+            terminal.out().println("");
+        });
+    }
+
+    /** Each line starts with its path and has its own mark, for those who filter the list. */
+    private void print(List<Entry> entries, String mark) {
         int width =
                 entries.stream().mapToInt(entry -> entry.file().length()).max().orElse(0);
         for (Entry entry : entries) {
             terminal.out()
-                    .println(entry.file() + " ".repeat(width - entry.file().length() + 2) + entry.title());
+                    .println(entry.file() + " ".repeat(width - entry.file().length() + 2) + entry.title() + mark);
         }
-        ShippedFiles.names().forEach((kind, names) -> terminal.out().println(kind + "s: " + String.join(", ", names)));
-        return CliExit.HELD.code();
     }
 
     /** Below the current folder if that is where the program is, so that the paths can be typed as shown. */

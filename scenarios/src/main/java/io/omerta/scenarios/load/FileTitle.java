@@ -34,7 +34,7 @@ public record FileTitle(String text, boolean isSuite) {
     }
 
     /** The top-level keys; null for a file that cannot be read. */
-    static YamlNode.@Nullable Mapping keys(Path file) {
+    public static YamlNode.@Nullable Mapping keys(Path file) {
         try {
             String text = TextFile.read(file, "file", TextFile.LONGEST_YAML).text();
             return YamlReader.read(Source.file(file.toString(), text), text, "file", new Problems())
