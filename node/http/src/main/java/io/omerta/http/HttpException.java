@@ -2,6 +2,7 @@ package io.omerta.http;
 
 import java.io.IOException;
 import java.net.URI;
+import java.util.concurrent.TimeoutException;
 import org.jspecify.annotations.Nullable;
 
 /** A request has failed. The message names the server, the problem and, if there is one, the remedy; it holds no secret. */
@@ -47,6 +48,11 @@ public final class HttpException extends IOException {
 
     public Kind kind() {
         return kind;
+    }
+
+    /** Whether the request's own timeout ran out. */
+    public boolean isLate() {
+        return getCause() instanceof TimeoutException;
     }
 
     /** The message without the server's name, for a caller that has its own. */

@@ -3,6 +3,7 @@ package io.omerta.http;
 import java.io.IOException;
 import java.io.InterruptedIOException;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -39,7 +40,7 @@ final class Patience {
                             request.address(),
                             "did not answer within " + limitMillis + " ms",
                             "",
-                            null);
+                            new TimeoutException());
                 }
                 T result = poll.within(Math.min(leftMillis, POLL_MILLIS));
                 if (result != null) {

@@ -55,7 +55,7 @@ final class WebClient implements HttpPort {
                 case INVALID -> new UnusableModelException(message);
                 case LASTING -> new UndecidedException(message, e);
                     // Also if it has never answered: a local server may still be starting.
-                case TRANSIENT, UNREACHABLE -> new TransientChatException(e.problemAndRemedy(), 0);
+                case TRANSIENT, UNREACHABLE -> new TransientChatException(e.problemAndRemedy(), 0, e.isLate());
             };
         } catch (IOException interrupted) {
             throw new CancellationException("interrupted while a language model was asked");

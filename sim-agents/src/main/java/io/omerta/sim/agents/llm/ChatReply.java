@@ -42,7 +42,9 @@ public record ChatReply(
         /** It would not answer. */
         REFUSED("refused to answer"),
         /** Its answer was longer than allowed. */
-        CUT_OFF("was cut off: its answer was longer than allowed");
+        CUT_OFF("was cut off: its answer was longer than allowed"),
+        /** It missed the timeout, and the caller did not want to ask again. */
+        LATE("did not answer in time");
 
         private final String words;
 

@@ -13,6 +13,7 @@ import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.UnaryOperator;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
@@ -168,18 +169,29 @@ public final class Conversations {
         return port(mind, new Budget("agent " + agent, mind.budget()));
     }
 
+    /** The same for a caller that goes on without an answer: one that misses the timeout is {@link ChatReply.Ending#LATE}. */
+    public ChatPort portWithDeadline(LlmMind mind, String agent) {
+        return port(mind, new Budget("agent " + agent, mind.budget()), LateAnswers::before);
+    }
+
     private ChatPort port(LlmMind mind, Budget own) {
+        return port(mind, own, UnaryOperator.identity());
+    }
+
+    /** @param eachRequest stands between the retries and the server */
+    private ChatPort port(LlmMind mind, Budget own, UnaryOperator<ChatPort> eachRequest) {
         Requests requests = new Requests(own, budget);
         ChatPort answers =
                 switch (rules.mode()) {
-                    case LIVE -> live(mind.settings(), requests);
-                    case RECORD -> cassette.before(live(mind.settings(), requests), rules.origin(), requests);
+                    case LIVE -> live(mind.settings(), requests, eachRequest);
+                    case RECORD -> cassette.before(
+                            live(mind.settings(), requests, eachRequest), rules.origin(), requests);
                     default -> cassette.before(null, rules.origin(), requests);
                 };
         return own.before(budget.before(answers));
     }
 
-    private ChatPort live(ModelSettings settings, Requests requests) {
+    private ChatPort live(ModelSettings settings, Requests requests, UnaryOperator<ChatPort> eachRequest) {
         if (outside == null) {
             return (caller, request) -> {
                 throw new UndecidedException("agent " + caller + " cannot reach a model here; replay a recording");
@@ -188,7 +200,9 @@ public final class Conversations {
         String variable = settings.keyVariable();
         String key = variable == null ? "" : outside.secret(variable);
         return Retry.before(
-                new LiveChat(outside.http(), key, requests, formats, this::warn), outside.pause(), requests);
+                eachRequest.apply(new LiveChat(outside.http(), key, requests, formats, this::warn)),
+                outside.pause(),
+                requests);
     }
 
     private void warn(String warning) {
