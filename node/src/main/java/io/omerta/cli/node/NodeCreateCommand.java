@@ -7,6 +7,7 @@ import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.service.GrantFile;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -35,7 +36,7 @@ final class NodeCreateCommand implements Callable<Integer> {
     @Option(
             names = "--grant",
             paramLabel = "AMOUNT",
-            defaultValue = "320",
+            defaultValue = "" + Grant.V3_CREDITS,
             description =
                     "Credits that each admitted member gets once, the founder too (default: ${DEFAULT-VALUE}, for as many hours at the default price).")
     private String grant = "";

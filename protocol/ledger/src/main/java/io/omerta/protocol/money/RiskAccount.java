@@ -12,6 +12,24 @@ import java.util.Optional;
 public final class RiskAccount {
     /** Is told of each change after it is made; a node journals it. */
     public interface Changes {
+        /** For a provider without a journal. */
+        Changes NONE = new Changes() {
+            @Override
+            public void risked(Hash lock, long micros, PeerId consumer, List<PeerId> guarantors, long nowSeconds) {}
+
+            @Override
+            public void replaced(Hash lock, Belief.Risk risk) {}
+
+            @Override
+            public void reduced(Hash lock, long micros, long nowSeconds) {}
+
+            @Override
+            public void traded(Hash lock, PeerId peer, long micros, long nowSeconds) {}
+
+            @Override
+            public void excluded(PeerId peer, long nowSeconds) {}
+        };
+
         /** Service was put at risk; {@link #restoreRisk} repeats it. */
         void risked(Hash lock, long micros, PeerId consumer, List<PeerId> guarantors, long nowSeconds);
 

@@ -11,6 +11,9 @@ import io.omerta.protocol.money.MoneyTerms;
 public record Grant(long micros) {
     public static final Grant DEFAULT = new Grant(160_000_000);
 
+    /** The default of protocol v3, whose admissions create it at once: as many hours at a node's default price. */
+    public static final int V3_CREDITS = 320;
+
     /** What a newcomer trusts an anchor with, whatever the grant. */
     public static final long PORTION_MICROS = 20_000_000;
 

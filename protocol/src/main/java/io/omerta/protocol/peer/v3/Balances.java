@@ -12,7 +12,7 @@ import io.omerta.protocol.wire.PeerId;
 import java.math.BigInteger;
 
 /** The ledger or the firm ledger, as owners and checks read it. The id of a payment may stand for that of a lock. */
-record Balances(History history, Ledger ledger) implements Settled {
+public record Balances(History history, Ledger ledger) implements Settled {
     @Override
     public boolean counts(Hash lock) {
         return ledger.counts(lock);

@@ -1,14 +1,12 @@
 package io.omerta.protocol.peer.v3;
 
-import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Price;
 import io.omerta.protocol.money.ProviderView;
 import io.omerta.protocol.v3.node.LedgerNode;
+import io.omerta.protocol.v3.node.Provider;
 import io.omerta.protocol.v3.node.Service;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -29,7 +27,7 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
             // The consumer's clock is far behind. It would pay the fee for a lock that is declined.
             return Beginning.NEVER;
         }
-        return beginning(node.serving().wouldServe(draft, unpaidMicros(draft), clock.millis()), draft);
+        return beginning(node.serving().wouldServe(draft, Provider.unpaidMicros(draft), clock.millis()), draft);
     }
 
     /** A running VM pauses only for {@link Beginning#NEVER}, so that is what any wait means once it has started. */
@@ -39,7 +37,7 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
         if (deal == null) {
             return Beginning.NEVER;
         }
-        Service service = node.serving().serve(lock, deal.totalMicros() + unpaidMicros(deal.lock()), clock.millis());
+        Service service = node.serving().serve(lock, deal.totalMicros() + Provider.unpaidMicros(deal.lock()), clock.millis());
         if (service instanceof Service.LimitReached limit) {
             setup.observer().limitReached(lock, limit.missingWitnesses());
         }
@@ -59,21 +57,13 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
 
     @Override
     public long aheadSeconds(PeerId consumer, long rateMicros) {
-        long unpaid = Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, rateMicros, MoneyTerms.AMOUNT_MAX);
-        return node.serving().memberSpareMicros(consumer) >= unpaid
-                ? 0
-                : Allowance.aheadSeconds(trust.belief(), consumer, rateMicros, clock.seconds());
+        return node.serving().aheadSeconds(consumer, rateMicros, clock.millis());
     }
 
     /** Nobody's signature lets a provider begin sooner. */
     @Override
     public List<PeerId> trustedBesides(PeerId consumer) {
         return List.of();
-    }
-
-    /** The most that a VM runs beyond its newest receipt. */
-    private static long unpaidMicros(MoneyLock lock) {
-        return Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, lock.rateMicros(), lock.amountMicros());
     }
 
     private Beginning beginning(Service service, MoneyLock lock) {

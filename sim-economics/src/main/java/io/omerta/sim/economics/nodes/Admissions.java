@@ -7,7 +7,6 @@ import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.SchemaNode;
 import java.util.ArrayDeque;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -35,11 +34,12 @@ final class Admissions {
     private final Spec spec;
     private final Issuance issuance;
     private final ArrayDeque<Identity> waiting = new ArrayDeque<>();
-    private final Set<PeerId> listed = new LinkedHashSet<>();
+    private final Set<PeerId> listed;
 
-    Admissions(Spec spec, Issuance issuance) {
+    Admissions(Spec spec, Issuance issuance, Set<PeerId> listed) {
         this.spec = spec;
         this.issuance = issuance;
+        this.listed = listed;
     }
 
     /** @param isAccepted whether a steward's owner takes it for a real person */
@@ -56,10 +56,15 @@ final class Admissions {
         while (!waiting.isEmpty() && isDue(waiting.getFirst(), day)) {
             Identity next = waiting.removeFirst();
             if (next.isOnline) {
-                admit(next);
-                issuance.admitted(next);
+                admitAtOnce(next);
             }
         }
+    }
+
+    /** Admits an identity that has joined, whoever else waits. */
+    void admitAtOnce(Identity identity) {
+        admit(identity);
+        issuance.admitted(identity);
     }
 
     void left(Identity identity) {

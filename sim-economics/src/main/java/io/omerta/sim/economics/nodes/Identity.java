@@ -100,6 +100,11 @@ final class Identity extends Holder implements Offer {
         return Math.sqrt(x * x + y * y) + provider.accessDelay;
     }
 
+    /** Its times online, for its allowance: since it joined. */
+    List<long[]> onlineSpans(long nowSeconds) {
+        return List.of(new long[] {Ledger.EPOCH_SECONDS + (long) joinedDay * MoneyTerms.DAY, nowSeconds});
+    }
+
     ProviderPolicy policy() {
         return new ProviderPolicy(belief, change -> {});
     }

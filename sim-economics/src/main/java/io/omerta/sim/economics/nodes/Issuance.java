@@ -40,7 +40,7 @@ final class Issuance implements Issuer {
     }
 
     boolean admits() {
-        return study.supply().call(ledger.day(), supply::admits);
+        return ledger.admits() && study.supply().call(ledger.day(), supply::admits);
     }
 
     List<Notice> notices() {
@@ -117,7 +117,7 @@ final class Issuance implements Issuer {
 
     @Override
     public long depositMicros() {
-        return ledger.terms().stampMicros();
+        return ledger.depositMicros();
     }
 
     @Override

@@ -46,7 +46,7 @@ record MemberView(Identity self, NodeEconomy economy) implements Member {
 
     @Override
     public Settled ledger() {
-        return economy.ledger.books().own();
+        return economy.ledger.settled();
     }
 
     @Override

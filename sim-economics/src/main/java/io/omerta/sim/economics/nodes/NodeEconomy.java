@@ -26,11 +26,6 @@ final class NodeEconomy implements ReplicationModel {
     /** After the last day, sessions end and their payments are confirmed. */
     private static final int CLOSING_DAYS = 4;
 
-    private static final int FOLD_DAYS = 7;
-
-    /** A check reads every account. */
-    private static final int INVARIANT_DAYS = 13 * FOLD_DAYS;
-
     private static final int SPREE_MACHINES = 16;
     private static final double SPREE_HOURS = 4;
 
@@ -63,11 +58,14 @@ final class NodeEconomy implements ReplicationModel {
         this.study = study;
         this.kernel = kernel;
         this.groups = study.groups().stream().map(Group::new).toList();
-        this.ledger = new Ledger(kernel, study.rules());
+        this.ledger = study.rules().isV3()
+                ? new V3Ledger(
+                        kernel, study.rules(), study.supply().spec().grantMicros(), streams.stream("economy.witnesses"))
+                : new V2Ledger(kernel, study.rules());
         this.cloud = new Cloud(study.cloud());
         this.neighbourhood = new Neighbourhood(study.neighbours(), study.rules());
         this.issuance = new Issuance(study, ledger, neighbourhood, streams.stream("economy.supply"));
-        this.admissions = new Admissions(study.admission(), issuance);
+        this.admissions = new Admissions(study.admission(), issuance, ledger.listed());
         this.prices = new HonestPrices(neighbourhood.members());
         this.hasNodes = study.hasNodes();
         this.population = new Population(study.days(), ledger, neighbourhood, admissions, streams);
@@ -105,10 +103,16 @@ final class NodeEconomy implements ReplicationModel {
             issuance.start();
         }
         history.day(day);
+        ledger.beginDay();
         List<Shock> shocks =
                 study.shocks().stream().filter(shock -> shock.lastsOn(day)).toList();
         cloud.day(day, shocks.stream().mapToDouble(Shock::cloudPrice).reduce(1, (one, other) -> one * other));
-        issuance.silence(shocks.stream().mapToInt(Shock::stewardsSilent).max().orElse(0));
+        int stewardsSilent =
+                shocks.stream().mapToInt(Shock::stewardsSilent).max().orElse(0);
+        issuance.silence(stewardsSilent);
+        ledger.silence(
+                stewardsSilent > 0,
+                shocks.stream().mapToInt(Shock::witnessesSilent).max().orElse(0));
         double commonOutage = outages.nextDouble();
         for (Group group : groups) {
             group.beginDay();
@@ -133,12 +137,7 @@ final class NodeEconomy implements ReplicationModel {
         }
         isDailyTurn = false;
         rentals.applyOutages();
-        if (day % FOLD_DAYS == 0) {
-            ledger.books().fold();
-        }
-        if (day % INVARIANT_DAYS == 0) {
-            ledger.books().requireInvariants("the economy");
-        }
+        ledger.endTurns(day);
         return ledger.digest();
     }
 
@@ -151,6 +150,7 @@ final class NodeEconomy implements ReplicationModel {
                 group.demandFactor *= shock.demand();
                 group.spendsAll |= shock.spendAll();
                 energyDollars *= shock.energyPrice();
+                admitOwn(group, shock.stewardAdmitsOn(day));
                 if (shock.day() == day) {
                     List<Identity> members =
                             group.people.stream().filter(Identity::isOnline).toList();
@@ -164,6 +164,22 @@ final class NodeEconomy implements ReplicationModel {
             }
         }
         group.hourCostDollars = energyDollars + study.costs().capitalDollars();
+    }
+
+    /** The steward admits identities of its own, which hand their grants to its accomplices in turn and leave the list again. */
+    private void admitOwn(Group group, long count) {
+        for (long i = 0; i < count && issuance.admits(); i++) {
+            List<Identity> accomplices =
+                    group.people.stream().filter(Identity::isOnline).toList();
+            if (accomplices.isEmpty()) {
+                return;
+            }
+            Identity accomplice = accomplices.get(group.identities.size() % accomplices.size());
+            Identity own = population.sybil(accomplice, false);
+            admissions.admitAtOnce(own);
+            ledger.give(own, accomplice, ledger.spendableMicros(own));
+            population.leave(own);
+        }
     }
 
     /** Draws today's outages and jobs. */
@@ -261,7 +277,7 @@ final class NodeEconomy implements ReplicationModel {
 
     private void end() {
         history.sample(study.days());
-        Settled confirmed = ledger.books().own();
+        Settled confirmed = ledger.settled();
         List<Identity> founders = population.founders();
         double[][] rows = new double[founders.size()][];
         Arrays.setAll(rows, i -> new double[] {i, (double) confirmed.freeMicros(founders.get(i).id)});

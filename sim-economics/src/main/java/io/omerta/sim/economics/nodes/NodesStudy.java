@@ -37,7 +37,18 @@ record NodesStudy(
     /** What a served hour costs a member. */
     record Costs(double energyDollars, double capitalDollars) {}
 
-    record Rules(long stampMicros, int graceDays, boolean hasWitnesses, boolean isPrepaid, List<Detail> details) {
+    /**
+     * @param stampMicros of protocol v2 only, as is {@code hasWitnesses}
+     * @param memberTrustSeconds of protocol v3 only
+     */
+    record Rules(
+            boolean isV3,
+            long stampMicros,
+            int graceDays,
+            boolean hasWitnesses,
+            long memberTrustSeconds,
+            boolean isPrepaid,
+            List<Detail> details) {
         boolean has(Detail detail) {
             return details.contains(detail);
         }

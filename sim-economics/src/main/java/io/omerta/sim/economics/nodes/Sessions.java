@@ -5,8 +5,6 @@ import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Price;
-import io.omerta.protocol.money.books.Books;
-import io.omerta.protocol.money.risk.ProviderPolicy;
 import io.omerta.sim.economics.nodes.api.Member;
 import io.omerta.sim.economics.nodes.api.Outcome;
 import io.omerta.sim.economics.nodes.api.TraderSpec;
@@ -20,18 +18,15 @@ import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Function;
 
-/** Runs sessions. A paid one is a lock, a wait that {@link ProviderPolicy} decides, and a closing. */
+/** Runs sessions. A paid one is a lock, a wait that {@link Providers} decide, and a closing. */
 final class Sessions {
-    /** A lock is firm two hours after the second in which it was received. */
-    private static final long FIRM_SECONDS = 2L * MoneyTerms.HOUR + 1;
-
     private final NodesStudy.Rules rules;
     private final int days;
     private final EventKernel kernel;
     private final Ledger ledger;
     private final Issuance issuance;
     private final Function<Identity, Member> views;
-    private final int firmType;
+    private final Providers providers;
     private final int endType;
 
     private record Closing(Identity consumer, Identity provider, MoneyLock lock, long micros) {}
@@ -56,9 +51,7 @@ final class Sessions {
         this.ledger = ledger;
         this.issuance = issuance;
         this.views = views;
-        this.firmType = kernel.eventType(
-                "economy: lock is firm",
-                (target, source, a, b, c, body) -> firm((Session) Objects.requireNonNull(body)));
+        this.providers = ledger.providers();
         this.endType = kernel.eventType("economy: session ends", (target, source, a, b, c, body) -> {
             Session session = (Session) Objects.requireNonNull(body);
             settle(session);
@@ -89,12 +82,7 @@ final class Sessions {
         Identity provider = session.provider;
         long now = ledger.nowSeconds();
         long rate = Math.min(MoneyTerms.RATE_MAX, session.priceMicros * rental.size);
-        long[] online = {Ledger.EPOCH_SECONDS + (long) provider.joinedDay * MoneyTerms.DAY, now};
-        ProviderPolicy policy = provider.policy();
-        policy.updateAllowance(List.of(online), rate, now);
-        long ahead = provider.aheadSeconds >= 0
-                ? provider.aheadSeconds
-                : Allowance.aheadSeconds(provider.belief, consumer.id, rate, now);
+        long ahead = providers.aheadSeconds(session, rate);
         if (rules.isPrepaid()) {
             ahead = session.seconds;
         } else if (ahead > 0
@@ -103,24 +91,16 @@ final class Sessions {
             return false;
         }
         long micros = rental.size * Price.ofSeconds(session.seconds, session.priceMicros, MoneyTerms.AMOUNT_MAX);
-        Books books = ledger.books();
         MoneyLock lock = ledger.draft(consumer, provider, micros, rate, session.seconds, witnesses);
-        Beginning beginning = policy.offer(lock, books, books.own()).beginning();
-        // Like a node, a consumer waits two hours only to renew a running VM.
-        boolean isRenewal = rental.isRunning && provider == rental.provider;
-        if (beginning == Beginning.NEVER || (beginning == Beginning.LATER && !isRenewal)) {
+        Beginning beginning = providers.offer(session, lock);
+        if (beginning == Beginning.NEVER) {
             return false;
         }
         session.lock = lock;
         session.aheadSeconds = ahead;
         session.servedSeconds = servedSeconds(provider, session.seconds);
         ledger.lock(consumer, lock, witnesses);
-        long wait = FIRM_SECONDS;
-        if (beginning != Beginning.LATER) {
-            wait = beginning == Beginning.SOON ? Beginning.RIVAL_WAIT_SECONDS : 0;
-            policy.begin(ledger.view(lock));
-            after(FIRM_SECONDS, firmType, provider, session);
-        }
+        long wait = providers.begin(session, lock, beginning);
         if (ahead > 0) {
             consumer.belief.pay(lock.id(), session.costMicros(ahead), provider.id, now);
         }
@@ -136,12 +116,6 @@ final class Sessions {
         }
         double breaks = Objects.requireNonNull(provider.group.spec.sells()).breaks();
         return breaks > 0 && provider.random.nextBernoulli(breaks) ? Math.min(served, seconds / 2) : served;
-    }
-
-    private void firm(Session session) {
-        session.provider
-                .policy()
-                .release(Objects.requireNonNull(session.lock).id(), ledger.books(), ledger.nowSeconds());
     }
 
     /** Whether an outage keeps a member from renting today. */
@@ -225,7 +199,7 @@ final class Sessions {
         if (lock != null) {
             close(new Closing(consumer, provider, lock, paid));
             consumer.belief.settleAdvance(lock.id(), lost);
-            provider.policy().served(ledger.view(lock), paid);
+            providers.served(session, lock, paid);
             issuance.sold(provider, paid);
         }
 

@@ -32,7 +32,9 @@ record Shock(
         double leave,
         boolean spendAll,
         int stewardsSilent,
-        int stewardsSteal) {
+        int stewardsSteal,
+        int witnessesSilent,
+        int stewardAdmits) {
     private static final NumberSchema FACTOR = new NumberSchema(new Range(0, true, 100, true));
 
     private static final Key<Integer> AT = Key.required("at", Days.atLeast(0), "When it begins, in whole days.");
@@ -59,21 +61,40 @@ record Shock(
     private static final Key<Long> SILENT =
             Key.optional("stewards_silent", new IntegerSchema(0, 100), "none", "How many stewards are offline.");
     private static final Key<Long> STEAL = Key.optional(
-            "stewards_steal",
-            new IntegerSchema(0, 100),
-            "none",
-            "How many stewards divide their reserves among the members of \"group\" and disappear.");
+                    "stewards_steal",
+                    new IntegerSchema(0, 100),
+                    "none",
+                    "How many stewards divide their reserves among the members of \"group\" and disappear.")
+            .upToVersion(2, "protocol v3 has no reserve, and its dishonest steward is \"steward_admits\"");
+    private static final Key<Long> WITNESSES = Key.optional(
+                    "witnesses_silent",
+                    new IntegerSchema(0, 6),
+                    "none",
+                    "How many of the witnesses besides the steward give no testimony. Unless the steward is silent too, its owner replaces them after 14 days, and their successors fall silent the next day.")
+            .fromVersion(3);
+    private static final Key<Long> ADMITS = Key.optional(
+                    "steward_admits",
+                    new IntegerSchema(0, 3_650),
+                    "none",
+                    "How many identities of its own the steward admits in a year, the first at once. Their grants go to the members of \"group\".")
+            .fromVersion(3);
 
     static final SchemaNode<Shock> SCHEMA = ObjectSchema.of(
-            "a shock", List.of(AT, FOR, GROUP, DEMAND, CLOUD, ENERGY, LEAVE, SPEND, SILENT, STEAL), Shock::bind);
+            "a shock",
+            List.of(AT, FOR, GROUP, DEMAND, CLOUD, ENERGY, LEAVE, SPEND, SILENT, STEAL, WITNESSES, ADMITS),
+            Shock::bind);
 
     private static Shock bind(Fields fields) {
-        boolean lasts = Stream.of(DEMAND, CLOUD, ENERGY, SPEND, SILENT).anyMatch(fields::isGiven);
+        boolean lasts = Stream.of(DEMAND, CLOUD, ENERGY, SPEND, SILENT, WITNESSES, ADMITS)
+                .anyMatch(fields::isGiven);
         if (!lasts && !fields.isGiven(LEAVE) && !fields.isGiven(STEAL)) {
             fields.problem(
                     AT,
                     "this shock changes nothing",
-                    "add demand, cloud_price, energy_price, leave, spend_all, stewards_silent or stewards_steal");
+                    "add demand, cloud_price, energy_price, leave, spend_all, stewards_silent"
+                            + (fields.reading().version() < 3
+                                    ? " or stewards_steal"
+                                    : ", witnesses_silent or steward_admits"));
         } else if (!lasts && fields.isGiven(FOR)) {
             fields.problem(FOR, "leaving and stealing happen once and have no duration", "remove \"for\"");
         }
@@ -85,6 +106,12 @@ record Shock(
         }
         if (fields.isGiven(STEAL) && !fields.isGiven(GROUP)) {
             fields.problem(STEAL, "nobody receives the stolen reserves", "add \"group: NAME\"");
+        }
+        if (fields.isGiven(GROUP) && fields.isGiven(WITNESSES)) {
+            fields.problem(GROUP, "witnesses_silent concerns all groups", "put it in a shock without \"group\"");
+        }
+        if (fields.isGiven(ADMITS) && !fields.isGiven(GROUP)) {
+            fields.problem(ADMITS, "nobody receives the grants of the steward's identities", "add \"group: NAME\"");
         }
         int day = fields.get(AT);
         int openEnd = lasts ? Episode.THE_END : day + 1;
@@ -98,7 +125,9 @@ record Shock(
                 or(fields, LEAVE, 0.0),
                 or(fields, SPEND, false),
                 or(fields, SILENT, 0L).intValue(),
-                or(fields, STEAL, 0L).intValue());
+                or(fields, STEAL, 0L).intValue(),
+                or(fields, WITNESSES, 0L).intValue(),
+                or(fields, ADMITS, 0L).intValue());
     }
 
     private static <T> T or(Fields fields, Key<T> key, T absent) {
@@ -107,6 +136,15 @@ record Shock(
 
     boolean lastsOn(int today) {
         return today >= day && today < until;
+    }
+
+    /** How many identities of its own the steward admits on a day on which the shock lasts. */
+    long stewardAdmitsOn(int today) {
+        return admittedIn(today - day + 1) - admittedIn(today - day);
+    }
+
+    private long admittedIn(long days) {
+        return (days * stewardAdmits + Population.YEAR_DAYS - 1) / Population.YEAR_DAYS;
     }
 
     boolean concerns(GroupSpec other) {
@@ -122,7 +160,9 @@ record Shock(
                         leave == 0 ? "" : Math.round(100 * leave) + " % leave",
                         spendAll ? "spend all" : "",
                         stewardsSilent == 0 ? "" : "stewards silent",
-                        stewardsSteal == 0 ? "" : "reserve stolen")
+                        stewardsSteal == 0 ? "" : "reserve stolen",
+                        witnessesSilent == 0 ? "" : "witnesses silent",
+                        stewardAdmits == 0 ? "" : "steward admits itself")
                 .filter(change -> !change.isEmpty())
                 .collect(Collectors.joining(", "));
         return group == null || changes.isEmpty() ? changes : group + ": " + changes;

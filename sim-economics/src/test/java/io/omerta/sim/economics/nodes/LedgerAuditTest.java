@@ -12,8 +12,8 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 
 class LedgerAuditTest {
-    private final Ledger ledger =
-            new Ledger(new PrimitiveKernel(QueueKind.HEAP), new NodesStudy.Rules(10, 14, false, false, List.of()));
+    private final V2Ledger ledger = new V2Ledger(
+            new PrimitiveKernel(QueueKind.HEAP), new NodesStudy.Rules(false, 10, 14, false, 0, false, List.of()));
     private final Holder payer = ledger.open(Holder::new);
     private final Holder payee = ledger.open(Holder::new);
 

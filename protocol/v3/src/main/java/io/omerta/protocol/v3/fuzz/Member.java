@@ -77,25 +77,7 @@ public final class Member implements Transport {
 
     public static TrustLimits limits(Belief belief) {
         return new TrustLimits(
-                belief, new RiskAccount(belief, new Unjournalled()), peer -> TrustLimits.ofAdmission(RATE));
-    }
-
-    /** The belief outlives a restart here, so its changes need no journal. */
-    private static final class Unjournalled implements RiskAccount.Changes {
-        @Override
-        public void risked(Hash lock, long micros, PeerId consumer, List<PeerId> guarantors, long nowSeconds) {}
-
-        @Override
-        public void replaced(Hash lock, Belief.Risk risk) {}
-
-        @Override
-        public void reduced(Hash lock, long micros, long nowSeconds) {}
-
-        @Override
-        public void traded(Hash lock, PeerId peer, long micros, long nowSeconds) {}
-
-        @Override
-        public void excluded(PeerId peer, long nowSeconds) {}
+                belief, new RiskAccount(belief, RiskAccount.Changes.NONE), peer -> TrustLimits.ofAdmission(RATE));
     }
 
     public long now() {

@@ -92,7 +92,8 @@ public final class LedgerNode {
         duties.put(Role.WITNESS, new Witness(author, store, history, () -> office().maySign()));
         duties.put(Role.STEWARD, steward);
         this.abstentions = store.summary("duties.abstentions", Codec.of(Role.class), Codec.FLAG);
-        this.provider = new Provider(self, network, store, history, archive, setup.limits(), newest::isListed);
+        this.provider = new Provider(
+                self, network, store, history, id -> archive.statement(id).lock(), setup.limits(), newest::isListed);
         this.witnessChoice = new WitnessChoice(store, history);
         this.restore = new Restore(store);
         this.serving = new Serving(provider, this::wake);
@@ -189,6 +190,11 @@ public final class LedgerNode {
     /** The most that one more payment or lock may take. The account keeps enough for a few fees. */
     public long spendableMicros() {
         return payer.spendableMicros();
+    }
+
+    /** The most that one more payment or lock of any account may take. */
+    public static long spendableMicros(History history, PeerId account) {
+        return Payer.spendableMicros(history, account);
     }
 
     /**

@@ -20,6 +20,7 @@ import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
@@ -69,11 +70,19 @@ final class Payer implements Duty {
 
     /** The most that one more payment or lock may take. */
     long spendableMicros() {
-        Account account = history.ledger().account(author.id());
-        return account.waits() ? 0 : Math.max(0, account.balanceMicros() - keptMicros());
+        return spendableMicros(history, author.id());
+    }
+
+    static long spendableMicros(History history, PeerId id) {
+        Account account = history.ledger().account(id);
+        return account.waits() ? 0 : Math.max(0, account.balanceMicros() - keptMicros(history));
     }
 
     long keptMicros() {
+        return keptMicros(history);
+    }
+
+    private static long keptMicros(History history) {
         return (1 + FEES_KEPT) * history.terms().feeMicros();
     }
 

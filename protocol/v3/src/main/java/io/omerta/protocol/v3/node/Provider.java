@@ -2,10 +2,12 @@ package io.omerta.protocol.v3.node;
 
 import static java.util.Objects.requireNonNull;
 
+import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.money.Beginning;
 import io.omerta.protocol.money.Belief;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Price;
 import io.omerta.protocol.v3.ledger.Account;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.Fact.Candidate;
@@ -29,6 +31,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +40,7 @@ import org.jspecify.annotations.Nullable;
  * then to the allowance, until the lock counts in the firm ledger or has counted for 14 days. Only firm income adds trust.
  * After a restore it charges each earlier lock that names it: with its closing's total, or else in full.
  */
-final class Provider {
+public final class Provider {
     /** So that trade goes on when witnesses and steward have left. */
     static final long RELEASE_MILLIS = 14 * Millis.DAY;
 
@@ -65,7 +68,7 @@ final class Provider {
     private final PeerId self;
     private final Network network;
     private final History history;
-    private final Archive archive;
+    private final Function<Hash, MoneyLock> locks;
     private final TrustLimits limits;
     private final Predicate<PeerId> isListed;
 
@@ -84,18 +87,19 @@ final class Provider {
     private long lastMillis = Long.MAX_VALUE;
     private boolean isJustRestored;
 
-    Provider(
+    /** @param locks gives the terms of each lock in the history */
+    public Provider(
             PeerId self,
             Network network,
             Store store,
             History history,
-            Archive archive,
+            Function<Hash, MoneyLock> locks,
             TrustLimits limits,
             Predicate<PeerId> isListed) {
         this.self = self;
         this.network = network;
         this.history = history;
-        this.archive = archive;
+        this.locks = locks;
         this.limits = limits;
         this.isListed = isListed;
         this.sales = store.summary("provider.sales", Codec.HASH, Codec.of(Sale.class));
@@ -104,12 +108,12 @@ final class Provider {
     }
 
     /** Decides whether to serve a lock up to a total, and charges that total if so. */
-    Service serve(Hash id, long totalMicros, long nowMillis) {
+    public Service serve(Hash id, long totalMicros, long nowMillis) {
         Service.Refuse refusal = refusal(id, nowMillis);
         if (refusal != null) {
             return refusal;
         }
-        MoneyLock lock = archive.statement(id).lock();
+        MoneyLock lock = locks.apply(id);
         dropEstimate(id, nowMillis);
         Sale sale = sales.computeIfAbsent(id, unused -> new Sale(lock.account(), nowMillis, nowMillis, 0, 0));
         changed.add(id);
@@ -138,7 +142,7 @@ final class Provider {
      * What {@link #serve} would say to a lock that is not signed yet. Its previous entry does not matter here: another rental of the
      * consumer may come first, and the lock is then drafted anew.
      */
-    Service wouldServe(MoneyLock draft, long totalMicros, long nowMillis) {
+    public Service wouldServe(MoneyLock draft, long totalMicros, long nowMillis) {
         PeerId consumer = draft.account();
         Account account = history.ledger().account(consumer);
         if (limits.belief().isExcluded(consumer)) {
@@ -158,6 +162,19 @@ final class Provider {
                 : new Service.Serve(false);
     }
 
+    /** The most that a VM runs beyond its newest receipt. */
+    public static long unpaidMicros(MoneyLock lock) {
+        return Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, lock.rateMicros(), lock.amountMicros());
+    }
+
+    /** How much time a consumer is asked to pay ahead: none if any limit covers an unpaid minute. */
+    public long aheadSeconds(PeerId consumer, long rateMicros, long nowMillis) {
+        long unpaid = Price.ofSeconds(Allowance.AHEAD_MAX_SECONDS, rateMicros, MoneyTerms.AMOUNT_MAX);
+        return memberSpareMicros(consumer) >= unpaid
+                ? 0
+                : Allowance.aheadSeconds(limits.belief(), consumer, rateMicros, nowMillis / Millis.SECOND);
+    }
+
     /** What is left of the trust that admission grants. */
     long memberSpareMicros(PeerId consumer) {
         long limit = isListed.test(consumer) ? limits.memberMicros().applyAsLong(consumer) : 0;
@@ -165,7 +182,7 @@ final class Provider {
     }
 
     /** The service is over, and its charge becomes what was really served, whatever the limits are. */
-    void served(Hash id, long totalMicros, long nowMillis) {
+    public void served(Hash id, long totalMicros, long nowMillis) {
         Sale sale = sales.get(id);
         if (sale != null) {
             forgotten.remove(id);
@@ -180,14 +197,14 @@ final class Provider {
     }
 
     /** Notes that a lock or its outcome may stand otherwise in a ledger. */
-    void changed(Hash lock) {
+    public void changed(Hash lock) {
         if (sales.containsKey(lock)) {
             changed.add(lock);
         }
     }
 
     /** Reviews the sales that have changed or ended, and returns when the next one ends. */
-    long act(long nowMillis) {
+    public long act(long nowMillis) {
         if (isJustRestored) {
             isJustRestored = false;
             forgotten.restored(nowMillis);
@@ -231,7 +248,7 @@ final class Provider {
         if (!(history.fact(id) instanceof Lock lock) || !lock.payee().equals(self)) {
             return Service.Refuse.UNKNOWN_LOCK;
         }
-        MoneyLock terms = archive.statement(id).lock();
+        MoneyLock terms = locks.apply(id);
         if (limits.belief().isExcluded(lock.account())) {
             return Service.Refuse.EXCLUDED;
         }
@@ -258,7 +275,7 @@ final class Provider {
         if (other == 0) {
             limits.account().release(id, nowMillis / Millis.SECOND);
         } else if (other != sale.otherMicros()) {
-            limits.account().risk(archive.statement(id).lock(), other, List.of(), false, nowMillis / Millis.SECOND);
+            limits.account().risk(locks.apply(id), other, List.of(), false, nowMillis / Millis.SECOND);
         }
         Sale charged = sale.charged(member, other);
         sales.put(id, charged);
@@ -306,7 +323,7 @@ final class Provider {
     private void earn(Hash id, long nowMillis) {
         long paid = history.firm().paidMicros(id);
         if (paid > 0) {
-            limits.account().paid(archive.statement(id).lock(), paid, nowMillis / Millis.SECOND);
+            limits.account().paid(locks.apply(id), paid, nowMillis / Millis.SECOND);
         }
     }
 

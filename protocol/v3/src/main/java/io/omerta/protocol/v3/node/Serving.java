@@ -27,6 +27,11 @@ public final class Serving {
         return provider.wouldServe(draft, totalMicros, nowMillis);
     }
 
+    /** How much time a consumer is asked to pay ahead. */
+    public long aheadSeconds(PeerId consumer, long rateMicros, long nowMillis) {
+        return provider.aheadSeconds(consumer, rateMicros, nowMillis);
+    }
+
     /** What is left of the trust that admission grants; 0 for a stranger. */
     public long memberSpareMicros(PeerId member) {
         return provider.memberSpareMicros(member);

@@ -16,7 +16,7 @@ import org.jspecify.annotations.Nullable;
 
 /** What a node proposes to the steward's owner, who alone changes the witnesses. */
 public final class WitnessChoice {
-    static final long SILENT_MILLIS = 14 * Millis.DAY;
+    public static final long SILENT_MILLIS = 14 * Millis.DAY;
 
     /** With these numbers of witnesses two, one or none may lie. Two or three would need unanimity, and bear no liar either. */
     private static final List<Integer> SIZES = List.of(7, 4, 1);

@@ -10,8 +10,10 @@ import io.omerta.sim.economics.nodes.api.SupplyKinds;
 import io.omerta.sim.economics.nodes.api.SupplySpec;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Dimension;
+import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
+import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.ProbabilitySchema;
 import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.UnionSchema.Kind;
@@ -57,6 +59,11 @@ public final class SupplySchema implements SupplyKinds {
             AMOUNT,
             credits(Grant.DEFAULT.micros()),
             "What each admitted member gets once, at 20 cr a day. A founder's balance counts towards it.");
+    private static final Key<Long> CREATED_GRANT = Key.withDefault(
+            "grant",
+            AMOUNT,
+            Grant.V3_CREDITS + " cr",
+            "What an admission creates. A founder's balance counts towards it.");
     private static final Key<Long> GRANT_STEWARDS = Key.withDefault(
             "stewards",
             new IntegerSchema(1, 100),
@@ -74,15 +81,19 @@ public final class SupplySchema implements SupplyKinds {
                                 fields.get(ADMISSION_GRANT),
                                 fields.get(GRANT_STEWARDS).intValue(),
                                 fields.find(RESERVE))),
+                new Kind<SupplySpec>(
+                        "grant",
+                        "An admission creates the member's grant, as in protocol v3. There is one steward, and no reserve.",
+                        ObjectSchema.of(
+                                "grant",
+                                List.of(CREATED_GRANT),
+                                fields -> new CreatedGrants(fields.get(CREATED_GRANT))),
+                        3),
                 Kind.of(
                         "treasury",
-                        "Stewards pay out a reserve while money is short, as live stewards without a grant do.",
+                        "Stewards pay out a reserve while money is short, as live stewards of protocol v2 without a grant do. Up to schema_version 2.",
                         List.of(TARGET, PORTION, STEWARDS, RESERVE, READS),
-                        fields -> new Treasury.Spec(
-                                new SupplyPolicy(fields.get(TARGET), fields.get(PORTION)),
-                                fields.get(STEWARDS).intValue(),
-                                fields.find(RESERVE),
-                                fields.get(READS))),
+                        SupplySchema::treasury),
                 Kind.of(
                         "fixed",
                         "No policy: the founders' balances are all the money there is.",
@@ -98,6 +109,21 @@ public final class SupplySchema implements SupplyKinds {
                         "A control that no node runs: every sale creates money.",
                         List.of(REWARD),
                         fields -> new PerSale(fields.get(REWARD))));
+    }
+
+    private static SupplySpec treasury(Fields fields) {
+        if (fields.reading().version() >= 3) {
+            fields.reading()
+                    .problem(
+                            fields.span(),
+                            "the supply \"treasury\" has no meaning in schema_version 3",
+                            "protocol v3 has no reserve; use \"grant\", or set schema_version: 2");
+        }
+        return new Treasury.Spec(
+                new SupplyPolicy(fields.get(TARGET), fields.get(PORTION)),
+                fields.get(STEWARDS).intValue(),
+                fields.find(RESERVE),
+                fields.get(READS));
     }
 
     private static String credits(long micros) {

@@ -1,0 +1,188 @@
+package io.omerta.sim.economics.nodes;
+
+import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.v3.ledger.Members;
+import io.omerta.protocol.v3.ledger.Slot;
+import io.omerta.protocol.v3.node.WitnessChoice;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.random.RandomStream;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The steward of a network of protocol v3, its owner, and the witnesses. The steward does not trade.
+ *
+ * <p>A live witness testifies within ten minutes. Only a provider at its limit can tell that from later, so to save time testimony is
+ * given at the end of the day, and at once whenever a provider needs it.
+ */
+final class Stewardship {
+    private static final PeerId STEWARD = PeerId.of(Ledger.hash(-1).toByteArray());
+    private static final int SILENT_DAYS = (int) (WitnessChoice.SILENT_MILLIS / 1_000 / MoneyTerms.DAY);
+
+    private final V3Ledger ledger;
+    private final History history;
+    private final RandomStream random;
+
+    /** The witnesses besides the steward, with the last day on which each could testify. */
+    private final Map<Identity, Integer> lastHeard = new LinkedHashMap<>();
+
+    /** The witnesses that testify today. */
+    private final List<PeerId> awake = new ArrayList<>();
+
+    private @Nullable Hash head;
+    private boolean isStewardOnline = true;
+    private int silenced;
+
+    Stewardship(V3Ledger ledger, RandomStream random) {
+        this.ledger = ledger;
+        this.history = ledger.history();
+        this.random = random;
+    }
+
+    static Members founding(long grantMicros) {
+        return new Members(STEWARD, List.of(STEWARD), grantMicros, List.of());
+    }
+
+    boolean isStewardOnline() {
+        return isStewardOnline;
+    }
+
+    void silence(boolean isStewardSilent, int witnesses) {
+        isStewardOnline = !isStewardSilent;
+        silenced = witnesses;
+    }
+
+    /** A founder's balance or a control may need more than the list's grant, which then rises. */
+    void admit(PeerId member, long totalMicros) {
+        if (totalMicros > history.members().grantMicros()) {
+            follow(history.members().witnesses(), 2 * totalMicros);
+        }
+        extend(new Fact.Admission(ledger.nextId(), STEWARD, head, member, totalMicros));
+    }
+
+    /** Lets the owner fill the witnesses' places, and notes who testifies today. */
+    void beginOffice(int day) {
+        if (isStewardOnline || day == 0) {
+            appoint(day);
+        }
+        awake.clear();
+        if (isStewardOnline) {
+            awake.add(STEWARD);
+        }
+        int place = 0;
+        for (Map.Entry<Identity, Integer> row : lastHeard.entrySet()) {
+            Identity witness = row.getKey();
+            if (place++ >= silenced && witness.isConnected() && witness.signs) {
+                awake.add(witness.id);
+                row.setValue(day);
+            }
+        }
+    }
+
+    /** The owner does what {@code omerta node status} proposes: it replaces a witness that has been silent for 14 days. */
+    private void appoint(int day) {
+        List<Identity> silent = lastHeard.keySet().stream()
+                .filter(witness -> day - Objects.requireNonNull(lastHeard.get(witness)) > SILENT_DAYS)
+                .toList();
+        List<PeerId> present = history.members().witnesses();
+        if (silent.isEmpty()
+                && WitnessChoice.fill(
+                                        present,
+                                        ledger.listed().stream()
+                                                .limit(Members.WITNESSES_MAX)
+                                                .toList())
+                                .size()
+                        == present.size()) {
+            return;
+        }
+        silent.forEach(lastHeard::remove);
+        Map<PeerId, Identity> candidates = candidates(silent);
+        List<PeerId> kept = Stream.concat(
+                        Stream.of(STEWARD), lastHeard.keySet().stream().map(Identity::id))
+                .toList();
+        List<PeerId> next = WitnessChoice.fill(kept, List.copyOf(candidates.keySet()));
+        next.subList(kept.size(), next.size())
+                .forEach(id -> lastHeard.put(Objects.requireNonNull(candidates.get(id)), day));
+        if (!next.equals(present)) {
+            follow(next, history.members().grantMicros());
+        }
+    }
+
+    /** The listed members, those seen most first, and equals in random order. The owner cannot tell who is honest. */
+    private Map<PeerId, Identity> candidates(List<Identity> dismissed) {
+        List<Holder> accounts = ledger.accounts();
+        int[] order = IntStream.range(0, accounts.size())
+                .filter(number -> ledger.listed().contains(accounts.get(number).id))
+                .toArray();
+        random.shuffle(order);
+        Map<PeerId, Identity> candidates = new LinkedHashMap<>();
+        IntStream.of(order)
+                .mapToObj(number -> (Identity) accounts.get(number))
+                .filter(member -> !dismissed.contains(member))
+                .sorted(Comparator.comparingDouble(member -> member.group.isNode ? -member.availability : -1))
+                .forEach(member -> candidates.put(member.id, member));
+        return candidates;
+    }
+
+    /** Whether today's witnesses can decide a slot. */
+    boolean hasQuorum() {
+        return awake.size()
+                >= history.terms().quorum(history.members().witnesses().size());
+    }
+
+    /** Today's witnesses testify in every slot that is not decided, until it is. */
+    void testify() {
+        List<Fact.Candidate> undecided = new ArrayList<>();
+        for (Slot slot : history.slots().unsealed()) {
+            if (history.slots().decided(slot) == null) {
+                undecided.add(Objects.requireNonNull(history.slots().winner(slot)));
+            }
+        }
+        int quorum = history.terms().quorum(history.members().witnesses().size());
+        for (PeerId witness : awake.subList(0, Math.min(quorum, awake.size()))) {
+            List<Hash> ids = new ArrayList<>(undecided.size());
+            for (Fact.Candidate winner : undecided) {
+                if (!history.slots().hasTestified(witness, winner)) {
+                    ids.add(winner.id());
+                }
+            }
+            if (!ids.isEmpty()) {
+                ledger.publish(new Fact.Testimony(ledger.nextId(), witness, ids));
+            }
+        }
+    }
+
+    /** The witnesses testify, and the steward seals what is decided. */
+    void endDay() {
+        testify();
+        if (isStewardOnline) {
+            List<Hash> decided = history.slots().unsealed().stream()
+                    .map(history.slots()::decided)
+                    .filter(Objects::nonNull)
+                    .map(Fact::id)
+                    .toList();
+            if (!decided.isEmpty()) {
+                extend(new Fact.Seal(ledger.nextId(), STEWARD, head, decided));
+            }
+        }
+    }
+
+    private void extend(Fact.StewardAct act) {
+        ledger.publish(act);
+        head = act.id();
+    }
+
+    private void follow(List<PeerId> witnesses, long grantMicros) {
+        history.follow(new Members(STEWARD, witnesses, grantMicros, List.of()));
+    }
+}
