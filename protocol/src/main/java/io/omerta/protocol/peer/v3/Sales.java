@@ -37,7 +37,8 @@ record Sales(V3Setup setup, LedgerNode node, Deals deals, StoredTrust trust, Mon
         if (deal == null) {
             return Beginning.NEVER;
         }
-        Service service = node.serving().serve(lock, deal.totalMicros() + Provider.unpaidMicros(deal.lock()), clock.millis());
+        Service service =
+                node.serving().serve(lock, deal.totalMicros() + Provider.unpaidMicros(deal.lock()), clock.millis());
         if (service instanceof Service.LimitReached limit) {
             setup.observer().limitReached(lock, limit.missingWitnesses());
         }
