@@ -162,12 +162,15 @@ final class Stewardship {
         }
     }
 
-    /** The witnesses testify, and the steward seals what is decided. */
+    /** The steward seals what is decided. Testimony in sealed slots is forgotten, so that of a quorum need not be written first. */
     void endDay() {
-        testify();
+        boolean isAllDecided = isStewardOnline && hasQuorum();
+        if (!isAllDecided) {
+            testify();
+        }
         if (isStewardOnline) {
             List<Hash> decided = history.slots().unsealed().stream()
-                    .map(history.slots()::decided)
+                    .map(isAllDecided ? history.slots()::winner : history.slots()::decided)
                     .filter(Objects::nonNull)
                     .map(Fact::id)
                     .toList();

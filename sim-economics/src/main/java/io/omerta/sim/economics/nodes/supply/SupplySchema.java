@@ -13,7 +13,6 @@ import io.omerta.sim.schema.Dimension;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
-import io.omerta.sim.schema.ObjectSchema;
 import io.omerta.sim.schema.ProbabilitySchema;
 import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.UnionSchema.Kind;
@@ -36,10 +35,11 @@ public final class SupplySchema implements SupplyKinds {
     private static final Key<Long> STEWARDS =
             Key.withDefault("stewards", new IntegerSchema(1, 100), "5", "Stewards, with equal parts of the reserve.");
     private static final Key<Long> RESERVE = Key.optional(
-            "reserve",
-            QuantitySchema.moneyAtMost(MoneyTerms.AMOUNT_MAX),
-            "1,000 cr for each honest member that the groups grow to, at least 1,000,000 cr",
-            "What the stewards hold together at the start.");
+                    "reserve",
+                    QuantitySchema.moneyAtMost(MoneyTerms.AMOUNT_MAX),
+                    "1,000 cr for each honest member that the groups grow to, at least 1,000,000 cr",
+                    "What the stewards hold together at the start.")
+            .upToVersion(2, "protocol v3 has no reserve, since an admission creates the grant");
     private static final Key<Treasury.Reads> READS = Key.withDefault(
             "reads",
             ChoiceSchema.of(Treasury.Reads.class),
@@ -55,40 +55,26 @@ public final class SupplySchema implements SupplyKinds {
     private static final Key<Double> REWARD = Key.withDefault(
             "reward", ProbabilitySchema.share(), "0.25", "New money for a seller, as a share of what it was paid.");
     private static final Key<Long> ADMISSION_GRANT = Key.withDefault(
-            "grant",
-            AMOUNT,
-            credits(Grant.DEFAULT.micros()),
-            "What each admitted member gets once, at 20 cr a day. A founder's balance counts towards it.");
-    private static final Key<Long> CREATED_GRANT = Key.withDefault(
-            "grant",
-            AMOUNT,
-            Grant.V3_CREDITS + " cr",
-            "What an admission creates. A founder's balance counts towards it.");
+                    "grant",
+                    AMOUNT,
+                    credits(Grant.DEFAULT.micros()),
+                    "What each admitted member gets once; in protocol v2 at 20 cr a day. A founder's balance counts towards it.")
+            .withDefaultFrom(3, Grant.V3_CREDITS + " cr");
     private static final Key<Long> GRANT_STEWARDS = Key.withDefault(
-            "stewards",
-            new IntegerSchema(1, 100),
-            "1",
-            "Stewards, with equal parts of the reserve. While none is online, nobody is admitted.");
+                    "stewards",
+                    new IntegerSchema(1, 100),
+                    "1",
+                    "Stewards, with equal parts of the reserve. While none is online, nobody is admitted.")
+            .upToVersion(2, "protocol v3 has one steward");
 
     @Override
     public List<Kind<? extends SupplySpec>> kinds() {
         return List.of(
                 Kind.of(
                         "grant",
-                        "A steward pays each admitted member once, as in a network founded with \"node init --grant\".",
+                        "Each admitted member gets one grant. In protocol v3 its admission creates it. In v2 a steward pays it from a reserve, as in a network founded with \"node init --grant\".",
                         List.of(ADMISSION_GRANT, GRANT_STEWARDS, RESERVE),
-                        fields -> new Grants.Spec(
-                                fields.get(ADMISSION_GRANT),
-                                fields.get(GRANT_STEWARDS).intValue(),
-                                fields.find(RESERVE))),
-                new Kind<SupplySpec>(
-                        "grant",
-                        "An admission creates the member's grant, as in protocol v3. There is one steward, and no reserve.",
-                        ObjectSchema.of(
-                                "grant",
-                                List.of(CREATED_GRANT),
-                                fields -> new CreatedGrants(fields.get(CREATED_GRANT))),
-                        3),
+                        SupplySchema::grant),
                 Kind.of(
                         "treasury",
                         "Stewards pay out a reserve while money is short, as live stewards of protocol v2 without a grant do. Up to schema_version 2.",
@@ -109,6 +95,13 @@ public final class SupplySchema implements SupplyKinds {
                         "A control that no node runs: every sale creates money.",
                         List.of(REWARD),
                         fields -> new PerSale(fields.get(REWARD))));
+    }
+
+    private static SupplySpec grant(Fields fields) {
+        return fields.reading().version() >= 3
+                ? new CreatedGrants(fields.get(ADMISSION_GRANT))
+                : new Grants.Spec(
+                        fields.get(ADMISSION_GRANT), fields.get(GRANT_STEWARDS).intValue(), fields.find(RESERVE));
     }
 
     private static SupplySpec treasury(Fields fields) {
