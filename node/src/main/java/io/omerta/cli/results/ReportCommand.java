@@ -1,5 +1,7 @@
 package io.omerta.cli.results;
 
+import io.omerta.scenarios.sweep.PointFolders;
+import org.jspecify.annotations.Nullable;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.file.FileTrouble;
@@ -24,6 +26,12 @@ public final class ReportCommand implements Callable<Integer> {
     @Parameters(index = "0", paramLabel = "RUN", description = "Directory of the run, such as out/latest.")
     private Path run = Path.of("");
 
+    @Option(
+            names = "--point",
+            paramLabel = "N",
+            description = "Of a sweep: draw the report and charts of this point, numbered from 0.")
+    private @Nullable Integer point;
+
     @Option(names = "--json", description = "Print machine-readable JSON.")
     private boolean json;
 
@@ -38,9 +46,10 @@ public final class ReportCommand implements Callable<Integer> {
                     run + " is not the directory of a run: " + RunDirectory.lacks(run, ResultFile.NAME));
         }
         try {
-            RunResult result = RunReport.read(run);
-            RunReport.writeFromResult(result, run);
-            new RunSummary(terminal).print(result, run, json);
+            Path folder = point == null ? run : PointFolders.find(RunReport.read(run), run, point);
+            RunResult result = RunReport.read(folder);
+            RunReport.writeFromResult(result, folder);
+            new RunSummary(terminal).print(result, folder, json);
             return CliExit.HELD.code();
         } catch (IOException e) {
             throw new InvalidInputException(

@@ -1,5 +1,11 @@
 package io.omerta.cli.results;
 
+import io.omerta.scenarios.sweep.PointFolders;
+import io.omerta.scenarios.sweep.SweepReport;
+import io.omerta.reports.answer.Claim;
+import io.omerta.reports.answer.Changes;
+import java.util.LinkedHashMap;
+import io.omerta.sim.study.Outputs;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.terminal.Terminal;
@@ -27,6 +33,7 @@ import java.util.Map;
 /** What a finished run prints on standard output. */
 public final class RunSummary {
     private static final int MOST_METRICS = 60;
+    private static final int MOST_POINTS = 20;
     private static final int WIDEST_SETUP = 120;
 
     private final Terminal terminal;
@@ -68,7 +75,7 @@ public final class RunSummary {
         // What was violated stays violated; what held was not checked to the end.
         String state = interrupted && outcome != Outcome.VIOLATED
                 ? "@|yellow interrupted|@"
-                : result.verdicts().isEmpty()
+                : result.verdicts().isEmpty() || (Outputs.of(result).auditIsNoVerdict() && Claim.areOnlyAudits(result.verdicts()))
                         ? "done"
                         : VerdictLines.coloured(outcome) + (interrupted ? ", @|yellow interrupted|@" : "");
         int ended = manifest.replicationTraces().size();
@@ -80,7 +87,9 @@ public final class RunSummary {
 
     /** A long line continues below, clause by clause. */
     private void setup(RunResult result) {
-        Map<String, String> lines = RunSetup.lines(result);
+        Map<String, String> lines = new LinkedHashMap<>();
+        Changes.lines(result).forEach((by, clauses) -> lines.put(by, String.join("; ", clauses)));
+        lines.putAll(RunSetup.lines(result));
         if (lines.isEmpty()) {
             return;
         }
@@ -104,7 +113,7 @@ public final class RunSummary {
         // The others are long lists, which the report has.
         List<Table> tables = result.tables().stream()
                 .filter(table -> !table.id().equals(CoverageTable.ID)
-                        && !table.id().equals(Table.SETUP)
+                        && !List.of(Table.SETUP, Table.GROUPS, Changes.TABLE).contains(table.id())
                         && !table.id().startsWith(SwarmTable.ID))
                 .toList();
         for (Table table : tables) {
@@ -112,7 +121,11 @@ public final class RunSummary {
             if (tables.size() > 1 || !table.id().equals(ReportPage.VARIANTS_TABLE)) {
                 terminal.out().println("  " + table.title());
             }
-            TextTable.of(table).print(terminal.out(), TextTable.widthColumns(terminal));
+            if (table.id().equals(SweepReport.TABLE) && Outputs.of(result).isSelective()) {
+                points(table);
+            } else {
+                TextTable.of(table).print(terminal.out(), TextTable.widthColumns(terminal));
+            }
         }
         if (result.tables().stream().anyMatch(table -> table.id().equals(ReportPage.VARIANTS_TABLE))) {
             return;
@@ -134,6 +147,20 @@ public final class RunSummary {
         int more = result.metrics().size() - shown.size();
         if (more > 0) {
             terminal.out().println("  ... and " + more + " more in the report");
+        }
+    }
+
+    /** The first points of a sweep, without the links to their reports. */
+    private void points(Table all) {
+        int columns = all.columns().size() - (all.columns().contains(PointFolders.LINK) ? 1 : 0);
+        List<List<String>> rows = all.rows().stream()
+                .limit(MOST_POINTS)
+                .map(row -> row.subList(0, columns))
+                .toList();
+        TextTable.of(new Table(all.id(), all.title(), "", all.columns().subList(0, columns), rows))
+                .print(terminal.out(), TextTable.widthColumns(terminal));
+        if (rows.size() < all.rows().size()) {
+            terminal.out().println("  ... and " + (all.rows().size() - rows.size()) + " more in the report");
         }
     }
 

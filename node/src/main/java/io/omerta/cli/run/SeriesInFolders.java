@@ -19,8 +19,12 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.BiFunction;
 import java.util.function.ObjIntConsumer;
 
-/** Runs the scenarios of a suite or the points of a sweep side by side, each into a folder of its own. */
-record SeriesInFolders(RunOptions options, KnownReplications known, BuildInfo build, ProgressLine progress) {
+/**
+ * Runs the scenarios of a suite or the points of a sweep side by side, each into a folder of its own.
+ *
+ * @param pictures whether their charts are drawn as SVG and PNG
+ */
+record SeriesInFolders(RunOptions options, KnownReplications known, BuildInfo build, ProgressLine progress, boolean pictures) {
     /**
      * One of them.
      *
@@ -67,7 +71,7 @@ record SeriesInFolders(RunOptions options, KnownReplications known, BuildInfo bu
 
     private <K> RunSeries.Keeper<K> keeper(Item item, String program, BiFunction<RunOutcome, Path, K> left) {
         RunDirectory directory =
-                RunDirectory.prepare(options.out(), item.scenario(), program).pictures(options.pictures());
+                RunDirectory.prepare(options.out(), item.scenario(), program).pictures(pictures);
         return new RunSeries.Keeper<>() {
             @Override
             public K keep(RunOutcome outcome) {

@@ -1,5 +1,9 @@
 package io.omerta.cli.run;
 
+import io.omerta.scenarios.sweep.PointTables;
+import io.omerta.scenarios.data.RunFiles;
+import java.util.function.ObjIntConsumer;
+import io.omerta.sim.study.Outputs;
 import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
@@ -107,15 +111,23 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                 return explore(scenario, sweep, sweep.sensitivity(), directory, build, cancellation);
             }
             SortedMap<Integer, RunResult> points = new TreeMap<>();
-            Totals totals = runPoints(sweep, build, program, cancellation, points);
+            SortedMap<Integer, Path> folders = new TreeMap<>();
+            Outputs outputs = Outputs.of(scenario.schemaVersion());
+            boolean pictures = runOptions.pictures() && !outputs.isSelective();
+            Totals totals = runPoints(sweep, build, pictures, cancellation, (point, number) -> {
+                points.put(number, point.result());
+                folders.put(number, point.folder());
+            });
             if (points.isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
             RunResult result = runOptions.withWarnings(
-                    SweepReport.of(scenario, sweep, points, manifest(scenario, List.copyOf(points.values()), totals)));
-            Path finished = directory.finish(
-                    result, SweepReport.data(scenario, sweep, points).files());
-            return runOptions.finish(terminal, result, finished);
+                    SweepReport.of(scenario, sweep, points, folders, manifest(scenario, List.copyOf(points.values()), totals)));
+            List<RunFiles> files = new ArrayList<>(SweepReport.data(scenario, sweep, points).files());
+            if (outputs.joinsPoints()) {
+                files.add(PointTables.of(sweep, folders));
+            }
+            return runOptions.finish(terminal, result, directory.finish(result, files));
         } finally {
             directory.discard();
         }
@@ -156,19 +168,23 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
         return FoundParts.ofPart(file);
     }
 
+    private record Point(RunResult result, Path folder) {}
+
     /**
      * Runs the points of which there is no earlier run by the same program.
      *
-     * @param points takes the results of both kinds, by number
+     * @param pictures whether their charts are drawn as SVG and PNG
+     * @param points takes the points of both kinds, with their numbers
      * @return with the seconds of both kinds
      */
     private Totals runPoints(
             Sweep sweep,
             BuildInfo build,
-            String program,
+            boolean pictures,
             CancellationToken cancellation,
-            SortedMap<Integer, RunResult> points)
+            ObjIntConsumer<Point> points)
             throws IOException {
+        String program = ProgramIdentity.of(build);
         List<Integer> numbers = new ArrayList<>();
         List<SeriesInFolders.Item> missing = new ArrayList<>();
         double seconds = 0;
@@ -185,23 +201,24 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
                     missing.add(new SeriesInFolders.Item(place, point.scenario(), commandLine(point)));
                 } else {
                     RunResult result = RunReport.read(earlier);
-                    if (runOptions.pictures() && RunReport.skippedPictures(result, earlier)) {
+                    if (pictures && RunReport.skippedPictures(result, earlier)) {
                         RunReport.writeFromResult(result, earlier);
                     }
-                    points.put(number, result);
+                    points.accept(new Point(result, earlier), number);
                     seconds += result.manifest().wallSeconds();
                 }
             }
-            if (!points.isEmpty()) {
-                progress.println(points.size() + " of " + sweep.points().size() + " points were not run again: "
+            int known = sweep.points().size() - missing.size();
+            if (known > 0) {
+                progress.println(known + " of " + sweep.points().size() + " points were not run again: "
                         + runOptions.out() + " holds their results from this build");
             }
-            Totals now = new SeriesInFolders(runOptions, studyOptions.known(), build, progress)
+            Totals now = new SeriesInFolders(runOptions, studyOptions.known(), build, progress, pictures)
                     .run(
                             missing,
                             cancellation,
-                            (outcome, folder) -> outcome.result(),
-                            (result, place) -> points.put(numbers.get(place), result));
+                            (outcome, folder) -> new Point(outcome.result(), folder),
+                            (point, place) -> points.accept(point, numbers.get(place)));
             return new Totals(seconds + now.seconds(), now.leftOut());
         }
     }

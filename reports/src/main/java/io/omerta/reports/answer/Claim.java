@@ -15,6 +15,9 @@ import java.util.Map;
  * @param checks at least one, in the order of the run
  */
 public record Claim(String id, String statement, List<Check> checks) {
+    /** The checks of an economy's own bookkeeping. They hold in a market that has collapsed, too. */
+    private static final List<String> AUDITS = List.of("money-adds-up", "coins-are-conserved");
+
     public Claim {
         checks = List.copyOf(checks);
     }
@@ -39,6 +42,12 @@ public record Claim(String id, String statement, List<Check> checks) {
         return claims.entrySet().stream()
                 .map(entry -> new Claim(entry.getKey().get(0), entry.getKey().get(1), entry.getValue()))
                 .toList();
+    }
+
+    /** Whether a run checked nothing but an audit of money, which held: that is no verdict on what was studied. */
+    public static boolean areOnlyAudits(List<Verdict> verdicts) {
+        return !verdicts.isEmpty()
+                && of(verdicts).stream().allMatch(claim -> AUDITS.contains(claim.id) && claim.outcome() == Outcome.HELD);
     }
 
     /** Runs with variants write {@code variant/id} and {@code variant: statement}. */

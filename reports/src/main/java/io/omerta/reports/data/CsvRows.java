@@ -72,11 +72,17 @@ public final class CsvRows {
     }
 
     private CsvRows add(byte[] field) {
-        if (size + field.length + 2 > bytes.length) {
-            bytes = Arrays.copyOf(bytes, 2 * (size + field.length + 2));
+        return written(field, 0, field.length);
+    }
+
+    /** Adds a field as it stands in another table. */
+    CsvRows written(byte[] field, int from, int to) {
+        int length = to - from;
+        if (size + length + 2 > bytes.length) {
+            bytes = Arrays.copyOf(bytes, 2 * (size + length + 2));
         }
-        System.arraycopy(field, 0, bytes, size, field.length);
-        size += field.length;
+        System.arraycopy(field, from, bytes, size, length);
+        size += length;
         column++;
         if (column < above.length) {
             bytes[size++] = ',';

@@ -1,5 +1,6 @@
 package io.omerta.reports.html;
 
+import io.omerta.reports.answer.Changes;
 import io.omerta.reports.answer.Answer;
 import io.omerta.reports.answer.Claim;
 import io.omerta.reports.answer.Quantity;
@@ -161,6 +162,10 @@ public final class ReportPage {
         html.element("p", "Simulation report · " + result.scenario(), "class", "kicker")
                 .raw("\n");
         html.element("h1", result.title()).raw("\n");
+        Changes.lines(result).forEach((by, clauses) -> html.open("p", "class", "changes")
+                .element("strong", by + ":")
+                .text(" " + String.join("; ", clauses))
+                .closeLine());
         if (!answer.sentence().isEmpty()) {
             html.element("p", answer.sentence(), "class", "answer").raw("\n");
         }
@@ -187,6 +192,8 @@ public final class ReportPage {
         // What was violated stays violated; what held was not checked to the end.
         if (result.verdicts().isEmpty()) {
             html.element("span", "no property checked", "class", "badge neutral");
+        } else if (Claim.areOnlyAudits(result.verdicts())) {
+            html.element("span", "no expectation", "class", "badge neutral");
         } else if (!interrupted || result.outcome() == Outcome.VIOLATED) {
             Badge.write(html, result.outcome());
         }
@@ -211,6 +218,9 @@ public final class ReportPage {
         String properties = parts.isEmpty()
                 ? ""
                 : (checked == 1 ? "1 property" : checked + " properties") + ": " + String.join(", ", parts) + ". ";
+        if (Claim.areOnlyAudits(result.verdicts())) {
+            properties = "Only the audit of money was checked, and it held. ";
+        }
         if (result.completion() == RunResult.Completion.COMPLETE) {
             return properties.strip();
         }
@@ -222,6 +232,10 @@ public final class ReportPage {
     private void about() {
         startSection("about", "What was run");
         html.paragraphs(result.description(), "description");
+        if (!result.description().isBlank() && !Changes.lines(result).isEmpty()) {
+            html.element("p", "This describes the file. The run has the changes at the top of the page.", "class", "caption")
+                    .raw("\n");
+        }
         RunResult.Manifest manifest = result.manifest();
         int replications = manifest.replicationTraces().size();
         html.element(
@@ -251,6 +265,12 @@ public final class ReportPage {
                 table.rows().forEach(row -> html.element("dt", row.get(0))
                         .element("dd", row.get(1))
                         .raw("\n"));
+                html.closeLine();
+            } else if (table.id().equals(Table.GROUPS)) {
+                new Tables(html).write(table);
+            } else if (table.id().equals(Changes.TABLE) && Changes.lines(result).isEmpty()) {
+                html.open("details").element("summary", "What each variant changes");
+                new Tables(html).writeRows(table);
                 html.closeLine();
             }
         }
@@ -292,7 +312,7 @@ public final class ReportPage {
 
     /** Whether another part of the page shows what the table does. */
     private boolean isElsewhere(int table) {
-        if (result.tables().get(table).id().equals(Table.SETUP)) {
+        if (List.of(Table.SETUP, Table.GROUPS, Changes.TABLE).contains(result.tables().get(table).id())) {
             return true;
         }
         return result.tables().get(table).id().equals(VARIANTS_TABLE)

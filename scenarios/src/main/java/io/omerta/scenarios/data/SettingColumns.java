@@ -78,7 +78,8 @@ public final class SettingColumns {
         return settings;
     }
 
-    private static JsonNode tree(Scenario scenario) {
+    /** The resolved scenario. */
+    public static JsonNode tree(Scenario scenario) {
         try {
             return YAML.readTree(scenario.resolvedYaml());
         } catch (IOException impossible) {

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import io.omerta.scenarios.load.override.ChangedValues;
 import io.omerta.scenarios.load.override.Change;
 import io.omerta.scenarios.load.override.Place;
 import io.omerta.scenarios.load.yaml.TextFile;
@@ -57,6 +58,9 @@ public final class ScenarioLoader {
     private final boolean pointsOnDemand;
 
     private final LostChanges lost;
+
+    /** Null for a point of a design that is read on demand, which has no report. */
+    private @Nullable ChangedValues changedValues;
 
     private ScenarioLoader(ScenarioFolder folder, boolean pointsOnDemand) {
         this(folder, pointsOnDemand, new LostChanges());
@@ -149,9 +153,11 @@ public final class ScenarioLoader {
         Fields fields = base.value();
         refuseDrawn(changes, fields, problems);
         lost.applied(changes, tree);
+        changedValues = new ChangedValues(Objects.requireNonNull(root), changes);
+        changedValues.ofScenario(tree, fields.reading().notes());
         List<Variant> variants = new ArrayList<>();
         for (ScenarioSchema.VariantDraft draft : ScenarioSchema.variants(fields)) {
-            Variant variant = variant(draft, tree, changed -> lost.inVariant(draft.name(), changed));
+            Variant variant = variant(draft, "variant " + draft.name(), tree, changed -> lost.inVariant(draft.name(), changed));
             if (variant != null) {
                 variants.add(variant);
                 if (ScenarioSchema.compares(fields) && variant.scenario().seed() != ScenarioSchema.seed(fields)) {
@@ -237,7 +243,7 @@ public final class ScenarioLoader {
     private Variant point(ScenarioSchema.VariantDraft draft, YamlNode tree, List<InputFile> before) {
         inputs.addAll(before);
         extensions = Plugins.of(tree, new FilesBeside(folder, inputs), problems);
-        Variant point = variant(draft, tree, lost::inPoint);
+        Variant point = variant(draft, "sweep", tree, lost::inPoint);
         Refusal.ofAny(problems);
         return Objects.requireNonNull(point);
     }
@@ -245,7 +251,7 @@ public final class ScenarioLoader {
     private List<Variant> points(List<ScenarioSchema.VariantDraft> drafts, YamlNode tree, Consumer<YamlNode> shown) {
         List<Variant> points = new ArrayList<>();
         for (ScenarioSchema.VariantDraft draft : drafts) {
-            Variant point = variant(draft, tree, shown);
+            Variant point = variant(draft, "sweep", tree, shown);
             if (point == null) {
                 break; // one problem stands for those that its neighbours would have
             }
@@ -303,8 +309,11 @@ public final class ScenarioLoader {
         return entry == null ? Span.whole(tree.span().source()) : entry.value().span();
     }
 
-    /** @param shown the tree with the changes of the variant */
-    private @Nullable Variant variant(ScenarioSchema.VariantDraft draft, YamlNode tree, Consumer<YamlNode> shown) {
+    /**
+     * @param by what the report calls it
+     * @param shown the tree with the changes of the variant
+     */
+    private @Nullable Variant variant(ScenarioSchema.VariantDraft draft, String by, YamlNode tree, Consumer<YamlNode> shown) {
         Problems found = new Problems();
         Map<String, String> changes = new LinkedHashMap<>();
         Set<Span> own = new HashSet<>();
@@ -346,6 +355,9 @@ public final class ScenarioLoader {
             return null;
         }
         Fields fields = bound.value();
+        if (changedValues != null) {
+            changedValues.ofVariant(by, all, changed, fields.reading().notes());
+        }
         Map<String, Resolved> resolved = new LinkedHashMap<>(((Resolved.Fields) bound.resolved()).fields());
         resolved.remove("variants");
         resolved.remove("compare");

@@ -99,7 +99,7 @@ public final class AttackSuite {
                 members.stream()
                         .flatMap(member -> Warnings.namedNotes(member.result()).stream())
                         .toList(),
-                new Highlights(answer(results), List.of("defences", TABLE), List.of()),
+                new Highlights(answer(results), List.of(TABLE), List.of()),
                 warnings);
     }
 

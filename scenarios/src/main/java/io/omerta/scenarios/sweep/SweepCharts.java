@@ -1,5 +1,9 @@
 package io.omerta.scenarios.sweep;
 
+import java.util.stream.IntStream;
+import java.util.DoubleSummaryStatistics;
+import java.util.Objects;
+import java.util.function.Predicate;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.record.Chart;
@@ -33,7 +37,8 @@ final class SweepCharts {
         }
     }
 
-    List<Chart> of(Collection<Metric> metrics) {
+    /** @param hasMap whether a metric that has lines or bars gets a heat map as well */
+    List<Chart> of(Collection<Metric> metrics, Predicate<Metric> hasMap) {
         List<Chart> charts = new ArrayList<>();
         int axes = sweep.axes().size();
         if (axes > 2) {
@@ -43,12 +48,13 @@ final class SweepCharts {
         SweepScale scale = SweepScale.of(first);
         boolean few = axes == 1 || sweep.axes().get(1).values().size() <= MOST_SERIES;
         for (Metric metric : metrics) {
+            int before = charts.size();
             if (few && scale != null) {
                 charts.add(lines(metric, scale));
             } else if (few && first.values().size() <= MOST_BARS) {
                 charts.add(bars(metric, first));
             }
-            if (axes == 2) {
+            if (axes == 2 && (charts.size() == before || hasMap.test(metric))) {
                 charts.add(heatMap(metric));
             }
         }
@@ -67,6 +73,7 @@ final class SweepCharts {
     private Chart lines(Metric metric, SweepScale scale) {
         List<Integer> ascending = scale.ascending();
         List<String> names = series(metric);
+        Range range = range(metric);
         List<Chart.Series> series = new ArrayList<>();
         for (int s = 0; s < names.size(); s++) {
             int size = ascending.size();
@@ -78,15 +85,15 @@ final class SweepCharts {
                 Estimate estimate = estimate(ascending.get(i) * names.size() + s, metric.name());
                 x[i] = scale.values().get(ascending.get(i));
                 y[i] = estimate.value();
-                low[i] = estimate.hasInterval() ? estimate.low() : estimate.value();
-                high[i] = estimate.hasInterval() ? estimate.high() : estimate.value();
+                low[i] = range.low(estimate);
+                high[i] = range.high(estimate);
             }
             series.add(Chart.Series.banded(names.get(s), x, y, low, high));
         }
         return new Chart.Lines(
                 metric.name() + "-lines",
                 metric.label() + " by " + scale.label(),
-                "Mean over replications with the band of its confidence interval." + gaps(metric),
+                "Mean over replications with the band of its confidence interval." + cuts(metric, range) + gaps(metric),
                 scale.axis(),
                 Chart.Axis.linear(metric.label(), metric.unit()),
                 series,
@@ -96,6 +103,7 @@ final class SweepCharts {
     private Chart bars(Metric metric, Sweep.Axis across) {
         List<String> names = series(metric);
         int size = across.values().size();
+        Range range = range(metric);
         double[][] values = new double[names.size()][size];
         double[][] low = new double[names.size()][size];
         double[][] high = new double[names.size()][size];
@@ -103,14 +111,14 @@ final class SweepCharts {
             for (int i = 0; i < size; i++) {
                 Estimate estimate = estimate(i * names.size() + s, metric.name());
                 values[s][i] = estimate.value();
-                low[s][i] = estimate.hasInterval() ? estimate.low() : estimate.value();
-                high[s][i] = estimate.hasInterval() ? estimate.high() : estimate.value();
+                low[s][i] = range.low(estimate);
+                high[s][i] = range.high(estimate);
             }
         }
         return new Chart.Bars(
                 metric.name() + "-bars",
                 metric.label() + " by " + across.label(),
-                "Mean over replications with its confidence interval." + gaps(metric),
+                "Mean over replications with its confidence interval." + cuts(metric, range) + gaps(metric),
                 across.label(),
                 Chart.Axis.linear(metric.label(), metric.unit()),
                 across.values(),
@@ -139,6 +147,39 @@ final class SweepCharts {
                 down.values(),
                 across.values(),
                 values);
+    }
+
+    /** The values that a metric can take, where its intervals are cut off. */
+    private record Range(double least, double most) {
+        double low(Estimate estimate) {
+            return estimate.hasInterval() ? Math.max(least, estimate.low()) : estimate.value();
+        }
+
+        double high(Estimate estimate) {
+            return estimate.hasInterval() ? Math.min(most, estimate.high()) : estimate.value();
+        }
+    }
+
+    /** Metrics declare no range, and some are changes in per cent: a limit holds unless a replication is beyond it. */
+    private Range range(Metric metric) {
+        DoubleSummaryStatistics seen = points.stream()
+                .map(point -> point.get(metric.name()))
+                .filter(Objects::nonNull)
+                .flatMap(own -> own.perReplication().stream())
+                .mapToDouble(Double::doubleValue)
+                .filter(value -> !Double.isNaN(value))
+                .summaryStatistics();
+        double whole = metric.unit().equals("%") ? 100 : 1;
+        return new Range(
+                seen.getMin() >= 0 ? 0 : Double.NEGATIVE_INFINITY,
+                metric.kind().isShare() && seen.getMax() <= whole ? whole : Double.POSITIVE_INFINITY);
+    }
+
+    private String cuts(Metric metric, Range range) {
+        boolean isCut = IntStream.range(0, points.size())
+                .mapToObj(point -> estimate(point, metric.name()))
+                .anyMatch(mean -> mean.hasInterval() && (mean.low() < range.least() || mean.high() > range.most()));
+        return isCut ? " Intervals end at the limits of the metric." : "";
     }
 
     /** What a caption says if some means are not of all replications or cases. */

@@ -1,5 +1,8 @@
 package io.omerta.scenarios.sweep;
 
+import io.omerta.sim.record.Chart;
+import java.nio.file.Path;
+import io.omerta.sim.study.Outputs;
 import io.omerta.reports.data.MetricsCsv.Group;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.data.RunData;
@@ -32,28 +35,46 @@ import org.jspecify.annotations.Nullable;
 
 /** Puts the results of the points of a sweep together. */
 public final class SweepReport {
-    private static final String TABLE = "points";
+    /** Identifier of the table of points. */
+    public static final String TABLE = "points";
 
     private final Sweep sweep;
     private final SortedMap<Integer, RunResult> points;
 
-    private SweepReport(Sweep sweep, SortedMap<Integer, RunResult> points) {
+    /** Null where the report shows all metrics. */
+    private final @Nullable MainMetrics main;
+
+    private SweepReport(Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points) {
         this.sweep = sweep;
         this.points = points;
+        this.main = Outputs.of(scenario.schemaVersion()).isSelective()
+                ? MainMetrics.of(sweep, scenario.report().lead(), points.values())
+                : null;
+    }
+
+    /** The results of a sweep whose points have no folders. */
+    public static RunResult of(
+            Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points, RunResult.Manifest manifest) {
+        return of(scenario, sweep, points, Map.of(), manifest);
     }
 
     /**
-     * The results of a sweep as one: a table of the points, and charts of each metric.
+     * The results of a sweep as one: a table of the points, and charts of the metrics.
      *
      * @param points results of the points, by number; fewer than the sweep has after an interruption, at least one
+     * @param folders of the same points
      * @param manifest what is needed to run the sweep again
      */
     public static RunResult of(
-            Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points, RunResult.Manifest manifest) {
-        SweepReport report = new SweepReport(sweep, points);
+            Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points, Map<Integer, Path> folders, RunResult.Manifest manifest) {
+        SweepReport report = new SweepReport(scenario, sweep, points);
         boolean complete = points.size() == sweep.points().size()
                 && points.values().stream().allMatch(point -> point.completion() == Completion.COMPLETE);
-        List<String> metrics = report.metrics();
+        List<Table> tables = new ArrayList<>(List.of(report.table(folders)));
+        tables.addAll(RunSetup.ofPoints(report.byName()));
+        tables.addAll(RunSetup.settings(scenario, Map.of("", scenario), " The axes of the sweep change them at each point."));
+        List<String> notes = new ArrayList<>(scenario.report().notes());
+        notes.addAll(report.notes());
         List<Warning> warnings = new ArrayList<>(Warnings.ofPoints(report.byName()));
         if (complete) {
             warnings.addAll(report.idleAxes());
@@ -67,21 +88,28 @@ public final class SweepReport {
                         scenario.resolvedYaml(),
                         report.verdicts(),
                         List.of(),
-                        Stream.concat(Stream.of(report.table(metrics)), RunSetup.ofPoints(report.byName()).stream())
-                                .toList(),
-                        complete
-                                ? new SweepCharts(sweep, List.copyOf(points.values()))
-                                        .of(report.known(metrics).values())
-                                : List.of(),
-                        Warnings.notes(scenario.report().notes(), warnings),
+tables, complete ? report.charts(scenario.report().lead()) : List.of(), Warnings.notes(notes, warnings),
                         report.highlights(scenario.report().lead()),
                         warnings)
                 .withUnnoted(Warnings.allOfPoints(report.byName()));
     }
 
+    private List<Chart> charts(List<String> lead) {
+        return new SweepCharts(sweep, List.copyOf(points.values()))
+                .of(
+                        known(main == null ? metrics() : main.charted()).values(),
+                        metric -> main == null || lead.contains(metric.name() + "-map"));
+    }
+
+    private List<String> notes() {
+        return main == null || main.constant().isEmpty()
+                ? List.of()
+                : List.of("The same at every point, and so without a chart: " + String.join(", ", main.constant()) + ".");
+    }
+
     /** The headline is about the metric that the scenario names first, or else the first one that varies. */
     private Highlights highlights(List<String> lead) {
-        List<String> shown = metrics();
+        List<String> shown = main == null ? metrics() : main.shown();
         List<String> named = Stream.concat(
                         lead.stream().flatMap(name -> shown.stream().filter(metric -> Highlights.names(metric, name))),
                         sweep.metrics().stream())
@@ -96,12 +124,19 @@ public final class SweepReport {
                 .filter(each -> !named.isEmpty() || each.varies())
                 .findFirst()
                 .orElse(candidates.get(0));
-        return new Highlights(headline.sentence(), lead.isEmpty() ? List.of(headline.metric()) : lead, List.of());
+        List<String> first = main == null
+                ? List.of(headline.metric())
+                : Stream.concat(Stream.of(headline.metric()), main.charted().stream()).distinct().toList();
+        return new Highlights(headline.sentence(), lead.isEmpty() ? first : lead, List.of());
     }
 
-    /** The metrics that are shown, point by point, for programs to read. */
+    /** The metrics that are asked for or shown, point by point, for programs to read. */
     public static RunData data(Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points) {
-        Set<String> shown = new HashSet<>(new SweepReport(sweep, points).metrics());
+        SweepReport report = new SweepReport(scenario, sweep, points);
+        Set<String> shown = new HashSet<>(report.metrics());
+        if (report.main != null) {
+            shown.addAll(report.main.shown());
+        }
         List<Map<String, String>> settings = SettingColumns.ofPoints(sweep.points());
         List<Group> groups = new ArrayList<>();
         for (int i : points.keySet()) {
@@ -152,7 +187,7 @@ public final class SweepReport {
         return firsts.size() < points.size();
     }
 
-    /** The metrics shown: those asked for, or all that any point has. */
+    /** The metrics that are asked for, or all that any point has. */
     private List<String> metrics() {
         return sweep.metrics().isEmpty()
                 ? points.values().stream()
@@ -188,7 +223,9 @@ public final class SweepReport {
                 .orElse(null);
     }
 
-    private Table table(List<String> metrics) {
+    private Table table(Map<Integer, Path> folders) {
+        List<String> metrics = main == null ? metrics() : main.shown();
+        boolean hasLinks = main != null && !folders.isEmpty();
         List<String> columns = new ArrayList<>();
         sweep.axes().forEach(axis -> columns.add(axis.key()));
         Map<String, Metric> known = known(metrics);
@@ -204,13 +241,21 @@ public final class SweepReport {
                 Metric metric = metric(i, name);
                 row.add(metric == null ? NumberText.NOT_OBSERVED : NumberText.mean(metric));
             }
+            if (hasLinks) {
+                row.add(0, Integer.toString(i));
+                row.add(PointFolders.link(Objects.requireNonNull(folders.get(i))));
+            }
             rows.add(row);
+        }
+        if (hasLinks) {
+            columns.add(0, PointFolders.NUMBER);
+            columns.add(PointFolders.LINK);
         }
         return new Table(
                 TABLE,
                 "Points",
                 "Mean over replications ± the half-width of its confidence interval, at every combination of"
-                        + " values. All points have the same seeds.",
+                        + " values. All points have the same seeds." + (hasLinks ? " The report of a point has all its metrics." : ""),
                 columns,
                 rows);
     }

@@ -15,6 +15,9 @@ public record Table(String id, String title, String caption, List<String> column
     /** Id of the table that says what was run: the effective network, and how each data file was read. It has two columns. */
     public static final String SETUP = "setup";
 
+    /** Id of the table of an economy's groups, which also says what was run. */
+    public static final String GROUPS = "groups";
+
     public Table {
         columns = List.copyOf(columns);
         rows = rows.stream().map(List::copyOf).toList();

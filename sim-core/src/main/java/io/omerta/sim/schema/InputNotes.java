@@ -1,5 +1,6 @@
 package io.omerta.sim.schema;
 
+import java.util.ArrayList;
 import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.WarningId;
 import java.util.LinkedHashMap;
@@ -20,6 +21,25 @@ public final class InputNotes {
     private final Set<Warning> warnings = new LinkedHashSet<>();
     private final Map<String, BooleanSupplier> watched = new LinkedHashMap<>();
     private final Set<Integer> usedPlugins = new LinkedHashSet<>();
+    private final List<ChangedValue> changes = new ArrayList<>();
+
+    /**
+     * A value that is not that of the scenario's file.
+     *
+     * @param by such as "command line" or "variant slow"
+     * @param key dotted; "" for a variant that changes nothing
+     * @param inFile "" if the file leaves it to its default
+     */
+    public record ChangedValue(String by, String key, String value, String inFile) {}
+
+    /** Notes such a value. The same scenario can be reached by other changes, so they do not count for equality. */
+    public synchronized void changed(ChangedValue change) {
+        changes.add(change);
+    }
+
+    public synchronized List<ChangedValue> changes() {
+        return List.copyOf(changes);
+    }
 
     /** Adds a line to "What was run", in the console and the report. A later line with the same label replaces it. */
     public synchronized void describe(String label, String text) {

@@ -178,6 +178,7 @@ public final class OutcomeAssembly {
         }
         tables.addAll(CoverageTable.of(coverage));
         tables.addAll(setup());
+        tables.addAll(RunSetup.settings(scenario, scenarios, ""));
         List<String> notes = new ArrayList<>(scenario.report().notes());
         parts.forEach(part -> part.scenario().report().notes().stream()
                 .filter(note -> !scenario.report().notes().contains(note))

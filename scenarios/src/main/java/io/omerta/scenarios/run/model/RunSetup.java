@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.model;
 
+import io.omerta.reports.answer.Changes;
+import io.omerta.sim.study.Outputs;
 import io.omerta.scenarios.model.NetworkModel;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
@@ -21,6 +23,7 @@ import io.omerta.sim.schema.Dimension;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -69,15 +72,45 @@ public final class RunSetup {
                 lines.put("Swarm testing", "each replication draws further faults or other values");
             }
         }
+        if (Outputs.of(scenario.schemaVersion()).listsSettings()) {
+            lines.putAll(EconomySetup.lines(scenario));
+        }
         lines.putAll(scenario.notes().facts());
         return lines;
+    }
+
+    /**
+     * The tables of changed values and of an economy's groups, where the scenario's version has them.
+     *
+     * @param variants those that were run, by name; or the scenario itself, as ""
+     * @param remark ends the caption of the groups
+     */
+    public static List<Table> settings(Scenario scenario, Map<String, Scenario> variants, String remark) {
+        List<Table> tables = new ArrayList<>();
+        if (Outputs.of(scenario.schemaVersion()).listsSettings()) {
+            tables.addAll(Changes.tables(variants.values().stream()
+                    .flatMap(variant -> variant.notes().changes().stream())
+                    .toList()));
+            tables.addAll(EconomySetup.groups(variants, remark));
+        }
+        return tables;
     }
 
     /** The table of a sweep, from those of its points by name; none if they have none. */
     public static List<Table> ofPoints(Map<String, RunResult> points) {
         Map<String, Map<String, String>> lines = new LinkedHashMap<>();
         points.forEach((name, result) -> lines.put(name, lines(result)));
-        return table(lines, "points");
+        return table(points.values().stream().allMatch(point -> Outputs.of(point).isSelective()) ? brief(lines) : lines, "points");
+    }
+
+    /** One value for each label: the table of points says how they differ. */
+    private static Map<String, Map<String, String>> brief(Map<String, Map<String, String>> points) {
+        Map<String, String> first = new LinkedHashMap<>();
+        points.values().forEach(own -> own.forEach(first::putIfAbsent));
+        first.replaceAll((label, text) -> points.values().stream().allMatch(own -> text.equals(own.get(label)))
+                ? text
+                : "depends on the point; for example " + text);
+        return Collections.singletonMap("", first);
     }
 
     /** The lines of a result, by label. */
