@@ -1,0 +1,130 @@
+package io.omerta.cli.run;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.cli.SmallScenario;
+import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.RunResult;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** What a sweep of version 3 writes and prints, and that one of version 2 keeps its files. */
+class SweepOutputsTest {
+    private static final String SWEEP = SmallEconomy.TEXT
+            + """
+            sweep:
+              axes:
+                - {key: economy.supply.grant, values: [4 cr, 40 cr]}
+                - {key: "economy.groups[0].sells.price", values: [1 cr, 2 cr]}
+            """;
+
+    private SmallEconomy economy;
+
+    @BeforeEach
+    void folder(@TempDir Path folder) {
+        economy = new SmallEconomy(folder);
+    }
+
+    @Test
+    void theTablesOfPointsAreJoinedAlsoWhenAnEarlierCommandRanThem() throws IOException {
+        economy.run("sweep", SWEEP, "--no-pictures", "--set", "sweep.axes[0].values=[40 cr]");
+        economy.run("sweep", SWEEP, "--no-pictures");
+
+        List<Map<String, String>> members = economy.table("members");
+        assertEquals(4 * 2 * 6, members.size());
+        assertEquals(
+                List.of("0 4 cr 1.0", "1 4 cr 2.0", "2 40 cr 1.0", "3 40 cr 2.0"),
+                members.stream()
+                        .map(row -> row.get("point") + " " + row.get("economy.supply.grant") + " "
+                                + row.get("economy.groups[0].sells.price (cr)"))
+                        .distinct()
+                        .toList());
+        members.forEach(row -> assertEquals(
+                1e6 * Double.parseDouble(row.get("economy.supply.grant (cr)")),
+                Double.parseDouble(row.get("issued_ucr"))));
+        assertEquals(
+                4,
+                economy.table("series").stream()
+                        .map(row -> row.get("point"))
+                        .distinct()
+                        .count());
+    }
+
+    @Test
+    void onlyLeadingAndNamedMetricsThatVaryAreDrawnOnceEach() throws IOException {
+        economy.run(
+                "sweep",
+                SWEEP + "  metrics: [price.paid, members, trade.served.members]\nreport: {lead: [trade.served]}\n",
+                "--no-pictures");
+
+        RunResult result = economy.result();
+        List<String> charts = result.charts().stream().map(Chart::id).toList();
+        assertEquals(List.of("trade.served-lines", "price.paid-lines"), charts);
+        assertTrue(result.notes().contains("The same at every point, and so without a chart: members."));
+    }
+
+    @Test
+    void theBandOfAPercentageStaysWithinItsRange() throws IOException {
+        economy.run("sweep", SWEEP, "--no-pictures");
+
+        Chart.Lines served = (Chart.Lines) economy.result().charts().get(0);
+        assertTrue(served.caption().contains("limits of the metric"), served.caption());
+        for (Chart.Series series : served.series()) {
+            assertTrue(Arrays.stream(series.high()).allMatch(high -> high <= 100));
+            assertTrue(Arrays.stream(series.low()).allMatch(low -> low >= 0));
+        }
+    }
+
+    @Test
+    void picturesOfAPointAreDrawnOnRequest() throws IOException {
+        economy.run("sweep", SmallScenario.GOSSIP + "sweep: {axes: [{key: workload.fanout, values: [2, 4]}], metrics: [gossip.t50]}\n", "--set=schema_version=3");
+        assertEquals(1, foldersOfPictures());
+
+        String out = economy.omerta(0, "report", economy.latest().toString(), "--point=1");
+
+        assertEquals(2, foldersOfPictures());
+        assertTrue(out.contains("workload.fanout = 4"), out);
+        assertTrue(economy.omerta(3, "report", economy.latest().toString(), "--point=2")
+                .contains("has no point 2; its 2 points have numbers from 0 to 1"));
+    }
+
+    @Test
+    void theConsoleShowsTheFirstPointsOnly() {
+        String out = economy.run(
+                "sweep",
+                SmallEconomy.TEXT + "sweep: {axes: [{key: economy.days, from: 1, to: 22, steps: 22}]}\n",
+                "--no-pictures",
+                "--replications=1");
+
+        assertTrue(out.contains("... and 2 more in the report"), out);
+        assertTrue(out.lines().count() < 40, out);
+    }
+
+    @Test
+    void aSweepOfVersionTwoKeepsItsFiles() throws IOException {
+        economy.run("sweep", SWEEP.replace("schema_version: 3", "schema_version: 2"), "--no-pictures");
+
+        RunResult result = economy.result();
+        assertTrue(result.charts().stream().anyMatch(chart -> chart.id().equals("members.members-map")));
+        assertEquals("economy.supply.grant", result.tables().get(0).columns().get(0));
+        assertFalse(Files.exists(economy.latest().resolve("series.csv.gz")));
+        assertTrue(economy.omerta(3, "report", economy.latest().toString(), "--point=0")
+                .contains("schema_version 3"));
+    }
+
+    private long foldersOfPictures() throws IOException {
+        try (Stream<Path> files = Files.walk(economy.out())) {
+            return files.filter(file -> file.endsWith("charts")).count();
+        }
+    }
+}
