@@ -1,7 +1,5 @@
 package io.omerta.cli.results;
 
-import io.omerta.scenarios.sweep.PointFolders;
-import org.jspecify.annotations.Nullable;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.file.FileTrouble;
@@ -9,11 +7,13 @@ import io.omerta.reports.RunReport;
 import io.omerta.reports.data.ResultFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.folder.RunDirectory;
+import io.omerta.scenarios.sweep.PointFolders;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.concurrent.Callable;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;

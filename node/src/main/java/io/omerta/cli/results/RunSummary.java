@@ -1,16 +1,12 @@
 package io.omerta.cli.results;
 
-import io.omerta.scenarios.sweep.PointFolders;
-import io.omerta.scenarios.sweep.SweepReport;
-import io.omerta.reports.answer.Claim;
-import io.omerta.reports.answer.Changes;
-import java.util.LinkedHashMap;
-import io.omerta.sim.study.Outputs;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
 import io.omerta.reports.RunReport;
+import io.omerta.reports.answer.Changes;
+import io.omerta.reports.answer.Claim;
 import io.omerta.reports.chart.Fonts;
 import io.omerta.reports.data.SummaryJson;
 import io.omerta.reports.html.ReportPage;
@@ -19,13 +15,17 @@ import io.omerta.scenarios.run.chart.SwarmTable;
 import io.omerta.scenarios.run.model.CoverageTable;
 import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.scenarios.run.verdict.FigureChecks;
+import io.omerta.scenarios.sweep.PointFolders;
+import io.omerta.scenarios.sweep.SweepReport;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
 import io.omerta.sim.record.Table;
+import io.omerta.sim.study.Outputs;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -75,7 +75,8 @@ public final class RunSummary {
         // What was violated stays violated; what held was not checked to the end.
         String state = interrupted && outcome != Outcome.VIOLATED
                 ? "@|yellow interrupted|@"
-                : result.verdicts().isEmpty() || (Outputs.of(result).auditIsNoVerdict() && Claim.areOnlyAudits(result.verdicts()))
+                : result.verdicts().isEmpty()
+                                || (Outputs.of(result).auditIsNoVerdict() && Claim.areOnlyAudits(result.verdicts()))
                         ? "done"
                         : VerdictLines.coloured(outcome) + (interrupted ? ", @|yellow interrupted|@" : "");
         int ended = manifest.replicationTraces().size();

@@ -104,7 +104,8 @@ record ScenarioSeries(
         }
         List<Member> members = new ArrayList<>();
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            Totals totals = new SeriesInFolders(runOptions, studyOptions.known(), build, progress, runOptions.pictures())
+            Totals totals = new SeriesInFolders(
+                            runOptions, studyOptions.known(), build, progress, runOptions.pictures())
                     .run(
                             runs,
                             cancellation,

@@ -24,7 +24,8 @@ import java.util.function.ObjIntConsumer;
  *
  * @param pictures whether their charts are drawn as SVG and PNG
  */
-record SeriesInFolders(RunOptions options, KnownReplications known, BuildInfo build, ProgressLine progress, boolean pictures) {
+record SeriesInFolders(
+        RunOptions options, KnownReplications known, BuildInfo build, ProgressLine progress, boolean pictures) {
     /**
      * One of them.
      *

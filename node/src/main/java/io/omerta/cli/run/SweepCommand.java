@@ -1,9 +1,5 @@
 package io.omerta.cli.run;
 
-import io.omerta.scenarios.sweep.PointTables;
-import io.omerta.scenarios.data.RunFiles;
-import java.util.function.ObjIntConsumer;
-import io.omerta.sim.study.Outputs;
 import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
@@ -12,6 +8,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.reports.RunReport;
+import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sensitivity;
@@ -31,9 +28,11 @@ import io.omerta.scenarios.shard.ShardRun;
 import io.omerta.scenarios.shard.StudyPlan;
 import io.omerta.scenarios.sweep.DesignPlan;
 import io.omerta.scenarios.sweep.DesignRun;
+import io.omerta.scenarios.sweep.PointTables;
 import io.omerta.scenarios.sweep.SweepReport;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.replication.CancellationToken;
+import io.omerta.sim.study.Outputs;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -41,6 +40,7 @@ import java.util.List;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.function.ObjIntConsumer;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.CommandSpec;
@@ -121,9 +121,10 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
             if (points.isEmpty()) {
                 return RunOptions.nothing(terminal);
             }
-            RunResult result = runOptions.withWarnings(
-                    SweepReport.of(scenario, sweep, points, folders, manifest(scenario, List.copyOf(points.values()), totals)));
-            List<RunFiles> files = new ArrayList<>(SweepReport.data(scenario, sweep, points).files());
+            RunResult result = runOptions.withWarnings(SweepReport.of(
+                    scenario, sweep, points, folders, manifest(scenario, List.copyOf(points.values()), totals)));
+            List<RunFiles> files =
+                    new ArrayList<>(SweepReport.data(scenario, sweep, points).files());
             if (outputs.joinsPoints()) {
                 files.add(PointTables.of(sweep, folders));
             }

@@ -32,13 +32,23 @@ class EconomyReportTest {
     @Test
     void theTopNamesTheVariantAndEachChangeThatTookEffect() throws IOException {
         String out = economy.run(
-                "run", VARIANTS, "--no-pictures", "--variant=nine", "--set=economy.neighbours=4", "--set=economy.days=7");
+                "run",
+                VARIANTS,
+                "--no-pictures",
+                "--variant=nine",
+                "--set=economy.neighbours=4",
+                "--set=economy.days=7");
 
         String header = header();
-        assertTrue(header.contains("Variant nine:</strong> economy.groups[0].count = 9 (file: 6); economy.days = 10 (file: 20)"), header);
+        assertTrue(
+                header.contains(
+                        "Variant nine:</strong> economy.groups[0].count = 9 (file: 6); economy.days = 10 (file: 20)"),
+                header);
         assertTrue(header.contains("Command line:</strong> economy.neighbours = 4</p>"), header);
         assertTrue(out.contains("economy.groups[0].count = 9 (file: 6)"), out);
-        assertEquals(List.of("members", "9", "100 %"), table(Table.GROUPS).rows().get(0).subList(0, 3));
+        assertEquals(
+                List.of("members", "9", "100 %"),
+                table(Table.GROUPS).rows().get(0).subList(0, 3));
     }
 
     @Test

@@ -37,7 +37,10 @@ record SmallEconomy(Path folder) {
     /** What the command prints; it must end with 0. */
     String run(String command, String scenario, String... options) {
         List<String> words = new ArrayList<>(List.of(
-                command, SmallScenario.write(folder, "six.yaml", scenario).toString(), "--threads=1", "--out=" + out()));
+                command,
+                SmallScenario.write(folder, "six.yaml", scenario).toString(),
+                "--threads=1",
+                "--out=" + out()));
         words.addAll(List.of(options));
         return omerta(0, words.toArray(String[]::new));
     }
@@ -66,7 +69,9 @@ record SmallEconomy(Path folder) {
 
     List<String> lines(String file) throws IOException {
         try (InputStream text = new GZIPInputStream(Files.newInputStream(latest().resolve(file)))) {
-            return new String(text.readAllBytes(), StandardCharsets.UTF_8).lines().toList();
+            return new String(text.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .toList();
         }
     }
 

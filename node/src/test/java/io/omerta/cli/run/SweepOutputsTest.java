@@ -87,7 +87,11 @@ class SweepOutputsTest {
 
     @Test
     void picturesOfAPointAreDrawnOnRequest() throws IOException {
-        economy.run("sweep", SmallScenario.GOSSIP + "sweep: {axes: [{key: workload.fanout, values: [2, 4]}], metrics: [gossip.t50]}\n", "--set=schema_version=3");
+        economy.run(
+                "sweep",
+                SmallScenario.GOSSIP
+                        + "sweep: {axes: [{key: workload.fanout, values: [2, 4]}], metrics: [gossip.t50]}\n",
+                "--set=schema_version=3");
         assertEquals(1, foldersOfPictures());
 
         String out = economy.omerta(0, "report", economy.latest().toString(), "--point=1");

@@ -47,7 +47,8 @@ public record Claim(String id, String statement, List<Check> checks) {
     /** Whether a run checked nothing but an audit of money, which held: that is no verdict on what was studied. */
     public static boolean areOnlyAudits(List<Verdict> verdicts) {
         return !verdicts.isEmpty()
-                && of(verdicts).stream().allMatch(claim -> AUDITS.contains(claim.id) && claim.outcome() == Outcome.HELD);
+                && of(verdicts).stream()
+                        .allMatch(claim -> AUDITS.contains(claim.id) && claim.outcome() == Outcome.HELD);
     }
 
     /** Runs with variants write {@code variant/id} and {@code variant: statement}. */

@@ -68,7 +68,8 @@ public final class JoinedCsv {
             List<String> own = reader.header();
             int[] places = columns.stream().mapToInt(own::indexOf).toArray();
             String[] added = columns.stream()
-                    .map(column -> part.before().getOrDefault(column, part.after().getOrDefault(column, "")))
+                    .map(column ->
+                            part.before().getOrDefault(column, part.after().getOrDefault(column, "")))
                     .toArray(String[]::new);
             while (reader.next()) {
                 if (reader.fields != own.size()) {

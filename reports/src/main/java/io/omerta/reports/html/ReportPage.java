@@ -1,7 +1,7 @@
 package io.omerta.reports.html;
 
-import io.omerta.reports.answer.Changes;
 import io.omerta.reports.answer.Answer;
+import io.omerta.reports.answer.Changes;
 import io.omerta.reports.answer.Claim;
 import io.omerta.reports.answer.Quantity;
 import io.omerta.reports.chart.ChartGroup;
@@ -233,7 +233,11 @@ public final class ReportPage {
         startSection("about", "What was run");
         html.paragraphs(result.description(), "description");
         if (!result.description().isBlank() && !Changes.lines(result).isEmpty()) {
-            html.element("p", "This describes the file. The run has the changes at the top of the page.", "class", "caption")
+            html.element(
+                            "p",
+                            "This describes the file. The run has the changes at the top of the page.",
+                            "class",
+                            "caption")
                     .raw("\n");
         }
         RunResult.Manifest manifest = result.manifest();
@@ -312,7 +316,8 @@ public final class ReportPage {
 
     /** Whether another part of the page shows what the table does. */
     private boolean isElsewhere(int table) {
-        if (List.of(Table.SETUP, Table.GROUPS, Changes.TABLE).contains(result.tables().get(table).id())) {
+        if (List.of(Table.SETUP, Table.GROUPS, Changes.TABLE)
+                .contains(result.tables().get(table).id())) {
             return true;
         }
         return result.tables().get(table).id().equals(VARIANTS_TABLE)

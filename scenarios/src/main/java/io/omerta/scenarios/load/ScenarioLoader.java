@@ -1,7 +1,7 @@
 package io.omerta.scenarios.load;
 
-import io.omerta.scenarios.load.override.ChangedValues;
 import io.omerta.scenarios.load.override.Change;
+import io.omerta.scenarios.load.override.ChangedValues;
 import io.omerta.scenarios.load.override.Place;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.load.yaml.YamlReader;
@@ -157,7 +157,8 @@ public final class ScenarioLoader {
         changedValues.ofScenario(tree, fields.reading().notes());
         List<Variant> variants = new ArrayList<>();
         for (ScenarioSchema.VariantDraft draft : ScenarioSchema.variants(fields)) {
-            Variant variant = variant(draft, "variant " + draft.name(), tree, changed -> lost.inVariant(draft.name(), changed));
+            Variant variant =
+                    variant(draft, "variant " + draft.name(), tree, changed -> lost.inVariant(draft.name(), changed));
             if (variant != null) {
                 variants.add(variant);
                 if (ScenarioSchema.compares(fields) && variant.scenario().seed() != ScenarioSchema.seed(fields)) {
@@ -313,7 +314,8 @@ public final class ScenarioLoader {
      * @param by what the report calls it
      * @param shown the tree with the changes of the variant
      */
-    private @Nullable Variant variant(ScenarioSchema.VariantDraft draft, String by, YamlNode tree, Consumer<YamlNode> shown) {
+    private @Nullable Variant variant(
+            ScenarioSchema.VariantDraft draft, String by, YamlNode tree, Consumer<YamlNode> shown) {
         Problems found = new Problems();
         Map<String, String> changes = new LinkedHashMap<>();
         Set<Span> own = new HashSet<>();

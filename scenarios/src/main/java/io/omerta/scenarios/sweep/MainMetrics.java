@@ -45,13 +45,15 @@ record MainMetrics(List<String> shown, List<String> constant) {
                     .toList();
         }
         List<String> all = shown;
-        List<String> own = all.stream().filter(name -> !isCopy(name, all, values)).toList();
+        List<String> own =
+                all.stream().filter(name -> !isCopy(name, all, values)).toList();
         return new MainMetrics(own, own.stream().filter(constant::contains).toList());
     }
 
     /** A lead may name a metric by one of its charts. */
     private static Stream<String> named(Stream<String> lead, Map<String, ?> metrics) {
-        return lead.distinct().flatMap(name -> metrics.keySet().stream().filter(metric -> Highlights.names(metric, name)));
+        return lead.distinct()
+                .flatMap(name -> metrics.keySet().stream().filter(metric -> Highlights.names(metric, name)));
     }
 
     /** Whether it is another one's share for the only group, such as trade.served.members. */

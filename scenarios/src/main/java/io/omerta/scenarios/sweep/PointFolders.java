@@ -32,10 +32,12 @@ public final class PointFolders {
      */
     public static Path find(RunResult sweep, Path folder, int point) throws IOException {
         Table table = sweep.tables().stream()
-                .filter(each -> each.id().equals(SweepReport.TABLE) && each.columns().contains(LINK))
+                .filter(each ->
+                        each.id().equals(SweepReport.TABLE) && each.columns().contains(LINK))
                 .findFirst()
-                .orElseThrow(() -> new InvalidInputException("--point needs a sweep over axes with schema_version 3, and "
-                        + folder + " is none; give the folder of the run itself, without --point"));
+                .orElseThrow(
+                        () -> new InvalidInputException("--point needs a sweep over axes with schema_version 3, and "
+                                + folder + " is none; give the folder of the run itself, without --point"));
         List<List<String>> rows = table.rows();
         String link = rows.stream()
                 .filter(row -> row.get(0).equals(Integer.toString(point)))

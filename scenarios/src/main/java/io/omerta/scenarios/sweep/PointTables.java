@@ -33,8 +33,9 @@ public final class PointTables {
             columns.put("point", point.getKey().toString());
             columns.putAll(settings.get(point.getKey()));
             try (DirectoryStream<Path> files = Files.newDirectoryStream(point.getValue(), "*.csv.gz")) {
-                files.forEach(file -> tables.computeIfAbsent(String.valueOf(file.getFileName()), any -> new ArrayList<>())
-                        .add(new JoinedCsv.Part(file, Map.of(), columns)));
+                files.forEach(
+                        file -> tables.computeIfAbsent(String.valueOf(file.getFileName()), any -> new ArrayList<>())
+                                .add(new JoinedCsv.Part(file, Map.of(), columns)));
             }
         }
         try {

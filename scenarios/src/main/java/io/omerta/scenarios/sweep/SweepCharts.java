@@ -1,9 +1,5 @@
 package io.omerta.scenarios.sweep;
 
-import java.util.stream.IntStream;
-import java.util.DoubleSummaryStatistics;
-import java.util.Objects;
-import java.util.function.Predicate;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.record.Chart;
@@ -12,9 +8,13 @@ import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.RunResult;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.DoubleSummaryStatistics;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.function.Predicate;
+import java.util.stream.IntStream;
 
 /**
  * Charts of how metrics depend on the settings of a sweep with one or two axes: lines over an axis of numbers or quantities,

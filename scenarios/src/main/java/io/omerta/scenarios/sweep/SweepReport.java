@@ -1,8 +1,5 @@
 package io.omerta.scenarios.sweep;
 
-import io.omerta.sim.record.Chart;
-import java.nio.file.Path;
-import io.omerta.sim.study.Outputs;
 import io.omerta.reports.data.MetricsCsv.Group;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.data.RunData;
@@ -11,6 +8,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.scenarios.run.warning.Warnings;
+import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
@@ -20,6 +18,8 @@ import io.omerta.sim.record.Table;
 import io.omerta.sim.record.Verdict;
 import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.WarningId;
+import io.omerta.sim.study.Outputs;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
@@ -66,13 +66,18 @@ public final class SweepReport {
      * @param manifest what is needed to run the sweep again
      */
     public static RunResult of(
-            Scenario scenario, Sweep sweep, SortedMap<Integer, RunResult> points, Map<Integer, Path> folders, RunResult.Manifest manifest) {
+            Scenario scenario,
+            Sweep sweep,
+            SortedMap<Integer, RunResult> points,
+            Map<Integer, Path> folders,
+            RunResult.Manifest manifest) {
         SweepReport report = new SweepReport(scenario, sweep, points);
         boolean complete = points.size() == sweep.points().size()
                 && points.values().stream().allMatch(point -> point.completion() == Completion.COMPLETE);
         List<Table> tables = new ArrayList<>(List.of(report.table(folders)));
         tables.addAll(RunSetup.ofPoints(report.byName()));
-        tables.addAll(RunSetup.settings(scenario, Map.of("", scenario), " The axes of the sweep change them at each point."));
+        tables.addAll(
+                RunSetup.settings(scenario, Map.of("", scenario), " The axes of the sweep change them at each point."));
         List<String> notes = new ArrayList<>(scenario.report().notes());
         notes.addAll(report.notes());
         List<Warning> warnings = new ArrayList<>(Warnings.ofPoints(report.byName()));
@@ -88,7 +93,9 @@ public final class SweepReport {
                         scenario.resolvedYaml(),
                         report.verdicts(),
                         List.of(),
-tables, complete ? report.charts(scenario.report().lead()) : List.of(), Warnings.notes(notes, warnings),
+                        tables,
+                        complete ? report.charts(scenario.report().lead()) : List.of(),
+                        Warnings.notes(notes, warnings),
                         report.highlights(scenario.report().lead()),
                         warnings)
                 .withUnnoted(Warnings.allOfPoints(report.byName()));
@@ -104,7 +111,8 @@ tables, complete ? report.charts(scenario.report().lead()) : List.of(), Warnings
     private List<String> notes() {
         return main == null || main.constant().isEmpty()
                 ? List.of()
-                : List.of("The same at every point, and so without a chart: " + String.join(", ", main.constant()) + ".");
+                : List.of(
+                        "The same at every point, and so without a chart: " + String.join(", ", main.constant()) + ".");
     }
 
     /** The headline is about the metric that the scenario names first, or else the first one that varies. */
@@ -126,7 +134,9 @@ tables, complete ? report.charts(scenario.report().lead()) : List.of(), Warnings
                 .orElse(candidates.get(0));
         List<String> first = main == null
                 ? List.of(headline.metric())
-                : Stream.concat(Stream.of(headline.metric()), main.charted().stream()).distinct().toList();
+                : Stream.concat(Stream.of(headline.metric()), main.charted().stream())
+                        .distinct()
+                        .toList();
         return new Highlights(headline.sentence(), lead.isEmpty() ? first : lead, List.of());
     }
 
@@ -255,7 +265,8 @@ tables, complete ? report.charts(scenario.report().lead()) : List.of(), Warnings
                 TABLE,
                 "Points",
                 "Mean over replications ± the half-width of its confidence interval, at every combination of"
-                        + " values. All points have the same seeds." + (hasLinks ? " The report of a point has all its metrics." : ""),
+                        + " values. All points have the same seeds."
+                        + (hasLinks ? " The report of a point has all its metrics." : ""),
                 columns,
                 rows);
     }

@@ -1,8 +1,8 @@
 package io.omerta.sim.schema;
 
-import java.util.ArrayList;
 import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.WarningId;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;

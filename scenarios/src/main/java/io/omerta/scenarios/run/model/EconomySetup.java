@@ -49,9 +49,9 @@ final class EconomySetup {
      */
     static List<Table> groups(Map<String, Scenario> scenarios, String remark) {
         Map<String, Map<List<String>, List<String>>> forms = new LinkedHashMap<>();
-        scenarios.forEach((variant, scenario) -> economy(scenario)
-                .path("groups")
-                .forEach(group -> forms.computeIfAbsent(group.path("name").asText(), any -> new LinkedHashMap<>())
+        scenarios.forEach(
+                (variant, scenario) -> economy(scenario).path("groups").forEach(group -> forms.computeIfAbsent(
+                                group.path("name").asText(), any -> new LinkedHashMap<>())
                         .computeIfAbsent(row(group), any -> new ArrayList<>())
                         .add(variant)));
         boolean differs = forms.values().stream()
@@ -66,9 +66,10 @@ final class EconomySetup {
         return rows.isEmpty()
                 ? List.of()
                 : List.of(new Table(
-Table.GROUPS,
+                        Table.GROUPS,
                         "Groups",
-                        "The members of the economy; the scenario at the end of the page has all their settings." + remark,
+                        "The members of the economy; the scenario at the end of the page has all their settings."
+                                + remark,
                         differs ? and(COLUMNS, "in variants") : COLUMNS,
                         rows));
     }
@@ -122,7 +123,9 @@ Table.GROUPS,
     }
 
     private static String nested(JsonNode value) {
-        return value.isContainerNode() && !value.has("type") && !value.has("law") ? "(" + text(value) + ")" : text(value);
+        return value.isContainerNode() && !value.has("type") && !value.has("law")
+                ? "(" + text(value) + ")"
+                : text(value);
     }
 
     private static List<String> and(List<String> cells, String last) {

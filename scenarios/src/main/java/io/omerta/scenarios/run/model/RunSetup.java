@@ -1,7 +1,6 @@
 package io.omerta.scenarios.run.model;
 
 import io.omerta.reports.answer.Changes;
-import io.omerta.sim.study.Outputs;
 import io.omerta.scenarios.model.NetworkModel;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
@@ -20,6 +19,7 @@ import io.omerta.sim.network.region.Routes;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.schema.Dimension;
+import io.omerta.sim.study.Outputs;
 import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.ArrayList;
@@ -100,7 +100,9 @@ public final class RunSetup {
     public static List<Table> ofPoints(Map<String, RunResult> points) {
         Map<String, Map<String, String>> lines = new LinkedHashMap<>();
         points.forEach((name, result) -> lines.put(name, lines(result)));
-        return table(points.values().stream().allMatch(point -> Outputs.of(point).isSelective()) ? brief(lines) : lines, "points");
+        return table(
+                points.values().stream().allMatch(point -> Outputs.of(point).isSelective()) ? brief(lines) : lines,
+                "points");
     }
 
     /** One value for each label: the table of points says how they differ. */
