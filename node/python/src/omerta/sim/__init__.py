@@ -1,6 +1,7 @@
 """Write the nodes of a simulation in Python, run scenarios and sweeps, and read their tables.
 
-A model subclasses `Node` and ends with `serve`. A script or notebook calls `run` or `sweep`.
+A model subclasses `Node` and ends with `serve`; a trader is a function for `steer`.
+A script or notebook calls `run` or `sweep`.
 """
 
 from omerta.sim._node import Node, Timer
@@ -8,5 +9,6 @@ from omerta.sim._result import Result
 from omerta.sim._run import SimulationError, run, sweep
 from omerta.sim._serve import serve
 from omerta.sim._storage import TORN, Storage
+from omerta.sim._trader import steer
 
-__all__ = ["TORN", "Node", "Result", "SimulationError", "Storage", "Timer", "run", "serve", "sweep"]
+__all__ = ["TORN", "Node", "Result", "SimulationError", "Storage", "Timer", "run", "serve", "steer", "sweep"]

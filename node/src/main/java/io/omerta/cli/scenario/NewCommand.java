@@ -31,7 +31,8 @@ public final class NewCommand implements Callable<Integer> {
     }
 
     enum Template {
-        REGISTER
+        REGISTER,
+        TRADER
     }
 
     private final Terminal terminal;
@@ -51,7 +52,8 @@ public final class NewCommand implements Callable<Integer> {
     @Option(
             names = "--template",
             paramLabel = "TEMPLATE",
-            description = "register: a replicated register in Python, with clients, a disk and a bug to find.")
+            description =
+                    "register: a replicated register in Python, with clients, a disk and a bug to find. trader: a Python program that steers a group in an economy.")
     private @Nullable Template template;
 
     public NewCommand(Terminal terminal) {
@@ -67,8 +69,12 @@ public final class NewCommand implements Callable<Integer> {
         Language language =
                 Objects.requireNonNullElse(chosenLanguage, template == null ? Language.JAVA : Language.PYTHON);
         if (template != null && language != Language.PYTHON) {
-            throw new InvalidInputException("the template register is written in Python; leave out --language, or see "
-                    + home().resolve("scenarios/docs/histories.md") + " for clients in Java");
+            throw new InvalidInputException(
+                    template == Template.TRADER
+                            ? "the template trader is written in Python; leave out --language, or see "
+                                    + home().resolve("sim-economics/docs/nodes.md") + " for traders in Java"
+                            : "the template register is written in Python; leave out --language, or see "
+                                    + home().resolve("scenarios/docs/histories.md") + " for clients in Java");
         }
         if (language == Language.JAVA
                 && ServiceLoader.load(WorkloadKinds.class).stream()
@@ -83,7 +89,9 @@ public final class NewCommand implements Callable<Integer> {
             throw new InvalidInputException(folder + " exists already; choose another name, or remove it");
         }
         try {
-            if (template != null) {
+            if (template == Template.TRADER) {
+                writeTrader(folder);
+            } else if (template != null) {
                 writeRegister(folder);
             } else if (language == Language.JAVA) {
                 writeJava(folder);
@@ -103,6 +111,17 @@ public final class NewCommand implements Callable<Integer> {
         terminal.out().println("run it with: " + RunCommandLine.of("run", scenario));
         terminal.out().println("find its bug with: " + RunCommandLine.of("hunt", scenario));
         showPages("scenarios/docs/register.md");
+    }
+
+    private void writeTrader(Path folder) throws IOException {
+        new NewProject(name).writeTrader(folder);
+        Path scenario = folder.resolve("scenario.yaml");
+        terminal.out().println("wrote " + folder.resolve("trader.py") + " and " + scenario);
+        terminal.out().println("run it with: " + RunCommandLine.of("run", scenario));
+        terminal.out()
+                .println("search for a stronger attack with: " + RunCommandLine.of("redteam", scenario)
+                        + " --attempts 100");
+        showPages("sim-economics/docs/traders.md");
     }
 
     private void writePython(Path folder) throws IOException {

@@ -12,7 +12,7 @@ import java.util.Locale;
 import java.util.Objects;
 import java.util.regex.Pattern;
 
-/** The files that a model of one's own begins with: a wandering token in Java, or quorum writes or a register in Python. */
+/** The files that a model of one's own begins with: a wandering token in Java, or quorum writes, a register or a trader in Python. */
 final class NewProject {
     private static final String TEMPLATE = "Token";
 
@@ -74,6 +74,14 @@ final class NewProject {
         Files.writeString(
                 folder.resolve("scenario.yaml"),
                 template("python/register.yaml").replace("{{name}}", name));
+    }
+
+    /** Writes a trader in Python, and an economy in which it steers the attackers. */
+    void writeTrader(Path folder) throws IOException {
+        Files.createDirectories(folder);
+        Files.writeString(folder.resolve("trader.py"), template("python/trader.py"));
+        Files.writeString(
+                folder.resolve("scenario.yaml"), template("python/trader.yaml").replace("{{name}}", name));
     }
 
     private static String template(String file) {

@@ -43,7 +43,11 @@ final class ProgramFiles {
     }
 
     Launch launch() {
-        return new Launch(command, folder, directory, List.copyOf(named), List.copyOf(files));
+        return new Launch(key(), command, folder, directory, List.copyOf(named), List.copyOf(files));
+    }
+
+    private String key() {
+        return fields.reading().path();
     }
 
     void record() {
@@ -80,10 +84,10 @@ final class ProgramFiles {
         if (files.isEmpty() && fields.find(ProgramKinds.FILES) == null) {
             fields.reading()
                     .notes()
-                    .warn(
-                            new Warning(
-                                    WarningId.UNRECORDED_PROGRAM,
-                                    "no file of the program is recorded, so a replay runs its code as it is then; list the sources in workload.files"));
+                    .warn(new Warning(
+                            WarningId.UNRECORDED_PROGRAM,
+                            "no file of the program is recorded, so a replay runs its code as it is then; list the sources in "
+                                    + key() + ".files"));
         }
     }
 
@@ -149,9 +153,9 @@ final class ProgramFiles {
 
     private byte[] read(Path file) throws IOException {
         if (files.size() >= FILES_MAX || bytes + Files.size(file) > BYTES_MAX) {
-            throw new IOException(
-                    "with " + file
-                            + " they exceed the limit of 10,000 files or 256 MiB; pass the absolute path of large data in workload.settings");
+            throw new IOException("with " + file
+                    + " they exceed the limit of 10,000 files or 256 MiB; pass the absolute path of large data in "
+                    + key() + ".settings");
         }
         return Files.readAllBytes(file);
     }

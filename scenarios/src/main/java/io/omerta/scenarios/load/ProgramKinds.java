@@ -2,6 +2,7 @@ package io.omerta.scenarios.load;
 
 import io.omerta.scenarios.load.yaml.Confinement;
 import io.omerta.scenarios.program.HistorySpec;
+import io.omerta.scenarios.program.ProgramCommand;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.sim.kernel.VirtualTime;
@@ -44,12 +45,15 @@ public final class ProgramKinds implements WorkloadKinds {
             new AnySchema("a mapping of names to any values", "{fanout: 4}")
                     .refine((settings, node, reading) -> json(settings, reading)),
             "{}",
-            "Passed to the program as JSON. Sweep one as workload.settings.NAME.");
+            "Passed to the program as JSON. A sweep can vary each, as in workload.settings.NAME.");
     private static final Key<Long> TIMEOUT = Key.withDefault(
             "timeout",
             QuantitySchema.durationAtLeast(VirtualTime.SECOND),
             "10 s",
             "Wall time allowed for one answer. The first answer of a process may take 20 s more.");
+
+    /** Those that name a program, wherever one is used. */
+    static final List<Key<?>> COMMAND_KEYS = List.of(COMMAND, FILES, DIRECTORY, SETTINGS, TIMEOUT);
 
     @Override
     public List<UnionSchema.Kind<? extends WorkloadSpec>> kinds() {
@@ -73,17 +77,16 @@ public final class ProgramKinds implements WorkloadKinds {
         return true;
     }
 
-    private static ProgramSpec bind(Fields fields) {
+    static ProgramCommand command(Fields fields) {
         ProgramFiles files = new ProgramFiles(fields);
         Confinement.againstPrograms()
                 .ifPresentOrElse(remedy -> fields.problem(COMMAND, "the program is not run", remedy), files::record);
-        return new ProgramSpec(
-                files.launch(),
-                fields.get(SETTINGS),
-                fields.get(TIMEOUT),
-                fields.find(FILES) != null,
-                fields.get(Liars.KEY),
-                HistorySpec.of(fields));
+        return new ProgramCommand(
+                files.launch(), fields.get(SETTINGS), fields.get(TIMEOUT), fields.find(FILES) != null);
+    }
+
+    private static ProgramSpec bind(Fields fields) {
+        return new ProgramSpec(command(fields), fields.get(Liars.KEY), HistorySpec.of(fields));
     }
 
     private static String json(YamlNode node, Reading reading) {

@@ -14,7 +14,7 @@ import java.util.regex.Pattern;
 
 /**
  * Rewrites the paths of a scenario that moves. A program's files name each other, so only its working directory changes: in the
- * workload, and wherever a variant or an axis sets it.
+ * workload or a trader, and wherever a variant or an axis sets it.
  *
  * @param base the programs' present working directory
  * @param directories gives the new path of a working directory
@@ -24,8 +24,17 @@ record ProgramPaths(Path base, UnaryOperator<String> directories, UnaryOperator<
     private static final String DIRECTORY = "workload.directory";
     private static final Pattern OWN = Pattern.compile("workload\\.(command|files|settings)([.\\[].*)?");
 
-    /** @param key the dotted key that the node is a value of; empty for the whole scenario */
-    YamlNode moved(String key, YamlNode node) {
+    /** A trader names its program with the keys of a workload. */
+    private static final Pattern TRADER = Pattern.compile("^(economy\\..*\\.)?decides(?=$|\\.)");
+
+    /** @param place the dotted key that the node is a value of; empty for the whole scenario */
+    YamlNode moved(String place, YamlNode node) {
+        String key = TRADER.matcher(place).replaceFirst("workload");
+        if (!key.equals(place)
+                && node instanceof Mapping trader
+                && !text(trader, "directory").isEmpty()) {
+            return new ProgramPaths(base.resolve(text(trader, "directory")), directories, others).moved(key, node);
+        }
         if (node instanceof Scalar value) {
             return movedValue(key, value);
         }

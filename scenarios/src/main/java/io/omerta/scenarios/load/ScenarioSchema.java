@@ -19,6 +19,7 @@ import io.omerta.scenarios.model.ScenarioFolder;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.model.Variant;
+import io.omerta.scenarios.trader.SteeredGroups;
 import io.omerta.sim.agents.node.AgentsSpec;
 import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.economics.study.StudyKinds;
@@ -372,6 +373,16 @@ public final class ScenarioSchema {
                     AGENTS,
                     "agents own nodes that run sessions, and an economy has none",
                     "remove agents.members; an economy can have agents.search");
+        }
+        EconomicStudy study = fields.find(ECONOMY);
+        if (study != null && agents != null) {
+            AgentsSpec asking = SteeredGroups.agents(new Subject.Economy(study, agents));
+            if (!asking.isEmpty() && AgentsSchema.lacksCassette(asking.conversations())) {
+                fields.problem(
+                        AGENTS,
+                        "traders that use a language model have no cassette",
+                        "add \"conversations: {cassette: FILE.jsonl}\", and record it with mode: record");
+            }
         }
     }
 

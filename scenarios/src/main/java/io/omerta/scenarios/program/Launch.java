@@ -18,12 +18,18 @@ import java.util.stream.Stream;
 /**
  * How a program is started. Equal launches can share processes.
  *
+ * @param key where the scenario names it, such as "workload"
  * @param directory the working directory, relative to the scenario's folder
  * @param named the recorded files and folders as the scenario names them, relative to the working directory
  * @param files each recorded file, relative to the scenario's folder
  */
 public record Launch(
-        List<String> command, ScenarioFolder folder, String directory, List<String> named, List<InputFile> files) {
+        String key,
+        List<String> command,
+        ScenarioFolder folder,
+        String directory,
+        List<String> named,
+        List<InputFile> files) {
     private static final String PYTHON_SOURCES = "node/python/src";
 
     Process start() {
@@ -47,7 +53,7 @@ public record Launch(
             String reason = String.valueOf((e.getCause() == null ? e : e.getCause()).getMessage())
                     .replaceFirst("^error=\\d+, ", "");
             throw new InvalidInputException(
-                    "cannot start \"" + command.get(0) + "\" of workload.command: " + reason + "; " + remedy(), e);
+                    "cannot start \"" + command.get(0) + "\" of " + key + ".command: " + reason + "; " + remedy(), e);
         }
     }
 

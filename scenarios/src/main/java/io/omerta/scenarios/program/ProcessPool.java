@@ -86,6 +86,16 @@ public final class ProcessPool {
         }
     }
 
+    /** Ends a lent process that no other replication may use. */
+    void discard(ProgramProcess process) {
+        long cpuNanos = process.cpuNanos();
+        process.end();
+        synchronized (this) {
+            lent.remove(process);
+            endedCpuNanos += cpuNanos;
+        }
+    }
+
     private void end(ProgramProcess process) {
         idle.remove(process);
         endedCpuNanos += process.cpuNanos();

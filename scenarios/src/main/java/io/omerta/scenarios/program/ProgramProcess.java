@@ -70,13 +70,22 @@ final class ProgramProcess {
      * @throws CancellationException if Omerta is being interrupted
      */
     byte[] ask(byte[] event, long timeoutNanos) throws NoAnswer {
+        return ask(event, timeoutNanos, true);
+    }
+
+    /** Like {@link #ask}, but the first line is the answer, whatever it looks like. */
+    byte[] askPlainly(byte[] event, long timeoutNanos) throws NoAnswer {
+        return ask(event, timeoutNanos, false);
+    }
+
+    private byte[] ask(byte[] event, long timeoutNanos, boolean skipsBanner) throws NoAnswer {
         long allowedNanos = timeoutNanos + (hasAnswered ? 0 : START_NANOS);
         filled = 0;
         leftNanos.set(allowedNanos);
         try {
             write(event);
             readLine();
-            if (!hasAnswered) {
+            if (skipsBanner && !hasAnswered) {
                 skipBanner();
             }
         } catch (IOException closed) {
@@ -197,7 +206,7 @@ final class ProgramProcess {
             hungNanos = allowedNanos;
             return new NoAnswer(
                     unanswered + "the program did not answer within " + Dimension.DURATION.format(allowedNanos)
-                            + "; end each answer with a newline and flush it, or raise workload.timeout");
+                            + "; end each answer with a newline and flush it, or raise " + launch.key() + ".timeout");
         }
         return new NoAnswer(unanswered
                 + (patienceNanos.get() <= 0 ? "at the end of its input " : "")

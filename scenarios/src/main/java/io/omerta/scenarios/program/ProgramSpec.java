@@ -7,6 +7,7 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.workload.Attackable;
 import io.omerta.scenarios.workload.Attacker;
 import io.omerta.scenarios.workload.LyingNodes;
+import io.omerta.sim.economics.nodes.api.TradingStudy;
 import io.omerta.sim.network.client.ClientsSpec;
 import io.omerta.sim.network.lie.Liars;
 import io.omerta.sim.network.lie.Lie;
@@ -22,31 +23,15 @@ import org.jspecify.annotations.Nullable;
 public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsSpec.Source {
     public static final String TYPE = "program";
 
-    private final Launch launch;
-    private final String settingsJson;
-    private final long timeoutNanos;
-    private final boolean listsFiles;
+    private final ProgramCommand command;
     private final List<Lie> lies;
     private final @Nullable HistorySpec history;
     private volatile @Nullable Declaration declaration;
 
-    /**
-     * @param timeoutNanos wall time allowed for one answer
-     * @param listsFiles whether the scenario has the key {@code files}
-     * @param history null if none is checked
-     */
-    public ProgramSpec(
-            Launch launch,
-            String settingsJson,
-            long timeoutNanos,
-            boolean listsFiles,
-            List<Lie> lies,
-            @Nullable HistorySpec history) {
+    /** @param history null if none is checked */
+    public ProgramSpec(ProgramCommand command, List<Lie> lies, @Nullable HistorySpec history) {
+        this.command = command;
         this.lies = List.copyOf(lies);
-        this.launch = launch;
-        this.settingsJson = settingsJson;
-        this.timeoutNanos = timeoutNanos;
-        this.listsFiles = listsFiles;
         this.history = history;
     }
 
@@ -85,14 +70,24 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
 
     /** Whether one of those programs has recorded files. */
     public static boolean recordsFiles(Scenario scenario) {
-        return all(scenario).anyMatch(program -> !program.launch.files().isEmpty());
+        return all(scenario).anyMatch(program -> !program.launch().files().isEmpty());
     }
 
-    private static Stream<ProgramSpec> all(Scenario scenario) {
+    /** That of its workload, or those of its traders. */
+    private static Stream<ProgramCommand> own(Scenario scenario) {
+        if (scenario.subject() instanceof Subject.Economy economy && economy.study() instanceof TradingStudy study) {
+            return study.traders().values().stream()
+                    .filter(ProgramCommand.Owner.class::isInstance)
+                    .map(trader -> ((ProgramCommand.Owner) trader).program());
+        }
+        return Stream.ofNullable(of(scenario)).map(program -> program.command);
+    }
+
+    private static Stream<ProgramCommand> all(Scenario scenario) {
         Sweep sweep = scenario.sweep();
         List<Variant> points = sweep == null || sweep.sensitivity() != null ? List.of() : sweep.points();
         return Stream.concat(
-                Stream.ofNullable(of(scenario)),
+                own(scenario),
                 Stream.concat(scenario.variants().stream(), points.stream()).flatMap(each -> all(each.scenario())));
     }
 
@@ -106,16 +101,15 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
 
     /** Whether results may depend on files that are not hashed, so that those of an earlier run must not be reused. */
     public static boolean mayReadUnlistedFiles(Scenario scenario) {
-        ProgramSpec program = of(scenario);
-        return program != null && !program.listsFiles;
+        return own(scenario).anyMatch(program -> !program.listsFiles());
     }
 
     public Launch launch() {
-        return launch;
+        return command.launch();
     }
 
     String settingsJson() {
-        return settingsJson;
+        return command.settingsJson();
     }
 
     List<Lie> lies() {
@@ -123,7 +117,7 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
     }
 
     long timeoutNanos() {
-        return timeoutNanos;
+        return command.timeoutNanos();
     }
 
     @Nullable
@@ -173,16 +167,13 @@ public final class ProgramSpec implements ModelledWorkload, Attackable, ClientsS
     @Override
     public boolean equals(@Nullable Object other) {
         return other instanceof ProgramSpec spec
-                && launch.equals(spec.launch)
-                && settingsJson.equals(spec.settingsJson)
-                && timeoutNanos == spec.timeoutNanos
-                && listsFiles == spec.listsFiles
+                && command.equals(spec.command)
                 && lies.equals(spec.lies)
                 && Objects.equals(history, spec.history);
     }
 
     @Override
     public int hashCode() {
-        return Objects.hash(launch, settingsJson, timeoutNanos, listsFiles, lies, history);
+        return Objects.hash(command, lies, history);
     }
 }

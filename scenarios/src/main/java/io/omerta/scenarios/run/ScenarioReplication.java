@@ -121,9 +121,9 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
                 trace.marks(),
                 model.model().observations(),
                 watch.needsCharts() ? model.model().panels() : List.of(),
-                model.model().checks(),
+                model.checks(),
                 model.model().coverage(),
-                model.model().records(),
+                model.records(),
                 model.undone(),
                 model.model().highlights(),
                 model.notices());

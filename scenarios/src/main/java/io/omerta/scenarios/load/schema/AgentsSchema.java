@@ -182,13 +182,18 @@ public final class AgentsSchema {
         SearchSpec search = fields.find(SEARCH);
         boolean asks = (search != null && search.adviser() != null)
                 || members.stream().anyMatch(member -> member.mind() instanceof LlmMind);
-        boolean records = rules.mode() == Conversations.Mode.REPLAY || rules.mode() == Conversations.Mode.RECORD;
-        if (asks && records && rules.cassette().isEmpty()) {
+        if (asks && lacksCassette(rules)) {
             fields.problem(
                     CONVERSATIONS,
                     "agents that use a language model have no cassette",
                     "add \"conversations: {cassette: FILE.jsonl}\", and record it with mode: record");
         }
+    }
+
+    /** Whether they replay or record, and name no file. */
+    public static boolean lacksCassette(Conversations.Rules rules) {
+        return (rules.mode() == Conversations.Mode.REPLAY || rules.mode() == Conversations.Mode.RECORD)
+                && rules.cassette().isEmpty();
     }
 
     private static AgentsSpec bind(Fields fields) {

@@ -4,10 +4,10 @@ import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
-import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.RunOutcome;
+import io.omerta.scenarios.run.model.AgentServices;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.record.RunResult;
@@ -176,8 +176,7 @@ public final class RunDirectory {
 
     private static boolean isLive(Scenario scenario) {
         return scenario.variants().stream().anyMatch(variant -> isLive(variant.scenario()))
-                || (scenario.subject() instanceof Subject.Mesh mesh
-                        && mesh.agents().conversations().mode() == Conversations.Mode.LIVE);
+                || AgentServices.agentsOf(scenario).conversations().mode() == Conversations.Mode.LIVE;
     }
 
     /** Not a temporary directory of the Java platform, which is closed to everybody else: results are to be shared. */

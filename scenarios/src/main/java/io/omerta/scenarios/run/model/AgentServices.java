@@ -2,6 +2,7 @@ package io.omerta.scenarios.run.model;
 
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.trader.SteeredGroups;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.agents.node.AgentsSpec;
@@ -21,7 +22,9 @@ import java.util.function.Consumer;
 public record AgentServices(Conversations conversations, Consumer<RecordedDecision> log) {
     /** Its agents, and those that its swarm may draw in their place. */
     public static AgentsSpec agentsOf(Scenario scenario) {
-        AgentsSpec own = scenario.subject() instanceof Subject.Mesh mesh ? mesh.agents() : AgentsSpec.NONE;
+        AgentsSpec own = scenario.subject() instanceof Subject.Economy economy
+                ? SteeredGroups.agents(economy)
+                : scenario.subject().agents();
         if (scenario.swarm() == null) {
             return own;
         }
@@ -42,9 +45,7 @@ public record AgentServices(Conversations conversations, Consumer<RecordedDecisi
 
     /** Recorded answers only, and nobody listens. */
     public static AgentServices recorded(Scenario scenario) {
-        Conversations.Rules rules = scenario.subject() instanceof Subject.Mesh mesh
-                ? mesh.agents().conversations()
-                : Conversations.Rules.NONE;
+        Conversations.Rules rules = scenario.subject().agents().conversations();
         return new AgentServices(new Conversations(rules, null), decision -> {});
     }
 }

@@ -5,14 +5,18 @@ import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.program.ProgramModel;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.program.Supervision;
+import io.omerta.scenarios.trader.SteeredGroups;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.KernelReplication;
 import io.omerta.sim.kernel.KernelSimulator;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.Notice;
+import io.omerta.sim.study.Records;
+import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import nl.tudelft.simulation.dsol.SimRuntimeException;
 import nl.tudelft.simulation.dsol.experiment.Replication;
 import nl.tudelft.simulation.dsol.model.AbstractDsolModel;
@@ -31,6 +35,7 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
 
     private final transient Scenario scenario;
     private final transient EventKernel kernel;
+    private final transient SteeredGroups steered = new SteeredGroups();
     private final transient ReplicationModel model;
 
     /** @param agents what they share with those of other replications */
@@ -49,7 +54,7 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
         this.scenario = scenario;
         this.kernel = kernel;
         this.model = scenario.subject() instanceof Subject.Economy economy
-                ? economy.study().model(kernel, streams)
+                ? steered.model(economy, kernel, streams, agents.conversations())
                 : new MeshModel(scenario.mesh(), kernel, streams, agents, scenario.attack() != null);
     }
 
@@ -70,12 +75,15 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
         run(Supervision.NONE);
     }
 
-    /** The same, saying how to watch the workload if it is a program. */
+    /** The same, saying how to watch the workload or traders if they are programs. */
     public void run(Supervision supervision) {
         if (model instanceof MeshModel mesh && mesh.workload() instanceof ProgramModel program) {
             program.host(supervision, this::simulate);
         } else {
-            simulate();
+            steered.showErrors(supervision.showsErrors());
+            try (steered) {
+                simulate();
+            }
         }
     }
 
@@ -104,8 +112,20 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
     /** The model's warnings and the keys that nothing has read, once it has run. */
     public List<Notice> notices() {
         List<Notice> all = new ArrayList<>(model.notices());
+        all.addAll(steered.notices());
         scenario.notes().unreadKeys().forEach(key -> all.add(Notice.unused(key, "the model never read it")));
         return all;
+    }
+
+    /** Those of the model, and of traders outside it, once it has run. */
+    public List<Check> checks() {
+        return Stream.concat(model.checks().stream(), steered.checks().stream()).toList();
+    }
+
+    /** The same for tables. */
+    public List<Records> records() {
+        return Stream.concat(model.records().stream(), steered.records().stream())
+                .toList();
     }
 
     public EventKernel kernel() {

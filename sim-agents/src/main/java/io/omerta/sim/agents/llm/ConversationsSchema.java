@@ -204,13 +204,18 @@ public final class ConversationsSchema {
                                     CACHED_USD,
                                     OUTPUT_USD,
                                     AGENT_BUDGET),
-                            fields -> new LlmMind(
-                                    fields.get(GOAL), settings(fields), fields.get(AGENT_BUDGET), Evidence.LIVE))
+                            ConversationsSchema::mind)
                     .checking(ConversationsSchema::checkTemperature));
 
     private ConversationsSchema() {}
 
-    private static void checkTemperature(Fields fields) {
+    /** Binds the keys of {@link #MIND} in an object that has others too. */
+    public static LlmMind mind(Fields fields) {
+        return new LlmMind(fields.get(GOAL), settings(fields), fields.get(AGENT_BUDGET), Evidence.LIVE);
+    }
+
+    /** The check across those keys. */
+    public static void checkTemperature(Fields fields) {
         if (fields.find(API) == Api.ANTHROPIC && fields.isGiven(TEMPERATURE)) {
             fields.problem(TEMPERATURE, "Anthropic's API takes no temperature", "remove it");
         }

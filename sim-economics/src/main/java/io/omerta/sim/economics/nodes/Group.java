@@ -1,16 +1,21 @@
 package io.omerta.sim.economics.nodes;
 
+import io.omerta.sim.economics.nodes.api.Team;
+import io.omerta.sim.economics.nodes.api.TraderSpec;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
+import java.util.function.BiFunction;
 
 /** The state of one group in a replication. */
 final class Group {
     private static final int OUTLOOK_DAYS = 90;
 
     final GroupSpec spec;
+    final Team team;
     final boolean isAttacker;
     final boolean isNode;
     final Habits habits;
@@ -44,8 +49,13 @@ final class Group {
 
     private final ArrayDeque<Past> past = new ArrayDeque<>();
 
-    Group(GroupSpec spec) {
+    Group(GroupSpec spec, BiFunction<String, TraderSpec, Team> teams) {
         this.spec = spec;
+        this.team = spec.trader()
+                .call(
+                        0,
+                        () -> Objects.requireNonNull(
+                                teams.apply(spec.name(), spec.trader().spec()), "team() returned null"));
         this.isAttacker = spec.isAttacker();
         this.isNode = spec.isNode();
         this.habits = spec.habits();

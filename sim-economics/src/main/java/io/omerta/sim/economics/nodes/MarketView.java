@@ -1,6 +1,7 @@
 package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.sim.economics.nodes.api.Board;
 import io.omerta.sim.economics.nodes.api.Market;
 import io.omerta.sim.economics.nodes.api.Offer;
 import java.util.List;
@@ -61,6 +62,11 @@ record MarketView(Identity self, NodeEconomy economy) implements Market {
             throw new Plugged.Refused("renamed a Sybil identity; create another with newIdentity()");
         }
         self.isRenaming = true;
+    }
+
+    @Override
+    public Board board() {
+        return economy.statements.of(self.id, economy.ledger);
     }
 
     private Identity provider(Offer offer) {

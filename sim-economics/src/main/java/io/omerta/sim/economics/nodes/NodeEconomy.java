@@ -2,6 +2,8 @@ package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.money.Settled;
+import io.omerta.sim.economics.nodes.api.Team;
+import io.omerta.sim.economics.nodes.api.TraderSpec;
 import io.omerta.sim.economics.study.StepLoop;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
@@ -18,6 +20,7 @@ import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.BiFunction;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -36,6 +39,7 @@ final class NodeEconomy implements ReplicationModel {
     final Rentals rentals;
     final HonestPrices prices;
     final Admissions admissions;
+    final Statements statements = new Statements();
 
     private final NodesStudy study;
     private final EventKernel kernel;
@@ -54,10 +58,12 @@ final class NodeEconomy implements ReplicationModel {
     private int sizeMax = 1;
     private boolean finished;
 
-    NodeEconomy(NodesStudy study, EventKernel kernel, RandomStreams streams) {
+    NodeEconomy(
+            NodesStudy study, EventKernel kernel, RandomStreams streams, BiFunction<String, TraderSpec, Team> teams) {
         this.study = study;
         this.kernel = kernel;
-        this.groups = study.groups().stream().map(Group::new).toList();
+        this.groups =
+                study.groups().stream().map(group -> new Group(group, teams)).toList();
         this.ledger = study.rules().isV3()
                 ? new V3Ledger(
                         kernel, study.rules(), study.supply().spec().grantMicros(), streams.stream("economy.witnesses"))
@@ -227,6 +233,7 @@ final class NodeEconomy implements ReplicationModel {
     }
 
     private void decide(Group group) {
+        group.team.day(new GroupView(group, this));
         for (Identity person : group.people) {
             if (person.isOnline) {
                 person.trader.day(new MemberView(person, this));

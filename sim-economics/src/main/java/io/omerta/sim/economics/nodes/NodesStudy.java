@@ -2,6 +2,9 @@ package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.sim.economics.nodes.api.SupplySpec;
+import io.omerta.sim.economics.nodes.api.Team;
+import io.omerta.sim.economics.nodes.api.TraderSpec;
+import io.omerta.sim.economics.nodes.api.TradingStudy;
 import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.economics.study.Episode;
 import io.omerta.sim.kernel.EventKernel;
@@ -9,7 +12,10 @@ import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.study.ReplicationModel;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.function.BiFunction;
 import org.jspecify.annotations.Nullable;
 
 /** The parameters of {@code economy.type: nodes}; {@link NodesSchema} documents them, and {@link NodeEconomy} runs them. */
@@ -27,7 +33,7 @@ record NodesStudy(
         double sharedOutages,
         @Nullable Long sessionNanos,
         Admissions.Spec admission)
-        implements EconomicStudy {
+        implements EconomicStudy, TradingStudy {
     /** A lock lasts at most a day, including {@link Ledger#SLACK_SECONDS}. */
     static final long SESSION_HOURS_MAX = 21;
 
@@ -122,6 +128,19 @@ record NodesStudy(
 
     @Override
     public ReplicationModel model(EventKernel kernel, RandomStreams streams) {
-        return new NodeEconomy(this, kernel, streams);
+        return model(kernel, streams, (group, trader) -> trader.team());
+    }
+
+    @Override
+    public ReplicationModel model(
+            EventKernel kernel, RandomStreams streams, BiFunction<String, TraderSpec, Team> teams) {
+        return new NodeEconomy(this, kernel, streams, teams);
+    }
+
+    @Override
+    public Map<String, TraderSpec> traders() {
+        Map<String, TraderSpec> traders = new LinkedHashMap<>();
+        groups.forEach(group -> traders.put(group.name(), group.trader().spec()));
+        return traders;
     }
 }

@@ -72,8 +72,7 @@ final class Population {
         GroupSpec spec = group.spec;
         Plugged<TraderSpec> plugged = spec.trader();
         RandomStream traits = streams.stream("economy.people." + spec.name(), group.candidates++);
-        Trader trader =
-                plugged.call(day, () -> Objects.requireNonNull(plugged.spec().create(), "create() returned null"));
+        Trader trader = plugged.call(day, () -> Objects.requireNonNull(group.team.create(), "create() returned null"));
         Identity person = open(group, trader, traits.nextLong());
         person.leavesOnDay = day + traits.nextExponential() * YEAR_DAYS / spec.leavesPerYear();
         boolean isAccepted = traits.nextBernoulli(spec.admitted());

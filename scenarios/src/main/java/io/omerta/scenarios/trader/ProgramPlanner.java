@@ -1,0 +1,63 @@
+package io.omerta.scenarios.trader;
+
+import com.fasterxml.jackson.core.JsonProcessingException;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.ObjectNode;
+import com.fasterxml.jackson.databind.util.RawValue;
+import io.omerta.scenarios.program.ProgramCommand;
+import io.omerta.scenarios.program.Questions;
+import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.agents.llm.PeerText;
+import java.util.function.BooleanSupplier;
+
+/** Asks a program for each strategy. */
+final class ProgramPlanner implements Planner {
+    private static final int VERSION = 1;
+    private static final int NOTES_MAX = 10_000;
+    private static final int QUOTED_MAX = 60;
+
+    private final Questions questions;
+    private final ObjectNode heading;
+
+    /** @param seed for the program's own random draws */
+    ProgramPlanner(ProgramCommand program, String group, long seed, BooleanSupplier showsErrors) {
+        this.questions = new Questions(program, showsErrors);
+        this.heading = Json.object()
+                .put("event", "decide")
+                .put("version", VERSION)
+                .put("group", group)
+                .put("seed", seed)
+                .putRawValue("settings", new RawValue(program.settingsJson()));
+    }
+
+    @Override
+    public JsonNode answer(ObjectNode situation) throws StrategyJson.Illegal {
+        String line;
+        try {
+            line = questions.ask(heading.deepCopy().setAll(situation).toString());
+        } catch (Questions.Unanswered failure) {
+            throw new StrategyJson.Illegal(String.valueOf(failure.getMessage()));
+        }
+        try {
+            JsonNode answer = Json.read(line);
+            if (!answer.isObject()) {
+                questions.close(); // the answer may follow this line
+            }
+            return answer;
+        } catch (JsonProcessingException notJson) {
+            questions.close();
+            throw new StrategyJson.Illegal("the program's line is not JSON: " + PeerText.plain(line, QUOTED_MAX)
+                    + "; print everything but the answer to standard error");
+        }
+    }
+
+    @Override
+    public int notesMax() {
+        return NOTES_MAX;
+    }
+
+    @Override
+    public void close() {
+        questions.close();
+    }
+}
