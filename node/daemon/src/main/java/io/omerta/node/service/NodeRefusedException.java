@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import io.omerta.node.file.FileTrouble;
+import java.io.IOException;
 import org.jspecify.annotations.Nullable;
 
 /** A node cannot be made, started or asked. The message is one line for its operator: what, where, and what to do. */
@@ -12,8 +14,9 @@ public final class NodeRefusedException extends RuntimeException {
         this(message, null);
     }
 
+    /** It is {@linkplain #isPassing passing} if the cause is a full disk, whichever file has met it. */
     public NodeRefusedException(String message, @Nullable Throwable cause) {
-        this(message, cause, false);
+        this(message, cause, cause instanceof IOException trouble && FileTrouble.isFullDisk(trouble));
     }
 
     private NodeRefusedException(String message, @Nullable Throwable cause, boolean passing) {

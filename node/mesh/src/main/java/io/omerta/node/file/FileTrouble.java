@@ -41,6 +41,12 @@ public final class FileTrouble {
                 || trouble instanceof NotDirectoryException);
     }
 
+    /** Whether the disk, or the user's quota on it, is full. */
+    public static boolean isFullDisk(IOException trouble) {
+        String reason = reason(trouble);
+        return reason.contains("No space left") || reason.contains("quota exceeded");
+    }
+
     /** The file and the reason; {@code place} where Java names no file, as on a full disk. */
     public static String describe(IOException trouble, Path place) {
         return trouble instanceof FileSystemException ? describe(trouble) : place + ": " + reason(trouble);
