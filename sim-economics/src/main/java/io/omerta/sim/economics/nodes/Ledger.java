@@ -8,6 +8,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.kernel.BeyondLimit;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.math.BigDecimal;
 import java.util.ArrayList;
@@ -82,6 +83,11 @@ abstract sealed class Ledger permits V2Ledger, V3Ledger {
 
     /** The protocol's part of {@link #create}. */
     abstract void credit(Holder receiver, long micros);
+
+    /** The metrics that only this version of the protocol has. */
+    List<Observation> observations() {
+        return List.of();
+    }
 
     /** Compares all accounts. Nothing can be paid afterwards. */
     abstract Check audit();

@@ -311,7 +311,9 @@ final class NodeEconomy implements ReplicationModel {
 
     @Override
     public List<Observation> observations() {
-        return new Findings(groups, history).observations(ledger.nowSeconds());
+        List<Observation> all = new ArrayList<>(new Findings(groups, history).observations(ledger.nowSeconds()));
+        all.addAll(ledger.observations());
+        return all;
     }
 
     @Override

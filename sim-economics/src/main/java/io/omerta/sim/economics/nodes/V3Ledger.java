@@ -14,6 +14,7 @@ import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.random.RandomStream;
+import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.List;
 import java.util.Objects;
@@ -29,6 +30,7 @@ final class V3Ledger extends Ledger {
     private final Stewardship stewardship;
     private final V3Providers providers;
     private long statements;
+    private long candidates;
     private long burntMicros;
 
     V3Ledger(EventKernel kernel, NodesStudy.Rules rules, long grantMicros, RandomStream random) {
@@ -61,6 +63,7 @@ final class V3Ledger extends Ledger {
         if (!history.add(fact)) {
             throw new IllegalStateException("the ledger refuses " + fact);
         }
+        candidates += fact instanceof Fact.Candidate ? 1 : 0;
     }
 
     @Override
@@ -175,6 +178,24 @@ final class V3Ledger extends Ledger {
         if (micros > 0) {
             stewardship.admit(receiver.id, history.ledger().account(receiver.id).grantMicros() + micros);
         }
+    }
+
+    @Override
+    List<Observation> observations() {
+        long undecided = history.slots().unsealed().stream()
+                .filter(slot -> history.slots().decided(slot) == null)
+                .count();
+        return List.of(
+                new Observation(
+                        "ledger.undecided",
+                        "payments, locks and closings that are not decided at the end",
+                        "%",
+                        100.0 * undecided / candidates),
+                new Observation(
+                        "ledger.limit_reached",
+                        "locks that a provider refused at its limits, also in the warm-up",
+                        "",
+                        (double) providers.limitsReached()));
     }
 
     @Override

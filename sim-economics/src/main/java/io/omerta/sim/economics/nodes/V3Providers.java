@@ -36,9 +36,15 @@ final class V3Providers implements Providers, History.Observer {
     /** Those with a sale that has changed, or that will end by itself. */
     private final Set<Provider> watched = new LinkedHashSet<>();
 
+    private long limitsReached;
+
     V3Providers(V3Ledger ledger, long memberTrustSeconds) {
         this.ledger = ledger;
         this.memberTrustSeconds = memberTrustSeconds;
+    }
+
+    long limitsReached() {
+        return limitsReached;
     }
 
     @Override
@@ -79,6 +85,7 @@ final class V3Providers implements Providers, History.Observer {
         if (service instanceof Service.Serve) {
             return Beginning.AT_ONCE;
         }
+        limitsReached += service instanceof Service.LimitReached ? 1 : 0;
         return service instanceof Service.Wait ? Beginning.SOON : Beginning.NEVER;
     }
 
