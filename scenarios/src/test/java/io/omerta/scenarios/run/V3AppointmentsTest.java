@@ -88,8 +88,8 @@ class V3AppointmentsTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"lost-head.yaml", "lost-head-at-handover.yaml"})
-    void ledgersAgreeAgainOnceTheStewardHasAbandonedALostHead(String file) throws IOException {
+    @ValueSource(strings = {"lost-head.yaml", "lost-head-at-handover.yaml", "lost-first-list.yaml"})
+    void ledgersAgreeAgainOnceTheStewardHasReplacedAListThatARestoreHasSpoiled(String file) throws IOException {
         PlanResult result = run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run", file)));
 
         assertEquals(0, Objects.requireNonNull(result.figures()).differenceMicros());

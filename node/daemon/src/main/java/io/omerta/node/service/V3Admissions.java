@@ -186,6 +186,27 @@ final class V3Admissions implements Admissions {
 
     @Override
     public Optional<String> warning() {
+        return missingList().or(this::foreignStatements);
+    }
+
+    /** A newcomer has no list either, but then no ledger that follows an earlier one. */
+    private Optional<String> missingList() {
+        Membership list = members.membership();
+        if (list.number() > 0
+                || ledger.read(own -> own.node().history().members().grantMicros()) == 0) {
+            return Optional.empty();
+        }
+        return list.steward()
+                .map(steward ->
+                        "this node has no member list of the appointed steward, so its ledger follows an earlier list and can differ from others; "
+                                + (members.isSteward(list)
+                                        ? "if no member sends one, sign it with \"omerta node admit PEER...\""
+                                        : "connect to a member that has it. If none has, ask "
+                                                + node.names().text(steward)
+                                                + " to run \"omerta node admit PEER...\""));
+    }
+
+    private Optional<String> foreignStatements() {
         long foreign = ledger.read(own -> own.node().refusals().getOrDefault(Refusal.FOREIGN, 0L));
         // Other terms are the usual cause, and have their own warning.
         return foreign == 0 || !node.neighbourTerms().differences().isEmpty()

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.PeerId;
@@ -14,6 +15,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -85,6 +87,21 @@ class LostHeadsIT {
 
     private static void awaitQuiet(RunningNode node) throws InterruptedException {
         TestNodes.await(() -> node.v3().ledger().read(own -> !own.node().links().isReconciling()));
+    }
+
+    @Test
+    void anAppointmentWithoutAListIsReportedUntilItsStewardSignsOne() throws Exception {
+        MemberCommand follow = new MemberCommand.Follow(new Appointment(bob.peerId(), "another key"));
+        List.of(ann, bob).forEach(node -> new NodeMembers(node).command(follow));
+
+        TestNodes.await(() -> net.ask(bob, "status").toString().contains("if no member sends one, sign it"));
+        TestNodes.await(() ->
+                net.ask(ann, "status").toString().contains("ask " + ann.names().text(bob.peerId())));
+        net.ask(bob, "admit", "peer", ann.peerId().toHex());
+
+        TestNodes.await(() -> witnesses(ann).get(0).equals(bob.peerId()));
+        assertEquals(Optional.empty(), ann.admissions().warning().or(bob.admissions()::warning));
+        assertEquals(GRANT, net.balanceMicros(bob, ann.peerId()));
     }
 
     @Test

@@ -4,6 +4,7 @@ import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.Decline;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyObserver;
@@ -115,6 +116,11 @@ final class V3Arena extends Arena {
     /** To be read only. */
     LedgerNode ledger(int node) {
         return ProtocolV3.ledger(peer(node)).orElseThrow().node();
+    }
+
+    /** The signed member list, as opposed to the ledger's part of it. */
+    Membership membership(int node) {
+        return peer(node).members();
     }
 
     History history(int node) {

@@ -2,6 +2,7 @@ package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.wire.PeerId;
@@ -73,7 +74,7 @@ final class V3Stewardship {
             following = follow;
             arena.watch.appointed();
             IntStream.range(0, arena.nodes()).forEach(node -> order(node, follow));
-            order(successor, new MemberCommand.Admit(members.peers(arena.challenge.listed()), false));
+            admitEverybody(successor);
         }
         order(signer, new MemberCommand.SetWitnesses(witnesses));
         if (signer != successor) {
@@ -104,19 +105,28 @@ final class V3Stewardship {
         }
     }
 
-    /** If restores have taken every copy of a head that the list names, the steward's owner does what its node's warning says. */
+    /** If restores have taken every copy of its list, or of a head that this names, the steward's owner does what {@code status} says. */
     void heedWarning() {
         for (int node = 0; node < arena.nodes(); node++) {
+            Membership list = arena.membership(node);
             if (arena.isOnline(node)
-                    && arena.ledger(node).office().newestSteward().equals(members.peer(node))
-                    && arena.ledger(node).office().listWarning().isPresent()) {
+                    && list.steward().equals(Optional.of(members.peer(node)))
+                    && (list.number() == 0
+                            || arena.ledger(node).office().listWarning().isPresent())) {
                 arena.full.command(node, new LedgerCommand.ConfirmRestore().toInput());
                 arena.full.command(node, new LedgerCommand.AbandonLostHeads().toInput());
+                if (list.number() == 0) {
+                    admitEverybody(node);
+                }
                 order(
                         node,
                         new MemberCommand.SetWitnesses(arena.watch.newestList().witnesses()));
             }
         }
+    }
+
+    private void admitEverybody(int steward) {
+        order(steward, new MemberCommand.Admit(members.peers(arena.challenge.listed()), false));
     }
 
     private void order(int node, MemberCommand command) {
