@@ -48,8 +48,8 @@ abstract sealed class Ledger permits V2Ledger, V3Ledger {
     /** Called once. */
     abstract Providers providers();
 
-    /** Called daily, before anything changes. */
-    void beginDay() {}
+    /** Called before the next day changes anything, and at the end of the run. */
+    void endDay() {}
 
     /** Called daily, when it is known who is online and who signs. */
     abstract void endTurns(int day);

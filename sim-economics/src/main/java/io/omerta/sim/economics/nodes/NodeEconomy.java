@@ -109,7 +109,7 @@ final class NodeEconomy implements ReplicationModel {
             issuance.start();
         }
         history.day(day);
-        ledger.beginDay();
+        ledger.endDay();
         List<Shock> shocks =
                 study.shocks().stream().filter(shock -> shock.lastsOn(day)).toList();
         cloud.day(day, shocks.stream().mapToDouble(Shock::cloudPrice).reduce(1, (one, other) -> one * other));
@@ -284,6 +284,7 @@ final class NodeEconomy implements ReplicationModel {
 
     private void end() {
         history.sample(study.days());
+        ledger.endDay();
         Settled confirmed = ledger.settled();
         List<Identity> founders = population.founders();
         double[][] rows = new double[founders.size()][];

@@ -70,7 +70,7 @@ record Shock(
                     "witnesses_silent",
                     new IntegerSchema(0, 6),
                     "none",
-                    "How many of the witnesses besides the steward give no testimony. Replacing them does not help while it lasts.")
+                    "How many of the witnesses besides the steward fall silent. Unless the steward is silent too, its owner replaces them after 14 days.")
             .fromVersion(3);
     private static final Key<Long> ADMITS = Key.optional(
                     "steward_admits",

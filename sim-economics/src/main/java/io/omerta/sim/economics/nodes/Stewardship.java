@@ -41,7 +41,8 @@ final class Stewardship {
 
     private @Nullable Hash head;
     private boolean isStewardOnline = true;
-    private int silenced;
+    private int silencedCount;
+    private List<Identity> silenced = List.of();
 
     Stewardship(V3Ledger ledger, RandomStream random) {
         this.ledger = ledger;
@@ -59,7 +60,7 @@ final class Stewardship {
 
     void silence(boolean isStewardSilent, int witnesses) {
         isStewardOnline = !isStewardSilent;
-        silenced = witnesses;
+        silencedCount = witnesses;
     }
 
     /** A founder's balance or a control may need more than the list's grant, which then rises. */
@@ -75,14 +76,19 @@ final class Stewardship {
         if (isStewardOnline || day == 0) {
             appoint(day);
         }
+        if (silenced.size() != silencedCount) {
+            silenced = Stream.concat(silenced.stream(), lastHeard.keySet().stream())
+                    .distinct()
+                    .limit(silencedCount)
+                    .toList();
+        }
         awake.clear();
         if (isStewardOnline) {
             awake.add(STEWARD);
         }
-        int place = 0;
         for (Map.Entry<Identity, Integer> row : lastHeard.entrySet()) {
             Identity witness = row.getKey();
-            if (place++ >= silenced && witness.isConnected() && witness.signs) {
+            if (!silenced.contains(witness) && witness.isConnected() && witness.signs) {
                 awake.add(witness.id);
                 row.setValue(day);
             }

@@ -82,7 +82,7 @@ final class V3Ledger extends Ledger {
     }
 
     @Override
-    void beginDay() {
+    void endDay() {
         stewardship.endDay();
         providers.review();
     }
