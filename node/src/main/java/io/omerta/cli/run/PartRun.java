@@ -7,7 +7,6 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.reports.text.NumberText;
-import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.ScenarioReplication;
@@ -85,10 +84,10 @@ record PartRun(
     }
 
     private RunContext.TraceSinks traces(Path file) {
-        Scenario watched = study.watched();
+        SharedStudy.Watched watched = study.watched();
         return watched == null
                 ? variant -> ScenarioReplication.UNWATCHED
-                : new PartEvents(PartFile.events(file), watched);
+                : new PartEvents(PartFile.events(file), watched.scenario(), watched.logs());
     }
 
     private void tell(Shard part, ShardRun.Result result, Path file) {

@@ -10,7 +10,6 @@ import io.omerta.cli.terminal.ProgressLine;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.view.RunView;
 import io.omerta.cli.view.Showing;
-import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunOutcome;
@@ -18,6 +17,7 @@ import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.run.ScenarioRun;
 import io.omerta.scenarios.run.execute.EarlyRefusal;
 import io.omerta.scenarios.run.folder.EventExport;
+import io.omerta.scenarios.run.folder.ReplicationLogs;
 import io.omerta.scenarios.run.folder.RunDirectory;
 import io.omerta.scenarios.shard.StudyPlan;
 import io.omerta.sim.record.RunResult;
@@ -56,6 +56,9 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
     @Option(names = "--events", description = "Keep every event of every replication in events.jsonl.gz.")
     private boolean events;
 
+    @Option(names = "--rentals", description = "Keep every rental of an economy of nodes in rentals.csv.gz.")
+    private boolean rentals;
+
     @Option(
             names = "--view",
             description = "Also write a playback page of the first failing replication, or of the first one.")
@@ -82,6 +85,7 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
             terminal.out().stream().print(scenario.resolvedYaml());
             return CliExit.HELD.code();
         }
+        logs().requireOf(scenario);
         EarlyRefusal.check(scenario);
         if (scenario.sweep() != null) {
             terminal.err().println("this runs the scenario without its sweep; \"omerta sweep\" runs the points");
@@ -92,7 +96,7 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
         CliExit part = studyOptions.runPart(
                 terminal,
                 runOptions,
-                events ? study.withEventsOf(scenario) : study,
+                logs().isAny() ? study.with(scenario, logs()) : study,
                 arguments,
                 scenarioOptions.commandLine(arguments));
         if (part != null) {
@@ -108,13 +112,17 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
         return studyOptions;
     }
 
+    private ReplicationLogs logs() {
+        return new ReplicationLogs(events, rentals);
+    }
+
     private CliExit run(Scenario scenario, CancellationToken cancellation) throws Exception {
         BuildInfo build = studyOptions.build();
         RunDirectory directory = RunDirectory.prepare(
                         runOptions.out(), scenario, scenarioOptions.variant() + " " + ProgramIdentity.of(build))
                 .pictures(runOptions.pictures());
         try {
-            EventExport export = events ? new EventExport(directory.draft(), scenario) : null;
+            EventExport export = logs().isAny() ? new EventExport(directory.draft(), scenario, logs()) : null;
             RunOutcome outcome = run(scenario, build, cancellation, export);
             if (outcome.traces().isEmpty()) {
                 return RunOptions.nothing(terminal);
@@ -132,11 +140,7 @@ public final class RunCommand implements Callable<Integer>, SharedCommand {
                 finished = directory.finish(
                         outcome.with(result),
                         scenarioOptions.file().toString(),
-                        export == null
-                                ? List.of()
-                                : List.of(new RunFiles(
-                                        EventExport.NAME,
-                                        folder -> export.join(outcome.traces(), studyOptions.known()))));
+                        export == null ? List.of() : export.files(outcome.traces(), studyOptions.known()));
             }
             CliExit exit = runOptions.finish(terminal, result, finished);
             if (view) {

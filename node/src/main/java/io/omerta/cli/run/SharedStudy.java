@@ -7,6 +7,7 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
 import io.omerta.scenarios.run.KnownReplications;
+import io.omerta.scenarios.run.folder.ReplicationLogs;
 import io.omerta.scenarios.shard.StudyPlan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -28,7 +29,7 @@ import org.jspecify.annotations.Nullable;
  * @param inputs file to SHA-256, of every file that was read
  * @param files those of the user, as this process finds them
  * @param plan its replications
- * @param watched the scenario whose events are kept as well, or null
+ * @param watched the scenario whose events or rentals are kept as well, or null
  */
 record SharedStudy(
         String name,
@@ -37,7 +38,9 @@ record SharedStudy(
         Map<String, String> inputs,
         List<String> files,
         StudyPlan plan,
-        @Nullable Scenario watched) {
+        @Nullable Watched watched) {
+    record Watched(Scenario scenario, ReplicationLogs logs) {}
+
     /** One scenario, at one or at many settings. */
     static SharedStudy of(String name, String file, Scenario scenario, StudyPlan plan) {
         return new SharedStudy(
@@ -50,9 +53,10 @@ record SharedStudy(
                 null);
     }
 
-    /** The same with every event of a scenario: parts that kept none are no parts of it. */
-    SharedStudy withEventsOf(Scenario scenario) {
-        return new SharedStudy(name, file, identity + " with events", inputs, files, plan, scenario);
+    /** The same with every event or rental of a scenario: parts that kept none are no parts of it. */
+    SharedStudy with(Scenario scenario, ReplicationLogs logs) {
+        String kept = (logs.events() ? " with events" : "") + (logs.rentals() ? " with rentals" : "");
+        return new SharedStudy(name, file, identity + kept, inputs, files, plan, new Watched(scenario, logs));
     }
 
     /**

@@ -5,7 +5,9 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Swarm;
 import io.omerta.scenarios.run.RunContext.TraceSinks;
 import io.omerta.scenarios.run.ScenarioReplication.TraceWatch;
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.random.RandomStreams;
+import io.omerta.sim.study.Reporting;
 
 /** Says what a replication has drawn before it runs: also of one that never ends it is known what it was. */
 final class SwarmNotice {
@@ -19,10 +21,19 @@ final class SwarmNotice {
             TraceWatch watch = sinks.of(name);
             return swarm == null
                     ? watch
-                    : (replication, kernel) -> {
-                        long seed = RandomStreams.replicationSeed(variant.seed(), replication);
-                        progress.println("seed " + seed + "  " + String.join("; ", swarm.choices(seed)));
-                        return watch.watch(replication, kernel);
+                    : new TraceWatch() {
+                        @Override
+                        public AutoCloseable watch(int replication, EventKernel kernel) throws Exception {
+                            return watch(replication, kernel, Reporting.NONE);
+                        }
+
+                        @Override
+                        public AutoCloseable watch(int replication, EventKernel kernel, Reporting model)
+                                throws Exception {
+                            long seed = RandomStreams.replicationSeed(variant.seed(), replication);
+                            progress.println("seed " + seed + "  " + String.join("; ", swarm.choices(seed)));
+                            return watch.watch(replication, kernel, model);
+                        }
                     };
         };
     }

@@ -4,10 +4,17 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.cli.SmallScenario;
+import io.omerta.reports.answer.Answer;
+import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Table;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -20,6 +27,23 @@ class EconomyReportTest {
               - {name: plain}
               - {name: nine, set: {"economy.groups[0].count": 9, economy.days: 10}}
               - {name: short, set: {economy.days: 5}}
+            """;
+
+    /** From its second year on, the only providers break off every session. */
+    private static final String COLLAPSE =
+            """
+            schema_version: 3
+            replications: 2
+            economy:
+              type: nodes
+              days: 740
+              supply: {type: grant, grant: 2000 cr}
+              groups:
+                - {name: buyers, count: 3, buys: {per_day: 0.1, hours: 1}}
+                - name: failers
+                  count: 2
+                  sells: {price: 2 cr, machines: 4}
+                  decides: {type: undercutter, from: 370 d, fails: 1}
             """;
 
     private SmallEconomy economy;
@@ -79,6 +103,111 @@ class EconomyReportTest {
         String expecting = SmallEconomy.TEXT + "expect: [{metric: trade.served, over: every, at_least: 1}]\n";
         assertTrue(economy.run("run", expecting, "--no-pictures").startsWith("six: held"));
         assertTrue(header().contains("badge held"), header());
+    }
+
+    @Test
+    void aCollapseLeadsTheReportAndOneChartSaysWhy() throws IOException {
+        economy.run("run", COLLAPSE, "--no-pictures");
+
+        RunResult result = economy.result();
+        assertTrue(result.highlights().answer().startsWith("Demand served in the last 365 days: 0 %"), header());
+        Chart.StackedAreas outcomes = (Chart.StackedAreas)
+                result.charts().get(Answer.of(result).figures().get(0));
+        assertEquals(List.of("served", "failed", "no money", "no seller", "declined", "outside"), outcomes.series());
+        int last = outcomes.at().length - 1;
+        assertEquals(0, outcomes.values()[1][last / 4]);
+        assertEquals(
+                100,
+                Stream.of(outcomes.values())
+                        .mapToDouble(layer -> layer[last / 4])
+                        .sum(),
+                1e-9);
+        assertEquals(100, outcomes.values()[1][last], 1e-9);
+        assertTrue(result.charts().stream().noneMatch(chart -> chart.id().contains("trade-no-")));
+    }
+
+    @Test
+    void seriesBeginWithTheInitialStateAndThoseOfVersionTwoStayAsTheyWere() throws IOException {
+        economy.run("run", SmallEconomy.TEXT, "--no-pictures");
+        assertEquals("0.0: 40.0", firstPoint("money-per-member"));
+        assertEquals("0.0: 2.0", firstPoint("price-median"));
+
+        economy.run("run", SmallEconomy.TEXT, "--no-pictures", "--set=schema_version=2", "--events");
+        assertTrue(firstPoint("money-per-member").startsWith("1.0: "));
+        assertTrue(firstPoint("groups-trade-no-money").startsWith("1.0: "));
+        assertTrue(economy.lines("events.jsonl.gz").stream().allMatch(line -> line.contains("\"payload\":[")));
+        assertTrue(economy.result().tables().isEmpty());
+    }
+
+    @Test
+    void rentalsAndEventsAgreeWithTheTableOfMembersAndChangeNoTrace() throws IOException {
+        String scarce = SmallEconomy.TEXT.replace("40 cr", "9 cr").replace("count: 6", "count: 6, grows_to: 9");
+        economy.run("run", scarce, "--no-pictures", "--replications=1");
+        String trace = economy.result().manifest().traceSha256();
+        assertFalse(Files.exists(economy.latest().resolve("rentals.csv.gz")));
+
+        economy.run("run", scarce, "--no-pictures", "--replications=1", "--rentals", "--events");
+
+        assertEquals(trace, economy.result().manifest().traceSha256());
+        List<Map<String, String>> rentals = economy.table("rentals");
+        List<String> events = economy.lines("events.jsonl.gz");
+        assertTrue(rentals.stream().anyMatch(row -> row.get("outcome").equals("no_money")));
+        for (Map<String, String> member : economy.table("members")) {
+            List<Map<String, String>> own = rentals.stream()
+                    .filter(row -> row.get("consumer").equals(member.get("member")))
+                    .toList();
+            String job = "\"payload\":{\"consumer\":" + member.get("member") + ",\"vms\":1,\"hours\":4.0,\"size\":1}";
+            assertEquals(member.get("wanted"), "" + own.size());
+            assertEquals(
+                    own.size(),
+                    events.stream().filter(line -> line.contains(job)).count());
+            assertEquals(
+                    member.get("served"),
+                    ""
+                            + own.stream()
+                                    .filter(row -> row.get("outcome").equals("served"))
+                                    .count());
+            assertEquals(
+                    Double.parseDouble(member.get("sold_h")),
+                    rentals.stream()
+                            .filter(row -> row.get("provider").equals(member.get("member")))
+                            .mapToDouble(row -> Double.parseDouble(row.get("served_h")))
+                            .sum(),
+                    1e-9);
+        }
+    }
+
+    @Test
+    void mergedShardsHaveTheRentalsOfOneRun() throws IOException {
+        economy.run("run", VARIANTS, "--no-pictures", "--rentals");
+        List<String> whole = economy.lines("rentals.csv.gz");
+        Files.delete(economy.latest().resolve("rentals.csv.gz"));
+
+        economy.run("run", VARIANTS, "--rentals", "--shard=1/2");
+        economy.run("run", VARIANTS, "--rentals", "--shard=2/2");
+        try (Stream<Path> folders = Files.list(economy.out().resolve("six"))) {
+            Path parts = folders.filter(folder -> folder.toString().contains("parts-"))
+                    .findFirst()
+                    .orElseThrow();
+            economy.omerta(0, "merge", parts.toString(), "--out=" + economy.out(), "--no-pictures");
+        }
+
+        assertEquals(whole, economy.lines("rentals.csv.gz"));
+    }
+
+    @Test
+    void rentalsOfAnotherKindOfScenarioAreRefused() {
+        Path file = SmallScenario.write(economy.folder(), "gossip.yaml", SmallScenario.GOSSIP);
+
+        assertTrue(economy.omerta(3, "run", file.toString(), "--rentals").contains("needs an economy of type nodes"));
+    }
+
+    private String firstPoint(String chart) throws IOException {
+        return economy.table("series").stream()
+                .filter(row -> row.get("chart").equals(chart))
+                .map(row -> row.get("x") + ": " + row.get("y"))
+                .findFirst()
+                .orElseThrow();
     }
 
     private String header() throws IOException {

@@ -37,7 +37,7 @@ public final class CsvInBlocks {
         }
     }
 
-    private static final class FastGzip extends GZIPOutputStream {
+    static final class FastGzip extends GZIPOutputStream {
         FastGzip(OutputStream file) throws IOException {
             super(file, BUFFER_BYTES);
             def.setLevel(LEVEL);

@@ -20,9 +20,14 @@ public final class CsvWriter implements Closeable {
         row(columns);
     }
 
-    /** Makes a file, or replaces it; {@link CsvInBlocks} writes compressed ones. */
+    /** Makes a file, or replaces it. */
     public static CsvWriter create(Path file, List<String> columns) throws IOException {
         return new CsvWriter(Files.newOutputStream(file), columns);
+    }
+
+    /** The same with gzip. */
+    public static CsvWriter compressed(Path file, List<String> columns) throws IOException {
+        return new CsvWriter(new CsvInBlocks.FastGzip(Files.newOutputStream(file)), columns);
     }
 
     /** Adds a row with a field for each column. */

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.Map;
 
 /** Writes what each replication has seen: the points that charts are drawn from, and a table for each kind of thing. */
-final class ReplicationTables {
+public final class ReplicationTables {
     private static final String ENDING = ".csv.gz";
     private static final List<String> ORIGIN = List.of("scenario", "variant", "replication", "seed");
     private static final List<String> SERIES = List.of("chart", "series", "x", "x_unit", "y", "y_unit");
@@ -31,8 +31,8 @@ final class ReplicationTables {
     static void write(Path directory, String scenario, Map<String, List<ReplicationFindings>> findings)
             throws IOException {
         List<Source> sources = new ArrayList<>();
-        findings.forEach((variant, all) ->
-                all.forEach(found -> sources.add(new Source(origin(scenario, variant, found.trace()), found))));
+        findings.forEach((variant, all) -> all.forEach(found -> sources.add(
+                new Source(List.copyOf(origin(scenario, variant, found.trace()).values()), found))));
         CsvInBlocks.write(
                 directory.resolve("series" + ENDING), joined(ORIGIN, SERIES), sources, ReplicationTables::points);
         Map<String, List<String>> tables = new LinkedHashMap<>();
@@ -49,8 +49,12 @@ final class ReplicationTables {
         }
     }
 
-    private static List<String> origin(String scenario, String variant, ReplicationTrace trace) {
-        return List.of(scenario, variant, Integer.toString(trace.index()), Long.toString(trace.seed()));
+    /** The fields that begin each row of a replication, by column. */
+    public static Map<String, String> origin(String scenario, String variant, ReplicationTrace trace) {
+        List<String> fields = List.of(scenario, variant, Integer.toString(trace.index()), Long.toString(trace.seed()));
+        Map<String, String> origin = new LinkedHashMap<>();
+        ORIGIN.forEach(column -> origin.put(column, fields.get(origin.size())));
+        return origin;
     }
 
     private static void points(Source source, CsvRows rows) {

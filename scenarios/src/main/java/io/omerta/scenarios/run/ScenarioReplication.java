@@ -15,6 +15,7 @@ import io.omerta.sim.record.RunResult.ReplicationTrace;
 import io.omerta.sim.replication.Replication;
 import io.omerta.sim.replication.ReplicationContext;
 import io.omerta.sim.study.ReplicationFindings;
+import io.omerta.sim.study.Reporting;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.LongConsumer;
@@ -37,6 +38,12 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
          * @return what is to be closed when the replication has ended
          */
         AutoCloseable watch(int replication, EventKernel kernel) throws Exception;
+
+        /** The same for a watch that asks the model for more output. */
+        @API(status = API.Status.INTERNAL)
+        default AutoCloseable watch(int replication, EventKernel kernel, Reporting model) throws Exception {
+            return watch(replication, kernel);
+        }
 
         /** Called before a replication with a network starts, to observe its nodes. */
         default void watchNetwork(Network network) {}
@@ -112,7 +119,7 @@ public final class ScenarioReplication implements Replication<ReplicationFinding
         if (model.model() instanceof MeshModel mesh) {
             watch.watchNetwork(mesh.network());
         }
-        try (AutoCloseable watching = watch.watch(index, kernel)) {
+        try (AutoCloseable watching = watch.watch(index, kernel, model.model().reporting())) {
             model.run(supervision(index));
         }
         context.executed(trace.events());

@@ -23,6 +23,11 @@ public interface ReplicationModel {
         return "";
     }
 
+    /** What it can write beyond its findings. */
+    default Reporting reporting() {
+        return Reporting.NONE;
+    }
+
     /** The warm-up is over: what was observed so far does not count. */
     default void warmUpEnded() {}
 

@@ -1,5 +1,8 @@
 package io.omerta.scenarios.run.folder;
 
+import io.omerta.reports.data.JoinedCsv;
+import io.omerta.scenarios.data.ReplicationTables;
+import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
@@ -15,19 +18,25 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.UnaryOperator;
 import java.util.zip.ZipException;
 
 /**
- * Writes every event of a run, in order. Each replication writes a part of its own while it runs; the parts are joined at the
+ * Writes every event or rental of a run, in order. Each replication writes a part of its own while it runs; the parts are joined at the
  * end, since gzip files can be joined end to end.
  */
 public final class EventExport implements RunContext.TraceSinks {
     /** Name of the joined file. */
     public static final String NAME = "events.jsonl.gz";
 
+    private static final String SHARD_ADVICE = "; copy it again, or delete its shard file and rerun that shard";
+    private static final String RENTALS = "rentals.csv.gz";
+
     private final Path directory;
+    private final ReplicationLogs logs;
     private final Scenario scenario;
     private final List<String> variants;
     private final TreeMap<Place, Path> parts = new TreeMap<>();
@@ -43,6 +52,11 @@ public final class EventExport implements RunContext.TraceSinks {
     }
 
     public EventExport(Path directory, Scenario scenario) {
+        this(directory, scenario, ReplicationLogs.EVENTS);
+    }
+
+    public EventExport(Path directory, Scenario scenario, ReplicationLogs logs) {
+        this.logs = logs;
         this.directory = directory;
         this.scenario = scenario;
         List<String> names =
@@ -52,15 +66,47 @@ public final class EventExport implements RunContext.TraceSinks {
 
     @Override
     public ScenarioReplication.TraceWatch of(String variant) {
-        return (replication, kernel) -> {
+        return logs.watch(scenario, variant, replication -> {
             Place place = new Place(variants.indexOf(variant), replication);
             Path part = directory.resolve(
                     String.format(Locale.ROOT, ".events-%06d-%06d", place.variant(), place.replication()));
             synchronized (parts) {
                 parts.put(place, part);
             }
-            return EventLog.write(part, scenario, variant, replication, kernel);
-        };
+            return part;
+        });
+    }
+
+    /** The files that were asked for, of the replications that finished. */
+    public List<RunFiles> files(List<ReplicationRecord> finished, KnownReplications known) {
+        List<RunFiles> files = new ArrayList<>();
+        if (logs.rentals()) {
+            files.add(new RunFiles(RENTALS, folder -> joinRentals(finished, known)));
+        }
+        if (logs.events()) {
+            files.add(new RunFiles(NAME, folder -> join(finished, known)));
+        }
+        return files;
+    }
+
+    private void joinRentals(List<ReplicationRecord> finished, KnownReplications known) throws IOException {
+        List<JoinedCsv.Part> tables = new ArrayList<>();
+        for (ReplicationRecord record : finished) {
+            String variant = record.variant();
+            int replication = record.trace().index();
+            Path own = parts.get(new Place(variants.indexOf(variant), replication));
+            tables.add(new JoinedCsv.Part(
+                    own == null
+                            ? before("rentals", ReplicationLogs::rentalsBeside, variant, replication, known)
+                            : ReplicationLogs.rentalsBeside(own),
+                    ReplicationTables.origin(scenario.name(), record.variant(), record.trace()),
+                    Map.of()));
+        }
+        try {
+            JoinedCsv.write(directory.resolve(RENTALS), tables);
+        } catch (JoinedCsv.DamagedException damaged) {
+            throw new InvalidInputException(damaged.getMessage() + SHARD_ADVICE, damaged);
+        }
     }
 
     /**
@@ -78,7 +124,7 @@ public final class EventExport implements RunContext.TraceSinks {
                 String variant = variants.get(place.variant());
                 Path part = parts.get(place);
                 if (part == null) {
-                    copy(before(variant, place.replication(), known), variant, joined);
+                    copy(before("events", file -> file, variant, place.replication(), known), variant, joined);
                 } else {
                     Files.copy(part, joined);
                     Files.delete(part); // or the disk would have to hold all events twice
@@ -94,16 +140,17 @@ public final class EventExport implements RunContext.TraceSinks {
         try {
             EventLog.copy(file, variant, joined);
         } catch (EOFException | ZipException damaged) {
-            throw new InvalidInputException(
-                    file + " is truncated or damaged; copy it again, or delete its shard file and rerun that shard",
-                    damaged);
+            throw new InvalidInputException(file + " is truncated or damaged" + SHARD_ADVICE, damaged);
         }
     }
 
-    private Path before(String variant, int replication, KnownReplications known) {
-        Path file = known.events(KnownReplications.key(scenario.variant(variant)), replication);
+    /** @param beside finds the log from the place of the events */
+    private Path before(
+            String log, UnaryOperator<Path> beside, String variant, int replication, KnownReplications known) {
+        Path events = known.events(KnownReplications.key(scenario.variant(variant)), replication);
+        Path file = events == null ? null : beside.apply(events);
         if (file == null || !Files.isRegularFile(file)) {
-            throw new InvalidInputException("the events of replication " + replication
+            throw new InvalidInputException("the " + log + " of replication " + replication
                     + (variant.isEmpty() ? "" : " of " + variant) + " are missing"
                     + (file == null
                             ? ""

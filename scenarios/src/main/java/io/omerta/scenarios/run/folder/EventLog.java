@@ -1,8 +1,10 @@
 package io.omerta.scenarios.run.folder;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.kernel.EventKernel;
+import io.omerta.sim.study.Reporting;
 import java.io.BufferedOutputStream;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -13,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.zip.GZIPInputStream;
 import java.util.zip.GZIPOutputStream;
 import org.jspecify.annotations.Nullable;
@@ -24,22 +27,28 @@ import org.jspecify.annotations.Nullable;
  * there are nodes, {@code source_node} and {@code target_node} are their ids, as the scenario has them.
  */
 public final class EventLog {
+    private static final JsonMapper JSON = new JsonMapper();
     private static final int BUFFER_BYTES = 1 << 16;
     private static final String REPLICATION = "\"replication\":";
 
     private EventLog() {}
 
-    /** There is no room for events, which is no fault of the run. */
+    /** There is no room for events or rentals, which is no fault of the run. */
     public static final class UnwritableException extends InvalidInputException {
         private static final long serialVersionUID = 1L;
 
         private UnwritableException(Path file, IOException e) {
+            this("events", file, e);
+        }
+
+        /** @param log the name of its option */
+        UnwritableException(String log, Path file, IOException e) {
             super(
-                    "cannot write events to " + file + ": "
+                    "cannot write " + log + " to " + file + ": "
                             + (e instanceof FileSystemException failure && failure.getReason() != null
                                     ? failure.getReason()
                                     : e.getMessage())
-                            + "; free disk space, choose another folder with --out DIR, or omit --events",
+                            + "; free disk space, choose another folder with --out DIR, or omit --" + log,
                     e);
         }
     }
@@ -48,10 +57,11 @@ public final class EventLog {
      * Writes what a kernel is going to execute.
      *
      * @param scenario with all of its variants
+     * @param model names the payloads
      * @return what is to be closed when the replication has ended
      */
     public static AutoCloseable write(
-            Path file, Scenario scenario, String variant, int replication, EventKernel kernel) {
+            Path file, Scenario scenario, String variant, int replication, EventKernel kernel, Reporting model) {
         NodeIds nodes = NodeIds.of(scenario.variant(variant));
         OutputStream stream;
         try {
@@ -77,13 +87,20 @@ public final class EventLog {
                     .append(",\"target\":")
                     .append(target);
             addNodes(line, nodes, source, kernel.eventTypeName(type).equals(EventKernel.CONTROL_TYPE) ? -1 : target);
-            line.append(",\"payload\":[")
-                    .append(a)
-                    .append(',')
-                    .append(b)
-                    .append(',')
-                    .append(c)
-                    .append("]}\n");
+            line.append(",\"payload\":");
+            Map<String, Object> named = model.payload(kernel.eventTypeName(type), target, a, b, c);
+            if (named == null) {
+                line.append('[')
+                        .append(a)
+                        .append(',')
+                        .append(b)
+                        .append(',')
+                        .append(c)
+                        .append(']');
+            } else {
+                line.append(JSON.valueToTree(named).toString());
+            }
+            line.append("}\n");
             try {
                 stream.write(line.toString().getBytes(StandardCharsets.UTF_8));
             } catch (IOException e) {

@@ -9,8 +9,10 @@ import io.omerta.sim.record.Chart;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.CurvePanel;
 import io.omerta.sim.study.Panel;
+import io.omerta.sim.study.StackPanel;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Locale;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -18,7 +20,14 @@ import java.util.function.ToDoubleFunction;
 
 /** The metrics and charts of a replication. A metric without a group's name covers the honest groups, unless it says otherwise. */
 final class Findings {
+    /** Identifier of the chart of what became of demand. */
+    static final String OUTCOMES_CHART = "demand-outcomes";
+
     private static final int WINDOW_DAYS = 30;
+
+    /** Each wanted VM has exactly one of them. */
+    private static final List<Flow> OUTCOMES =
+            List.of(Flow.SERVED, Flow.FAILED, Flow.NO_MONEY, Flow.NO_SELLER, Flow.DECLINED, Flow.OUTSIDE);
 
     private enum Drawn {
         WINDOW(WINDOW_DAYS, "Over the " + WINDOW_DAYS + " days before each point."),
@@ -44,6 +53,8 @@ final class Findings {
             ToDoubleFunction<Period> value) {}
 
     private static final Measure SERVED = share("trade.served", "demand served", Flow.SERVED);
+    private static final Measure NO_MONEY = share("trade.no_money", "demand without money", Flow.NO_MONEY);
+    private static final Measure NO_SELLER = share("trade.no_seller", "demand without a seller", Flow.NO_SELLER);
     private static final Measure PRICE = new Measure(
             "price.median",
             "median asking price",
@@ -80,8 +91,8 @@ final class Findings {
                     Drawn.WINDOW,
                     Findings::buys,
                     period -> period.of(Flow.WANTED)),
-            share("trade.no_money", "demand without money", Flow.NO_MONEY),
-            share("trade.no_seller", "demand without a seller", Flow.NO_SELLER),
+            NO_MONEY,
+            NO_SELLER,
             PRICE,
             MONEY,
             ISSUED,
@@ -304,10 +315,14 @@ final class Findings {
                         : one);
     }
 
-    List<Panel> panels() {
+    /** @param isStacked whether one chart has all that became of demand, in place of a chart for each cause */
+    List<Panel> panels(boolean isStacked) {
         List<Panel> panels = new ArrayList<>();
         if (honest.chartDays().length == 0) {
             return panels;
+        }
+        if (isStacked) {
+            panels.addAll(outcomes());
         }
         panels.add(panel("demand-served", "", SERVED, List.of(curve("honest members", SERVED, honest))));
         panels.add(panel("price-median", "", PRICE, List.of(curve("honest members", PRICE, honest))));
@@ -317,7 +332,8 @@ final class Findings {
                     .filter(group -> measure.applies().test(group.spec))
                     .map(group -> curve(group.spec.name(), measure, history.of(group)))
                     .toList();
-            if (curves.size() > (List.of(SERVED, PRICE, MONEY).contains(measure) ? 1 : 0)) {
+            boolean isInStack = isStacked && List.of(NO_MONEY, NO_SELLER).contains(measure);
+            if (!isInStack && curves.size() > (List.of(SERVED, PRICE, MONEY).contains(measure) ? 1 : 0)) {
                 panels.add(panel(
                         "groups-" + measure.name().replaceAll("[._]", "-"),
                         curves.size() > 1 ? " by group" : "",
@@ -326,6 +342,40 @@ final class Findings {
             }
         }
         return panels;
+    }
+
+    private List<Panel> outcomes() {
+        List<Panel> panels = new ArrayList<>(List.of(outcomes(OUTCOMES_CHART, "What became of demand", honest)));
+        List<Group> buyers = groups.stream().filter(group -> buys(group.spec)).toList();
+        if (buyers.size() > 1) {
+            for (Group group : buyers) {
+                String name = group.spec.name();
+                panels.add(outcomes(
+                        OUTCOMES_CHART + "-of-" + name, "What became of the demand of " + name, history.of(group)));
+            }
+        }
+        return panels;
+    }
+
+    private static Panel outcomes(String id, String title, Track track) {
+        List<CurvePanel.Curve> layers = new ArrayList<>();
+        for (Flow outcome : OUTCOMES) {
+            String name = outcome.name().toLowerCase(Locale.ROOT).replace('_', ' ');
+            layers.add(curve(name, share(name, name, outcome), track));
+        }
+        return new StackPanel(new CurvePanel(
+                id,
+                title,
+                "Share of the VMs wanted in the " + WINDOW_DAYS
+                        + " days before each point. Failed: a provider broke off."
+                        + " Declined: the consumer preferred the cloud. Outside: it had quit or never joined.",
+                Chart.Axis.linear(Chart.VIRTUAL_TIME, "d"),
+                Chart.Axis.linear("", "%"),
+                track.chartDays(),
+                layers,
+                0,
+                100,
+                false));
     }
 
     private static CurvePanel.Curve curve(String name, Measure measure, Track track) {

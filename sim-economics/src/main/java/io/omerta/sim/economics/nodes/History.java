@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The flows of each group at the start of every day, and its stocks on the days that charts show. */
 final class History {
@@ -34,6 +35,9 @@ final class History {
         private final Map<Integer, Stocks> stocksByDay = new TreeMap<>();
         private double[] atWarmUp = new double[Flow.values().length];
 
+        /** Day 0 of the charts, if they have one. */
+        private @Nullable Period start;
+
         Track(List<Group> groups) {
             this.groups = groups;
         }
@@ -60,18 +64,20 @@ final class History {
         }
 
         double[] chartDays() {
-            return stocksByDay.keySet().stream()
+            return Stream.concat(Stream.ofNullable(start).map(any -> 0), stocksByDay.keySet().stream())
                     .mapToDouble(Integer::doubleValue)
                     .toArray();
         }
 
         /** For each day of the charts, the period of some days before it. */
         Stream<Period> windows(int days) {
-            return stocksByDay.entrySet().stream()
-                    .map(day -> new Period(
-                            flowsByDay.get(Math.max(0, day.getKey() - days)),
-                            flowsByDay.get(day.getKey()),
-                            day.getValue()));
+            return Stream.concat(
+                    Stream.ofNullable(start),
+                    stocksByDay.entrySet().stream()
+                            .map(day -> new Period(
+                                    flowsByDay.get(Math.max(0, day.getKey() - days)),
+                                    flowsByDay.get(day.getKey()),
+                                    day.getValue())));
         }
     }
 
@@ -102,6 +108,13 @@ final class History {
             sample(day);
         } else {
             tracks.values().forEach(track -> track.flowsByDay.add(track.flows()));
+        }
+    }
+
+    /** Adds day 0 to the charts: the present state, and what has been issued so far. */
+    void sampleStart() {
+        for (Track track : tracks.values()) {
+            track.start = new Period(new double[Flow.values().length], track.flows(), Stocks.of(track.groups));
         }
     }
 

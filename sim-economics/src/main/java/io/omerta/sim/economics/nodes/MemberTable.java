@@ -36,6 +36,25 @@ final class MemberTable {
                         all.stream().map(identity -> identity.group.spec.name()).toList());
     }
 
+    /** The number of a member in this table: how many identities have opened their accounts before it. */
+    static int number(List<Group> groups, int account) {
+        int before = 0;
+        for (Group group : groups) {
+            int low = 0;
+            int high = group.identities.size();
+            while (low < high) {
+                int middle = (low + high) >>> 1;
+                if (group.identities.get(middle).number < account) {
+                    low = middle + 1;
+                } else {
+                    high = middle;
+                }
+            }
+            before += low;
+        }
+        return before;
+    }
+
     private static double[] row(int number, Identity member) {
         return new double[] {
             number,

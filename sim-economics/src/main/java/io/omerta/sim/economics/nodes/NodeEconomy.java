@@ -17,6 +17,7 @@ import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.study.ReplicationModel;
+import io.omerta.sim.study.Reporting;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -48,6 +49,7 @@ final class NodeEconomy implements ReplicationModel {
     private final @Nullable CreditExchange exchange;
     private final boolean hasNodes;
     private final History history;
+    private final EconomyReporting reporting;
     private final RandomStream outages;
     private final RandomStream departures;
     private final StepLoop loop;
@@ -81,6 +83,8 @@ final class NodeEconomy implements ReplicationModel {
                 ? null
                 : new CreditExchange(study.exchange(), ledger, rentals, streams.stream("economy.exchange"));
         this.history = new History(groups, study.days());
+        this.reporting = new EconomyReporting(study, groups, history);
+        rentals.reportTo(reporting);
         this.outages = streams.stream("economy.outages");
         this.departures = streams.stream("economy.departures");
         this.loop = StepLoop.days(kernel, study.days(), this::day);
@@ -129,6 +133,9 @@ final class NodeEconomy implements ReplicationModel {
         neighbourhood.day();
         admissions.day(day);
         issuance.day();
+        if (day == 0) {
+            reporting.founded();
+        }
         prices.changed();
         groups.forEach(this::reckonEnough);
         if (exchange != null) {
@@ -319,21 +326,17 @@ final class NodeEconomy implements ReplicationModel {
 
     @Override
     public List<Panel> panels() {
-        return new Findings(groups, history).panels();
+        return reporting.panels();
     }
 
     @Override
     public Highlights highlights() {
-        return new Highlights(
-                "demand served: {trade.served}; welfare: {welfare}",
-                List.of(
-                        "trade.served",
-                        "trade.served_last_year",
-                        "welfare",
-                        "demand-served",
-                        "price-median",
-                        "money-per-member"),
-                List.of());
+        return reporting.highlights();
+    }
+
+    @Override
+    public Reporting reporting() {
+        return reporting;
     }
 
     @Override

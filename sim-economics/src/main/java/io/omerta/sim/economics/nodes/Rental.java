@@ -13,6 +13,14 @@ final class Rental {
     /** False for what a trader rents beyond its group's demand. */
     final boolean isDemand;
 
+    /** When it was asked for, by the ledger's clock. */
+    final long wantedAtSeconds;
+
+    final long wantedSeconds;
+
+    /** Work that was completed and kept. */
+    long doneSeconds;
+
     long leftSeconds;
 
     // Since its last session: the wait for witnesses, and that for money or a seller.
@@ -34,9 +42,11 @@ final class Rental {
     int retries;
     boolean hasMoved;
 
-    Rental(Identity consumer, double hours, int size, boolean isDemand) {
+    Rental(Identity consumer, double hours, int size, boolean isDemand, long nowSeconds) {
         this.consumer = consumer;
-        this.leftSeconds = seconds(hours);
+        this.wantedAtSeconds = nowSeconds;
+        this.wantedSeconds = seconds(hours);
+        this.leftSeconds = wantedSeconds;
         this.size = size;
         this.isDemand = isDemand;
     }

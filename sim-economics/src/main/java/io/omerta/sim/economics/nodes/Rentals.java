@@ -28,6 +28,7 @@ final class Rentals {
     private final int retryType;
     private int queuedType = -1;
     private int renewalType = -1;
+    private @Nullable EconomyReporting reporting;
 
     Rentals(
             NodesStudy study,
@@ -48,6 +49,10 @@ final class Rentals {
                 (target, source, a, b, c, body) -> place((Rental) Objects.requireNonNull(body)));
         this.sessions = new Sessions(study, kernel, ledger, issuance, views, this::ended);
         this.sessionSeconds = study.sessionSeconds();
+    }
+
+    void reportTo(EconomyReporting listener) {
+        reporting = listener;
     }
 
     /** Declaring an event type changes the trace, so these are declared only in scenarios that use them. */
@@ -85,7 +90,7 @@ final class Rentals {
             consumer.firstWishSeconds = ledger.nowSeconds();
             consumer.group.add(Flow.NEWCOMERS, 1);
         }
-        Rental rental = new Rental(consumer, hours, size, true);
+        Rental rental = new Rental(consumer, hours, size, true, ledger.nowSeconds());
         rental.provider = provider;
         place(rental);
     }
@@ -93,7 +98,7 @@ final class Rentals {
     /** Rents VMs beyond the group's demand, and returns how many. */
     int rentExtra(Identity consumer, int machines, double hours) {
         int got = 0;
-        while (got < machines && place(new Rental(consumer, hours, 1, false))) {
+        while (got < machines && place(new Rental(consumer, hours, 1, false, ledger.nowSeconds()))) {
             got++;
         }
         return got;
@@ -382,6 +387,7 @@ final class Rentals {
 
     private void advance(Rental rental, long seconds) {
         rental.leftSeconds -= seconds;
+        rental.doneSeconds += seconds;
         if (rental.isDemand) {
             cloud.account(rental.consumer, rental.hours(seconds), true);
         }
@@ -389,6 +395,9 @@ final class Rentals {
 
     /** Whatever is left of the rental goes to the cloud. */
     private void finish(Rental rental, Flow outcome) {
+        if (reporting != null) {
+            reporting.ended(rental, outcome, ledger.nowSeconds());
+        }
         if (rental.isDemand) {
             Identity consumer = rental.consumer;
             consumer.wanted++;
