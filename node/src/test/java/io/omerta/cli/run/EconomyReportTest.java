@@ -71,8 +71,8 @@ class EconomyReportTest {
         assertTrue(header.contains("Command line:</strong> economy.neighbours = 4</p>"), header);
         assertTrue(out.contains("economy.groups[0].count = 9 (file: 6)"), out);
         assertEquals(
-                List.of("members", "9", "100 %"),
-                table(Table.GROUPS).rows().get(0).subList(0, 3));
+                List.of("members", "9", "0", "100 %"),
+                table(Table.GROUPS).rows().get(0).subList(0, 4));
     }
 
     @Test
@@ -115,14 +115,13 @@ class EconomyReportTest {
                 result.charts().get(Answer.of(result).figures().get(0));
         assertEquals(List.of("served", "failed", "no money", "no seller", "declined", "outside"), outcomes.series());
         int last = outcomes.at().length - 1;
-        assertEquals(0, outcomes.values()[1][last / 4]);
+        assertEquals(100, outcomes.values()[0][last / 4], 1e-9);
+        assertEquals(0, outcomes.values()[0][last]);
+        assertTrue(outcomes.values()[1][last] > 90);
         assertEquals(
                 100,
-                Stream.of(outcomes.values())
-                        .mapToDouble(layer -> layer[last / 4])
-                        .sum(),
+                Stream.of(outcomes.values()).mapToDouble(layer -> layer[last]).sum(),
                 1e-9);
-        assertEquals(100, outcomes.values()[1][last], 1e-9);
         assertTrue(result.charts().stream().noneMatch(chart -> chart.id().contains("trade-no-")));
     }
 

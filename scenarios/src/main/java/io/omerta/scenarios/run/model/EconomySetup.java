@@ -13,7 +13,8 @@ import java.util.Map;
 
 /** "What was run" for an economy of nodes. It reads the resolved scenario, so it shows the keys of every trader and supply. */
 final class EconomySetup {
-    private static final List<String> COLUMNS = List.of("group", "members", "admitted", "buys", "sells", "decides");
+    private static final List<String> COLUMNS =
+            List.of("group", "members", "leaves per year", "admitted", "buys", "sells", "decides");
     private static final List<String> RULES = List.of("neighbours", "session", "witnesses", "prepaid", "details");
 
     private EconomySetup() {}
@@ -86,12 +87,10 @@ final class EconomySetup {
         JsonNode sells = group.path("sells");
         int count = group.path("count").asInt();
         int last = group.path("grows_to").asInt(count);
-        double leaving = group.path("leaves_per_year").asDouble();
         return List.of(
                 group.path("name").asText(),
-                count
-                        + (last == count ? "" : " to " + last)
-                        + (leaving == 0 ? "" : ", leaving at " + RunSetup.rounded(leaving) + " a year"),
+                count + (last == count ? "" : " to " + last),
+                RunSetup.rounded(group.path("leaves_per_year").asDouble()),
                 RunSetup.rounded(100 * group.path("admitted").asDouble(1)) + " %",
                 buys.isMissingNode()
                         ? "nothing"
