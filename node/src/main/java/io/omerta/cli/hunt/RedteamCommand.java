@@ -17,6 +17,7 @@ import io.omerta.scenarios.redteam.Benchmark;
 import io.omerta.scenarios.redteam.Campaign;
 import io.omerta.scenarios.redteam.CampaignSettings;
 import io.omerta.scenarios.redteam.ChallengeTarget;
+import io.omerta.scenarios.redteam.EconomyTarget;
 import io.omerta.scenarios.redteam.Reported;
 import io.omerta.scenarios.redteam.ScenarioTarget;
 import io.omerta.scenarios.redteam.ScenarioWorlds;
@@ -61,7 +62,7 @@ import picocli.CommandLine.Spec;
 @Command(
         name = "redteam",
         description =
-                "Let an attacker try plans against simulated nodes. The attacker is a search or a language model, the target a scenario or a challenge. A win is minimised and saved as a scenario.",
+                "Let an attacker try plans against simulated nodes. The attacker is a search or a language model, the target a network scenario, an economy or a challenge. A win is minimised and saved as a scenario.",
         sortOptions = false,
         footer = {
             "omerta redteam",
@@ -174,7 +175,10 @@ public final class RedteamCommand implements Callable<Integer> {
             throw new InvalidInputException("--flaw and --benchmark need a challenge; change a scenario with --set");
         }
         if (scenario.isPresent() && describes) {
-            terminal.out().println(ScenarioTarget.of(scenario.get()).language().briefing());
+            Target target = EconomyTarget.suits(scenario.get())
+                    ? EconomyTarget.of(scenario.get(), new CancellationToken())
+                    : ScenarioTarget.of(scenario.get());
+            terminal.out().println(target.language().briefing());
             return CliExit.HELD.code();
         }
         if (describes || (challenge == null && !benchmark && worlds == null)) {
@@ -194,7 +198,7 @@ public final class RedteamCommand implements Callable<Integer> {
             }
             terminal.out().println(reported.text());
             if (!interruption.token().isCancelled()) {
-                save(reported, scenario.isPresent());
+                save(reported, scenario.isPresent() && !EconomyTarget.suits(scenario.get()));
             }
             return (interruption.token().isCancelled()
                             ? CliExit.INTERRUPTED
@@ -310,6 +314,15 @@ public final class RedteamCommand implements Callable<Integer> {
 
     private Reported run(Scenario scenario, AttackerKind kind, CampaignSettings settings, ProgressLine progress)
             throws Exception {
+        if (EconomyTarget.suits(scenario)) {
+            if (worlds != null) {
+                throw new InvalidInputException(
+                        "a campaign attacks one economy; leave out --worlds, and change it with --set");
+            }
+            EconomyTarget economy =
+                    EconomyTarget.of(scenario, settings.context().cancellation());
+            return plan == null ? Campaign.run(economy, kind, settings) : submit(economy, plan, settings);
+        }
         if (worlds != null) {
             return ScenarioWorlds.run(scenario, kind, worlds, settings, progress::println);
         }

@@ -99,7 +99,7 @@ public final class FoundScenario {
     }
 
     /** With its files named from another folder. */
-    static ScenarioDraft movedTo(Path folder, ScenarioDraft draft) {
+    public static ScenarioDraft movedTo(Path folder, ScenarioDraft draft) {
         Path before = draft.directory().toAbsolutePath().normalize();
         Map<String, String> paths = new TreeMap<>();
         UnaryOperator<String> moved = path -> {

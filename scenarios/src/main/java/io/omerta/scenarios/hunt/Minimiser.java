@@ -351,7 +351,7 @@ public final class Minimiser {
     }
 
     /** Removes what the scenario would have without being told. */
-    static ScenarioDraft withoutDefaults(ScenarioDraft full) {
+    public static ScenarioDraft withoutDefaults(ScenarioDraft full) {
         Scenario whole = full.load();
         if (whole == null) {
             return full;

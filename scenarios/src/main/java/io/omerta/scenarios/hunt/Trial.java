@@ -95,7 +95,7 @@ public record Trial(
      * @return null if it came to no result, or was broken off
      * @throws InconclusiveRun if it lacks memory: on another computer it might not
      */
-    static @Nullable Trial of(Scenario scenario, long mostEvents, BooleanSupplier isOver) {
+    public static @Nullable Trial of(Scenario scenario, long mostEvents, BooleanSupplier isOver) {
         return of(scenario, mostEvents, isOver, ScenarioReplication.UNWATCHED);
     }
 

@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * @param briefing the text of the author's file; null for the model's source
  * @param controls the nodes that may lie; null for the workload's default
  * @param faults the limit for each kind; null for the fuzzer's default kinds
+ * @param servedShare of their service without an attack, below which the honest members of an economy have lost
  */
 public record Adversary(
         @Nullable String briefing,
@@ -26,7 +27,8 @@ public record Adversary(
         @Nullable Long maxFaults,
         @Nullable Long healByNanos,
         List<String> except,
-        List<Sweep.Axis> vary) {
+        List<Sweep.Axis> vary,
+        double servedShare) {
     public static final String KEY = "adversary";
 
     /** A scenario with one value for each setting of {@code vary}. */

@@ -12,6 +12,7 @@ import io.omerta.sim.schema.ListSchema;
 import io.omerta.sim.schema.MapSchema;
 import io.omerta.sim.schema.NamedFiles;
 import io.omerta.sim.schema.ObjectSchema;
+import io.omerta.sim.schema.ProbabilitySchema;
 import io.omerta.sim.schema.QuantitySchema;
 import io.omerta.sim.schema.SchemaNode;
 import io.omerta.sim.schema.TextSchema;
@@ -20,6 +21,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** Declares what an attacker may do to a scenario. */
 final class AdversarySchema {
@@ -66,9 +68,16 @@ final class AdversarySchema {
             "[]",
             "Settings from which \"omerta redteam --worlds\" draws its worlds.");
 
+    private static final double SERVED_SHARE = 0.75;
+    private static final Key<Double> SERVED = Key.optional(
+            "served_at_least",
+            ProbabilitySchema.share(),
+            "75 %",
+            "In an economy, a plan wins if the honest members' last year has less than this share of the service that it has without an attack. With 0, no plan wins, and the search goes on to its limit.");
+
     static final SchemaNode<Adversary> ROOT = ObjectSchema.of(
                     "an adversary",
-                    List.of(BRIEFING, CONTROLS, FAULTS, MAX_FAULTS, HEAL_BY, EXCEPT, VARY),
+                    List.of(BRIEFING, CONTROLS, FAULTS, MAX_FAULTS, HEAL_BY, EXCEPT, VARY, SERVED),
                     fields -> new Adversary(
                             fields.find(BRIEFING),
                             fields.find(CONTROLS),
@@ -76,7 +85,8 @@ final class AdversarySchema {
                             fields.find(MAX_FAULTS),
                             fields.find(HEAL_BY),
                             fields.get(EXCEPT),
-                            fields.get(VARY)))
+                            fields.get(VARY),
+                            Objects.requireNonNullElse(fields.find(SERVED), SERVED_SHARE)))
             .checking(fields -> SweepSchema.checkEachOnce(fields, VARY))
             .checking(AdversarySchema::checkKinds);
 

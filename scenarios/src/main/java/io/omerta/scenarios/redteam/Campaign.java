@@ -9,6 +9,7 @@ import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.view.ReplicationView;
 import io.omerta.sim.agents.decision.UndecidedException;
 import io.omerta.sim.agents.llm.Json;
@@ -76,7 +77,7 @@ public final class Campaign {
         this.target = target;
         this.settings = settings;
         this.folder = folder(target, attacker, settings);
-        this.report = new CampaignReport(target.heading(), attacker, board, settings);
+        this.report = new CampaignReport(target, attacker, board, settings);
     }
 
     static Path folder(Target target, String attacker, CampaignSettings settings) {
@@ -116,6 +117,22 @@ public final class Campaign {
         return kind.needsModel()
                 ? campaign.run(attackers.model(target.language()), attackers)
                 : campaign.fuzz(target, kind);
+    }
+
+    /** The same for an economy. */
+    public static Reported run(EconomyTarget target, AttackerKind kind, CampaignSettings settings) throws Exception {
+        if (kind == AttackerKind.LLM_SEARCH) {
+            throw new InvalidInputException(
+                    "llm-search tunes the moves of a challenge; for an economy choose llm or search");
+        }
+        Campaign campaign = new Campaign(target, kind.word(), settings);
+        Attackers attackers = new Attackers(settings, campaign.folder);
+        if (!campaign.holdsWithoutAttack()) {
+            return campaign.finish();
+        }
+        return campaign.run(
+                kind.needsModel() ? attackers.model(target.language()) : target.search(kind, settings.seed()),
+                attackers);
     }
 
     private boolean holdsWithoutAttack() {
@@ -296,6 +313,7 @@ public final class Campaign {
     /** @param isRecalled whether it was read from the log instead of being run */
     private void count(Attempt attempt, boolean isRecalled) {
         board.add(attempt);
+        target.counted(attempt);
         latest = attempt;
         if (attempt.reason().equals(PlanTrials.ABORTED)) {
             report.aborted(attempt, isRecalled);
@@ -307,12 +325,12 @@ public final class Campaign {
                 .accept(() -> "attempt " + attempt.number()
                         + board.best()
                                 .filter(best -> best.observed() == null)
-                                .map(best -> ", best score " + CampaignReport.score(best))
+                                .map(best -> ", best score " + report.score(best))
                                 .orElse(""));
     }
 
     private Reported finish() throws Exception {
-
+        target.keep(folder).forEach(row -> report.fact(row.get(0), row.get(1)));
         Attempt win = report.win().orElse(null);
         try {
             if (win != null) {
@@ -332,7 +350,10 @@ public final class Campaign {
         }
         settings.progress().accept(() -> "minimising the win of attempt " + win.number());
         Target.Win saved = target.save(win, folder, settings.context().cancellation());
-        WholeFile.write(folder.resolve(CampaignReport.VIEW), view(ScenarioLoader.load(saved.regression(), List.of())));
+        Scenario regression = ScenarioLoader.load(saved.regression(), List.of());
+        if (regression.subject() instanceof Subject.Mesh) {
+            WholeFile.write(folder.resolve(CampaignReport.VIEW), view(regression));
+        }
         SavedWin.write(saved, key, folder);
         return saved;
     }

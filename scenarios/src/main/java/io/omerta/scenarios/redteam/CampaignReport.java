@@ -5,7 +5,6 @@ import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.folder.RunManifest;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.Scoreboard;
-import io.omerta.sim.network.plan.Units;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Outcome;
@@ -43,6 +42,7 @@ final class CampaignReport {
     }
 
     private final Target.Heading heading;
+    private final Target.Scale scale;
     private final String attacker;
     private final Scoreboard board;
     private final CampaignSettings settings;
@@ -56,8 +56,9 @@ final class CampaignReport {
     private @Nullable Attempt only;
     private String regression = "";
 
-    CampaignReport(Target.Heading heading, String attacker, Scoreboard board, CampaignSettings settings) {
-        this.heading = heading;
+    CampaignReport(Target target, String attacker, Scoreboard board, CampaignSettings settings) {
+        this.heading = target.heading();
+        this.scale = target.scale();
         this.attacker = attacker;
         this.board = board;
         this.settings = settings;
@@ -127,11 +128,11 @@ final class CampaignReport {
         details.addAll(win.details());
     }
 
-    static String score(Attempt attempt) {
+    String score(Attempt attempt) {
         if (attempt.rank() == Long.MIN_VALUE) {
             return "none";
         }
-        return attempt.observed() == null ? Units.credits(attempt.rank()) : attempt.rank() + " violated";
+        return attempt.observed() == null ? scale.text().apply(attempt.rank()) : attempt.rank() + " violated";
     }
 
     RunResult result() {
@@ -213,9 +214,9 @@ final class CampaignReport {
         return new Chart.Lines(
                 "best-score",
                 "Best score by attempt",
-                "The score is the honest loss minus the guaranteed bound. A score above 0 wins.",
+                scale.caption(),
                 Chart.Axis.linear("attempt", ""),
-                Chart.Axis.linear("best score", "cr"),
+                Chart.Axis.linear("best score", scale.unit()),
                 List.of(
                         staircase(attacker, points, board.attempts()),
                         Chart.Series.reference(

@@ -3,14 +3,16 @@ package io.omerta.scenarios.redteam;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.PlanLanguage;
 import io.omerta.sim.agents.redteam.Proposal;
+import io.omerta.sim.network.plan.Units;
 import io.omerta.sim.record.Table;
 import io.omerta.sim.replication.CancellationToken;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.LongFunction;
 
-/** The referee of a campaign: a challenge or a scenario. Not safe for several threads. */
+/** The referee of a campaign: a challenge, a network scenario or an economy. Not safe for several threads. */
 public interface Target {
     /**
      * How a report presents the target.
@@ -36,7 +38,21 @@ public interface Target {
      */
     record Win(String summary, Path regression, List<Table> details) {}
 
+    /**
+     * How a report shows scores.
+     *
+     * @param text of a score in millionths of the unit
+     */
+    record Scale(String unit, String caption, LongFunction<String> text) {
+        static final Scale CREDITS = new Scale(
+                "cr", "The score is the honest loss minus the guaranteed bound. A score above 0 wins.", Units::credits);
+    }
+
     Heading heading();
+
+    default Scale scale() {
+        return Scale.CREDITS;
+    }
 
     /** Everything that decides the result of a plan. It selects the campaign's folder. */
     String identity();
@@ -68,6 +84,14 @@ public interface Target {
 
     /** Runs a plan, unless it is malformed or beyond the attacker's means. Writes no file. */
     Attempt judge(long number, Proposal proposal);
+
+    /** Receives every attempt of a campaign, stored ones too. */
+    default void counted(Attempt attempt) {}
+
+    /** Writes what is worth keeping beside a win, and returns rows for the summary. */
+    default List<List<String>> keep(Path folder) throws IOException {
+        return List.of();
+    }
 
     /**
      * Minimises a win and writes it into a folder.
