@@ -103,6 +103,12 @@ class V3EconomyTest {
     }
 
     @Test
+    void moneyAddsUpInARunThatEndsDuringASession() {
+        assertEquals(
+                1, once(PAIR, jobs(IntStream.of(0)), "duration=5 h").checks().size());
+    }
+
+    @Test
     void nobodyIsAdmittedWhileTheStewardIsSilent() {
         assertEquals(24 * 320, value(once(CLUB, "G0.grows_to=24"), "money.issued"));
         assertEquals(12 * 320, value(once(CLUB, "G0.grows_to=24", NO_TESTIMONY), "money.issued"));

@@ -16,7 +16,9 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.ReplicationFindings.Check;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.TreeMap;
 
@@ -29,6 +31,7 @@ final class V3Ledger extends Ledger {
     private final History history;
     private final Stewardship stewardship;
     private final V3Providers providers;
+    private final Map<Hash, Fact.Lock> open = new LinkedHashMap<>();
     private long statements;
     private long candidates;
     private long burntMicros;
@@ -137,20 +140,15 @@ final class V3Ledger extends Ledger {
 
     @Override
     void lock(Holder payer, MoneyLock lock, List<Identity> witnesses) {
-        enter(
-                payer,
-                new Fact.Lock(
-                        lock.id(),
-                        payer.id,
-                        lock.before(),
-                        lock.provider(),
-                        lock.amountMicros(),
-                        lock.serveUntilSeconds()));
+        Fact.Lock fact = new Fact.Lock(
+                lock.id(), payer.id, lock.before(), lock.provider(), lock.amountMicros(), lock.serveUntilSeconds());
+        open.put(fact.id(), fact);
+        enter(payer, fact);
     }
 
     @Override
     void close(Holder payer, Holder payee, MoneyLock lock, long micros) {
-        publish(new Fact.Outcome(nextId(), (Fact.Lock) Objects.requireNonNull(history.fact(lock.id())), micros));
+        publish(new Fact.Outcome(nextId(), Objects.requireNonNull(open.remove(lock.id())), micros));
         add(payer, -micros);
         add(payee, micros);
         if (payer instanceof Identity consumer) {
@@ -198,8 +196,11 @@ final class V3Ledger extends Ledger {
                         (double) providers.limitsReached()));
     }
 
+    /** A run that is cut short has open locks, which are released for nothing first. */
     @Override
     Check audit() {
+        open.values().forEach(lock -> publish(new Fact.Outcome(nextId(), lock, 0)));
+        open.clear();
         Audit.of(history.ledger(), network.ledger());
         return compareAccounts(settled(), burntMicros);
     }

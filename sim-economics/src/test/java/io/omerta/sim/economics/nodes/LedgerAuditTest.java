@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.QueueKind;
+import io.omerta.sim.random.RandomStreams;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,24 @@ class LedgerAuditTest {
         ledger.books().correct(payee.id, 1);
 
         assertFalse(ledger.audit().held());
+    }
+
+    @Test
+    void theAuditOfV3FindsALockThatItsAccountDoesNotCover() {
+        NodesStudy.Rules rules = new NodesStudy.Rules(true, 0, 14, false, 0, false, List.of());
+        V3Ledger v3 =
+                new V3Ledger(new PrimitiveKernel(QueueKind.HEAP), rules, 0, new RandomStreams(1).stream("witnesses"));
+        Holder from = v3.open(Holder::new);
+        Holder to = v3.open(Holder::new);
+        v3.create(from, 20_000);
+        v3.give(from, to, 9_000);
+        assertTrue(v3.audit().held());
+
+        MoneyLock uncovered = v3.draft(from, to, 9_001, 0, 0, List.of());
+        v3.lock(from, uncovered, List.of());
+        v3.close(from, to, uncovered, 9_001);
+
+        assertFalse(v3.audit().held());
     }
 
     @Test
