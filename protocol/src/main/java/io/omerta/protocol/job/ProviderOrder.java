@@ -1,9 +1,10 @@
 package io.omerta.protocol.job;
 
+import io.omerta.protocol.risk.Risk;
 import java.util.List;
 
 /**
- * In which order a consumer asks providers. Nobody is banned. In both orders a provider goes to the very end while its record is
+ * In which order a consumer asks providers. Nobody is banned. In every order a provider goes to the very end while its record is
  * {@link ProviderRecord#isSuspect suspect}, so that asking again reaches another one.
  */
 public enum ProviderOrder {
@@ -15,7 +16,15 @@ public enum ProviderOrder {
      * of the group and at least one. Then the cheapest, then an accelerated VM. Ties are random. Once two admitted providers have broken
      * off and at least 16 make offers, a provider's {@link Ranking.Standing} counts before its price.
      */
-    ADMITTED_FIRST;
+    ADMITTED_FIRST,
+
+    /**
+     * For networks of protocol v3. Admitted providers first; within both groups by {@link Risk#level}, then the cheapest, then an
+     * accelerated VM. Ties are random. A consumer whose budget for risk is spent takes the cheapest proven provider of a level, or else
+     * any. In a {@link Ranking#isSmallMarket small market} it does not, and a {@link Risk#isTolerable tolerable} risk counts as a
+     * {@link Risk#surchargedMicros surcharge} instead of a level.
+     */
+    BY_RISK;
 
     /** What one consumer knows about an offer. Callers keep their own type of offer, so that nothing is copied. */
     public interface View<T> {
@@ -25,6 +34,11 @@ public enum ProviderOrder {
         boolean isAdmitted(T offer);
 
         ProviderRecord record(T offer);
+
+        /** Read only for {@link #BY_RISK}. */
+        default Risk risk(T offer) {
+            return Risk.NONE;
+        }
 
         default boolean isAccelerated(T offer) {
             return false;
@@ -41,9 +55,9 @@ public enum ProviderOrder {
      *
      * @param offers those that suit and are affordable, with fast random access; not copied, and not to be changed during use
      * @param failedMembers admitted providers whose last session broke off. Those without an offer count too, or attackers would
-     *     hide from the consumers that they have failed
+     *     hide from the consumers that they have failed. Read only for {@link #ADMITTED_FIRST}
      */
     public <T> Ranking<T> rank(List<T> offers, View<? super T> view, long nowMillis, long failedMembers) {
-        return new Ranking<>(this == ADMITTED_FIRST, offers, view, nowMillis, failedMembers);
+        return new Ranking<>(this, offers, view, nowMillis, failedMembers);
     }
 }

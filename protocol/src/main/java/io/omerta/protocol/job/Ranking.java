@@ -7,13 +7,14 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.function.Function;
 import java.util.function.IntUnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link ProviderOrder} applied to the offers of one moment. Not thread-safe. */
 public final class Ranking<T> {
     /** What counts before the price, the best first. */
     public enum Tier {
         PREFERRED,
-        /** Its last session broke off, and is among the most recent that did. */
+        /** Its last session broke off, and is among the most recent that did; or, by risk, its level is above 0. */
         BROKE_OFF,
         NOT_ADMITTED,
         NOT_ADMITTED_BROKE_OFF,
@@ -25,7 +26,8 @@ public final class Ranking<T> {
 
     /**
      * How a cautious consumer divides the preferred offers, the best first. Otherwise every provider that fails on purpose would win a
-     * job from it by being the cheapest. The dearer half still comes last, so that members who lack money win the sales.
+     * job from it by being the cheapest. The dearer half still comes last, so that members who lack money win the sales. By risk there are
+     * no halves, since attackers can set the median.
      */
     public enum Standing {
         /** In the cheaper half, and it completed its last session. */
@@ -50,6 +52,9 @@ public final class Ranking<T> {
     /** With fewer admitted offers, trying each costs few jobs, and caution would keep a member that failed once from earning. */
     public static final int CAUTION_OFFERS_MIN = 16;
 
+    /** With fewer admitted offers, a market is small for {@link ProviderOrder#BY_RISK}. */
+    public static final int LARGE_MARKET_OFFERS_MIN = 32;
+
     private final boolean isAdmittedFirst;
     private final List<T> offers;
     private final ProviderOrder.View<? super T> view;
@@ -61,26 +66,34 @@ public final class Ranking<T> {
     /** The highest price in the cheaper half of the preferred offers; -1 unless the consumer is cautious. */
     private final long medianMicros;
 
+    /** Takes the place of the tiers and standings below in {@link ProviderOrder#BY_RISK}. */
+    private final @Nullable RiskOrder<T> byRisk;
+
     Ranking(
-            boolean isAdmittedFirst,
+            ProviderOrder order,
             List<T> offers,
             ProviderOrder.View<? super T> view,
             long nowMillis,
             long failedMembers) {
-        this.isAdmittedFirst = isAdmittedFirst;
+        this.isAdmittedFirst = order != ProviderOrder.CHEAPEST;
         this.offers = offers;
         this.view = view;
         this.nowMillis = nowMillis;
+        this.byRisk = order == ProviderOrder.BY_RISK ? new RiskOrder<>(offers, view, nowMillis, isSmallMarket()) : null;
         this.medianMicros =
-                isAdmittedFirst && failedMembers >= CAUTION_FAILURES_MIN && hasManyAdmitted() ? medianMicros() : -1;
+                order == ProviderOrder.ADMITTED_FIRST && failedMembers >= CAUTION_FAILURES_MIN && hasAdmitted(CAUTION_OFFERS_MIN) ? medianMicros() : -1;
     }
 
-    private boolean hasManyAdmitted() {
+    public boolean isSmallMarket() {
+        return !hasAdmitted(LARGE_MARKET_OFFERS_MIN);
+    }
+
+    private boolean hasAdmitted(int least) {
         int admitted = 0;
-        for (int i = 0; i < offers.size() && admitted < CAUTION_OFFERS_MIN; i++) {
+        for (int i = 0; i < offers.size() && admitted < least; i++) {
             admitted += view.isAdmitted(offers.get(i)) ? 1 : 0;
         }
-        return admitted == CAUTION_OFFERS_MIN;
+        return admitted == least;
     }
 
     private long medianMicros() {
@@ -101,7 +114,9 @@ public final class Ranking<T> {
      * @param random gives a number from 0 to below its argument
      */
     public int first(IntUnaryOperator random) {
-        if (offers.isEmpty()) {
+        if (byRisk != null) {
+            return byRisk.first(random);
+        } else if (offers.isEmpty()) {
             return -1;
         }
         int first = 0;
@@ -155,7 +170,7 @@ public final class Ranking<T> {
 
     /** Negative if the first of two ranked offers is asked earlier; 0 for a tie. */
     public int compare(T one, T other) {
-        return compare(one, view.record(one), other, view.record(other));
+        return byRisk != null ? byRisk.place(one).compareTo(byRisk.place(other)) : compare(one, view.record(one), other, view.record(other));
     }
 
     private int compare(T one, ProviderRecord ones, T other, ProviderRecord others) {
@@ -193,7 +208,7 @@ public final class Ranking<T> {
 
     /** Of one of the ranked offers. */
     public Standing standing(T offer) {
-        return standing(offer, view.record(offer), tier(offer));
+        return byRisk != null ? byRisk.place(offer).standing() : standing(offer, view.record(offer), tier(offer));
     }
 
     private Standing standing(T offer, ProviderRecord record, Tier tier) {
@@ -205,7 +220,7 @@ public final class Ranking<T> {
 
     /** Of one of the ranked offers. */
     public Tier tier(T offer) {
-        return tier(offer, view.record(offer));
+        return byRisk != null ? byRisk.place(offer).tier() : tier(offer, view.record(offer));
     }
 
     private Tier tier(T offer, ProviderRecord record) {

@@ -1,5 +1,7 @@
 package io.omerta.protocol.job;
 
+import io.omerta.protocol.risk.Risk;
+
 /**
  * A provider whose VMs suit a job.
  *
@@ -14,7 +16,8 @@ public record VmOffer(
         long micros,
         boolean isAccelerated,
         ProviderRecord record,
-        boolean isAdmitted) {
+        boolean isAdmitted,
+        Risk risk) {
     public static final ProviderOrder.View<VmOffer> VIEW = new ProviderOrder.View<>() {
         @Override
         public long micros(VmOffer offer) {
@@ -32,10 +35,20 @@ public record VmOffer(
         }
 
         @Override
+        public Risk risk(VmOffer offer) {
+            return offer.risk;
+        }
+
+        @Override
         public boolean isAccelerated(VmOffer offer) {
             return offer.isAccelerated;
         }
     };
+
+    /** In a network of protocol v1 or v2. */
+    public VmOffer(String provider, String name, long free, long micros, boolean isAccelerated, ProviderRecord record, boolean isAdmitted) {
+        this(provider, name, free, micros, isAccelerated, record, isAdmitted, Risk.NONE);
+    }
 
     /** In a network without a member list. */
     public VmOffer(String provider, String name, long free, long micros, boolean isAccelerated, ProviderRecord record) {

@@ -67,6 +67,8 @@ final class MarketStatus {
                             + " Once " + Ranking.CAUTION_FAILURES_MIN + " admitted providers have broken off, and "
                             + Ranking.CAUTION_OFFERS_MIN
                             + " or more make offers, cheap ones that have served this node come first.";
+                    case BY_RISK -> "Admitted providers come before the others, and in each group the cheapest comes first."
+                            + " Other members' complaints move a provider down.";
                     case CHEAPEST -> "The cheapest comes first.";
                 };
         page.heading("Providers")

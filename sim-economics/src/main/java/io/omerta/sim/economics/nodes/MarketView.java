@@ -4,7 +4,11 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.economics.nodes.api.Board;
 import io.omerta.sim.economics.nodes.api.Market;
 import io.omerta.sim.economics.nodes.api.Offer;
+import io.omerta.protocol.risk.ComplaintList.Complaint;
 import java.util.List;
+import java.util.Map;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 
 /** The market as one identity's trader sees it. Checks every action before anything changes. */
 record MarketView(Identity self, NodeEconomy economy) implements Market {
@@ -67,6 +71,46 @@ record MarketView(Identity self, NodeEconomy economy) implements Market {
     @Override
     public Board board() {
         return economy.statements.of(self.id, economy.ledger);
+    }
+
+    @Override
+    public boolean complain(PeerId provider) {
+        return economy.complaints != null && economy.complaints.complain(self, provider);
+    }
+
+    @Override
+    public void withdrawComplaint(PeerId provider) {
+        if (economy.complaints != null) {
+            economy.complaints.withdraw(self, provider);
+        }
+    }
+
+    @Override
+    public int complaints(PeerId provider) {
+        int[] count = {0};
+        if (economy.complaints != null) {
+            economy.complaints.of(self).read(nowSeconds(), accuser -> false, (accuser, complaint, weight) -> count[0] += complaint.provider().equals(provider) ? 1 : 0);
+        }
+        return count[0];
+    }
+
+    @Override
+    public ToIntFunction<PeerId> complaintWeights(Predicate<PeerId> isDisbelieved) {
+        if (economy.complaints == null) {
+            return provider -> 0;
+        }
+        Map<PeerId, Integer> weights = economy.complaints.of(self).weightsPermille(nowSeconds(), isDisbelieved);
+        return provider -> weights.getOrDefault(provider, 0);
+    }
+
+    @Override
+    public List<PeerId> accused() {
+        return economy.complaints == null ? List.of() : economy.complaints.of(self).own(nowSeconds()).stream().map(Complaint::provider).toList();
+    }
+
+    @Override
+    public List<PeerId> honestMembers() {
+        return economy.neighbourhood.members().stream().filter(member -> !member.group.isAttacker).map(member -> member.id).filter(this::isListed).toList();
     }
 
     private Identity provider(Offer offer) {

@@ -41,11 +41,14 @@ final class NodeEconomy implements ReplicationModel {
     final HonestPrices prices;
     final Admissions admissions;
     final Statements statements = new Statements();
+    final Neighbourhood neighbourhood;
+
+    /** Null on protocol v2. */
+    final @Nullable ComplaintGossip complaints;
 
     private final NodesStudy study;
     private final EventKernel kernel;
     private final List<Group> groups;
-    private final Neighbourhood neighbourhood;
     private final @Nullable CreditExchange exchange;
     private final boolean hasNodes;
     private final History history;
@@ -74,6 +77,7 @@ final class NodeEconomy implements ReplicationModel {
         this.neighbourhood = new Neighbourhood(study.neighbours(), study.rules());
         this.issuance = new Issuance(study, ledger, neighbourhood, streams.stream("economy.supply"));
         this.admissions = new Admissions(study.admission(), issuance, ledger.listed());
+        this.complaints = study.rules().isV3() ? new ComplaintGossip(kernel, ledger, neighbourhood, admissions) : null;
         this.prices = new HonestPrices(neighbourhood.members());
         this.hasNodes = study.hasNodes();
         this.population = new Population(study.days(), ledger, neighbourhood, admissions, streams);
@@ -132,6 +136,9 @@ final class NodeEconomy implements ReplicationModel {
         }
         neighbourhood.day();
         admissions.day(day);
+        if (complaints != null) {
+            complaints.day();
+        }
         issuance.day();
         if (day == 0) {
             reporting.founded();

@@ -2,6 +2,8 @@ package io.omerta.sim.economics.nodes.api;
 
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
+import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.apiguardian.api.API;
 
 /** The market around one member. No live node knows who is honest: the methods that do are for worst-case attackers. */
@@ -52,6 +54,25 @@ public interface Market {
     /** How many members' complaints about a provider have reached this member. */
     default int complaints(PeerId provider) {
         return 0;
+    }
+
+    /**
+     * What the complaints that have reached this member weigh against each provider, in thousandths of a full complaint.
+     *
+     * @param isDisbelieved accusers to leave out, besides those that accuse this member
+     */
+    default ToIntFunction<PeerId> complaintWeights(Predicate<PeerId> isDisbelieved) {
+        return provider -> 0;
+    }
+
+    /** Whom this member accuses now, the oldest complaint first. */
+    default List<PeerId> accused() {
+        return List.of();
+    }
+
+    /** The listed honest members, the oldest first. */
+    default List<PeerId> honestMembers() {
+        return List.of();
     }
 
     /** Every market that the simulator passes to a trader has a board. */

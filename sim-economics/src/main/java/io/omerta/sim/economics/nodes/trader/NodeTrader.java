@@ -5,6 +5,10 @@ import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.job.Ranking;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.rental.PriceLimit;
+import io.omerta.protocol.risk.Risk;
+import io.omerta.protocol.risk.RiskBudget;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.economics.nodes.api.Job;
 import io.omerta.sim.economics.nodes.api.Market;
@@ -22,7 +26,7 @@ import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Decides by the classes that a live node calls: {@link BalancePrice}, {@link PriceLimit} and {@link ProviderOrder}. */
+/** Decides by the classes that a live node calls: {@link BalancePrice}, {@link PriceLimit}, {@link RiskBudget} and {@link ProviderOrder}. */
 final class NodeTrader implements Trader {
     enum Pricing {
         BY_BALANCE,
@@ -41,8 +45,12 @@ final class NodeTrader implements Trader {
     }
 
     /** @param owner decides whether to join and to leave */
-    record Spec(Pricing pricing, Order order, @Nullable Long priceMaxMicros, int anchors, TraderSpec owner)
+    record Spec(Pricing pricing, Order order, boolean hasBudget, boolean complains, @Nullable Long priceMaxMicros, int anchors, TraderSpec owner)
             implements TraderSpec {
+        boolean ranksByRisk() {
+            return (hasBudget || complains) && (order == Order.RANKED || order == Order.SPREAD);
+        }
+
         @Override
         public Trader create() {
             return new NodeTrader(this);
@@ -59,7 +67,7 @@ final class NodeTrader implements Trader {
         }
     }
 
-    private record Knowledge(Order order, Map<PeerId, ProviderRecord> failed, Set<PeerId> proven, Market market)
+    private record Knowledge(Order order, Map<PeerId, ProviderRecord> failed, Set<PeerId> proven, Market market, Function<PeerId, Risk> risks)
             implements ProviderOrder.View<Offer> {
         @Override
         public long micros(Offer offer) {
@@ -82,6 +90,11 @@ final class NodeTrader implements Trader {
         }
 
         @Override
+        public Risk risk(Offer offer) {
+            return risks.apply(offer.provider());
+        }
+
+        @Override
         public double roundTrip(Offer offer) {
             return market.roundTrip(offer);
         }
@@ -98,6 +111,8 @@ final class NodeTrader implements Trader {
 
     /** How many VMs it has asked of each provider within one second, which is how the VMs of a job arrive. */
     private final Map<PeerId, Integer> load = new LinkedHashMap<>();
+
+    private final RiskBudget budget = new RiskBudget();
 
     private long loadSeconds;
     private BalancePrice price = BalancePrice.START;
@@ -143,10 +158,10 @@ final class NodeTrader implements Trader {
     public Offer choose(Member self, Job job, List<Offer> offers) {
         offers.removeIf(offer -> !job.canPay(offer));
         Market market = self.market();
-        ProviderOrder order = spec.order() == Order.NEAREST ? ProviderOrder.CHEAPEST : ProviderOrder.ADMITTED_FIRST;
+        ProviderOrder order = spec.order() == Order.NEAREST ? ProviderOrder.CHEAPEST : spec.ranksByRisk() ? ProviderOrder.BY_RISK : ProviderOrder.ADMITTED_FIRST;
         Ranking<Offer> ranking = order.rank(
                 offers,
-                new Knowledge(spec.order(), failed, proven, market),
+                new Knowledge(spec.order(), failed, proven, market, risks(market)),
                 1_000 * market.nowSeconds(),
                 failedMembers(market));
         return spec.order() == Order.SPREAD
@@ -154,8 +169,20 @@ final class NodeTrader implements Trader {
                 : offers.get(ranking.first(self.random()::nextInt));
     }
 
+    private Function<PeerId, Risk> risks(Market market) {
+        if (!spec.ranksByRisk()) {
+            return provider -> Risk.NONE;
+        }
+        long now = market.nowSeconds();
+        ToIntFunction<PeerId> complaints = spec.complains() ? market.complaintWeights(accuser -> budget.hasFailed(accuser, now)) : provider -> 0;
+        return provider -> {
+            Risk risk = budget.risk(provider, complaints.applyAsInt(provider), now);
+            return spec.hasBudget() ? risk : new Risk(risk.failuresPermille(), risk.isRepeated(), risk.complaintsPermille(), Risk.Caution.NONE);
+        };
+    }
+
     private long failedMembers(Market market) {
-        if (failed.isEmpty() || (spec.order() != Order.RANKED && spec.order() != Order.SPREAD)) {
+        if (failed.isEmpty() || spec.ranksByRisk() || (spec.order() != Order.RANKED && spec.order() != Order.SPREAD)) {
             return 0;
         }
         return failed.keySet().stream().filter(market::isListed).count();
@@ -175,6 +202,9 @@ final class NodeTrader implements Trader {
 
     @Override
     public void ended(Member self, Outcome outcome) {
+        if (spec.ranksByRisk()) {
+            weigh(self.market(), outcome);
+        }
         if (outcome.isComplete()) {
             failed.remove(outcome.provider());
             proven.add(outcome.provider());
@@ -183,6 +213,17 @@ final class NodeTrader implements Trader {
                     outcome.provider(),
                     ProviderRecord.failure(1_000 * self.market().nowSeconds()),
                     ProviderRecord::plus);
+        }
+    }
+
+    private void weigh(Market market, Outcome outcome) {
+        PeerId provider = outcome.provider();
+        if (outcome.isComplete()) {
+            if (budget.completed(provider, market.nowSeconds()) && spec.complains()) {
+                market.withdrawComplaint(provider);
+            }
+        } else if (budget.failed(provider, market.nowSeconds()) && spec.complains()) {
+            market.complain(provider);
         }
     }
 }

@@ -1,0 +1,84 @@
+package io.omerta.protocol.job;
+
+import io.omerta.protocol.job.Ranking.Standing;
+import io.omerta.protocol.job.Ranking.Tier;
+import io.omerta.protocol.risk.Risk;
+import java.util.List;
+import java.util.function.IntUnaryOperator;
+
+/** The places of one moment's offers in {@link ProviderOrder#BY_RISK}. */
+final class RiskOrder<T> {
+    /** @param micros the price, with any surcharge; 0 where prices are not compared */
+    record Place(Tier tier, long level, Standing standing, long micros, boolean isAccelerated)
+            implements Comparable<Place> {
+        @Override
+        public int compareTo(Place other) {
+            if (tier != other.tier) {
+                return tier.compareTo(other.tier);
+            } else if (level != other.level) {
+                return Long.compare(level, other.level);
+            } else if (standing != other.standing) {
+                return standing.compareTo(other.standing);
+            }
+            return micros != other.micros
+                    ? Long.compare(micros, other.micros)
+                    : Boolean.compare(other.isAccelerated, isAccelerated);
+        }
+    }
+
+    private final List<T> offers;
+    private final ProviderOrder.View<? super T> view;
+    private final long nowMillis;
+    private final boolean isSmallMarket;
+
+    RiskOrder(List<T> offers, ProviderOrder.View<? super T> view, long nowMillis, boolean isSmallMarket) {
+        this.offers = offers;
+        this.view = view;
+        this.nowMillis = nowMillis;
+        this.isSmallMarket = isSmallMarket;
+    }
+
+    Place place(T offer) {
+        ProviderRecord record = view.record(offer);
+        Risk risk = view.risk(offer);
+        boolean isAdmitted = view.isAdmitted(offer);
+        boolean isPriced = isSmallMarket && risk.isTolerable();
+        long level = isPriced ? 0 : risk.level();
+        Tier tier;
+        if (record.isSuspect(nowMillis)) {
+            tier = record.isOnProbation() ? Tier.ON_PROBATION : Tier.JUST_FAILED;
+        } else if (isAdmitted) {
+            tier = level > 0 ? Tier.BROKE_OFF : Tier.PREFERRED;
+        } else {
+            tier = level > 0 ? Tier.NOT_ADMITTED_BROKE_OFF : Tier.NOT_ADMITTED;
+        }
+        if (!isSmallMarket && risk.caution() == Risk.Caution.UNPROVEN) {
+            return new Place(tier, level, Standing.UNPROVEN, 0, false);
+        }
+        return new Place(
+                tier,
+                level,
+                !isSmallMarket && risk.caution() == Risk.Caution.PROVEN ? Standing.PROVEN : Standing.ORDINARY,
+                isPriced ? risk.surchargedMicros(view.micros(offer)) : view.micros(offer),
+                view.isAccelerated(offer));
+    }
+
+    /** As {@link Ranking#first}. */
+    int first(IntUnaryOperator random) {
+        int first = -1;
+        int ties = 0;
+        Place best = null;
+        for (int i = 0; i < offers.size(); i++) {
+            Place place = place(offers.get(i));
+            int order = best == null ? -1 : place.compareTo(best);
+            if (order < 0) {
+                first = i;
+                ties = 1;
+                best = place;
+            } else if (order == 0 && random.applyAsInt(++ties) == 0) {
+                first = i;
+            }
+        }
+        return first;
+    }
+}

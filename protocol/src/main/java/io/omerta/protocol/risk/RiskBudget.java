@@ -1,0 +1,148 @@
+package io.omerta.protocol.risk;
+
+import io.omerta.protocol.wire.PeerId;
+import java.util.Collections;
+import java.util.LinkedHashMap;
+import java.util.Map;
+
+/**
+ * A consumer's own experience with providers, and how many more failures it will risk for a low price. A provider that fails on purpose
+ * can always be the cheapest, so taking the cheapest has to be paid for by sessions that went well. Not thread-safe.
+ */
+public final class RiskBudget {
+    /** What a failure takes from the budget, and adds to its provider's failures. */
+    public static final int FAILURE_PERMILLE = 1_000;
+
+    /** A new consumer has this much, and nobody has more. */
+    public static final int FULL_PERMILLE = 2_000;
+
+    /** What a completed session returns to the budget. In the long run, low prices spoil at most one job in 21. */
+    static final int REFUND_PERMILLE = 50;
+
+    /** What a completed session takes from its provider's failures. If one made up for all, failing now and then would be free. */
+    static final int AMENDS_PERMILLE = 250;
+
+    static final int FAILURES_MAX = 4;
+
+    /** Failures of one provider within this time are one outage, such as that of all VMs of a job. */
+    static final long OUTAGE_SECONDS = 15 * 60;
+
+    /** More than a member list holds. Identities are free, so the least recent are forgotten. */
+    static final int PROVIDERS_MAX = 4_096;
+
+    /**
+     * With one provider.
+     *
+     * @param failuresPermille those that completed sessions have not made up for
+     * @param failuresInARow since its last completed session
+     * @param failedAtSeconds time of its last failure
+     * @param isProven whether its last session was completed, and no provider has failed after a completed one since
+     */
+    public record Experience(int failuresPermille, int failuresInARow, long failedAtSeconds, boolean isProven) {
+        private static final Experience NONE = new Experience(0, 0, 0, false);
+
+        public Experience {
+            if (failuresPermille < 0 || failuresPermille > FAILURES_MAX * FAILURE_PERMILLE || failuresInARow < 0 || failuresInARow > FAILURES_MAX || failedAtSeconds < 0) {
+                throw new IllegalArgumentException("a provider has 0 to " + FAILURES_MAX + " failures, at a time that is not negative");
+            }
+        }
+
+        /** Failures expire as complaints do, and later if the provider has failed again since. A clock that has been set back cannot prolong them much. */
+        private int failuresPermille(long nowSeconds) {
+            return Math.abs(nowSeconds - failedAtSeconds) < Math.max(1, failuresInARow - 1) * Complaints.EXPIRY_SECONDS ? failuresPermille : 0;
+        }
+    }
+
+    /** The least recent first. */
+    private final Map<PeerId, Experience> providers = new LinkedHashMap<>();
+
+    private int leftPermille;
+
+    public RiskBudget() {
+        this.leftPermille = FULL_PERMILLE;
+    }
+
+    /** Continues from stored values of {@link #leftPermille} and {@link #providers}. */
+    public RiskBudget(int leftPermille, Map<PeerId, Experience> providers) {
+        this.leftPermille = Math.max(0, Math.min(FULL_PERMILLE, leftPermille));
+        providers.forEach(this::put);
+    }
+
+    /**
+     * A session has broken off without notice.
+     *
+     * @return whether the consumer should complain; false if this is an outage that it has counted already
+     */
+    public boolean failed(PeerId provider, long nowSeconds) {
+        Experience before = of(provider);
+        int failures = before.failuresPermille(nowSeconds);
+        if (before.failuresInARow > 0 && Math.abs(nowSeconds - before.failedAtSeconds) < OUTAGE_SECONDS) {
+            return false;
+        }
+        if (before.failuresInARow == 0 && providers.containsKey(provider)) {
+            // Its accomplices have probably served for the same reason, and each would cost a job of its own.
+            providers.replaceAll((each, old) ->
+                    old.isProven ? new Experience(old.failuresPermille, 0, old.failedAtSeconds, false) : old);
+        }
+        leftPermille = Math.max(0, leftPermille - FAILURE_PERMILLE);
+        put(
+                provider,
+                new Experience(Math.min(FAILURES_MAX * FAILURE_PERMILLE, failures + FAILURE_PERMILLE), Math.min(FAILURES_MAX, before.failuresInARow + 1), nowSeconds, false));
+        return true;
+    }
+
+    /**
+     * A session has ended in order.
+     *
+     * @return whether the provider has made up for all its failures, so that the consumer should withdraw any complaint
+     */
+    public boolean completed(PeerId provider, long nowSeconds) {
+        Experience before = of(provider);
+        int failures = Math.max(0, before.failuresPermille(nowSeconds) - AMENDS_PERMILLE);
+        leftPermille = Math.min(FULL_PERMILLE, leftPermille + REFUND_PERMILLE);
+        put(provider, new Experience(failures, 0, before.failedAtSeconds, true));
+        return failures == 0;
+    }
+
+    /** Whether a member has failures that still count. Its complaints are then not believed. */
+    public boolean hasFailed(PeerId member, long nowSeconds) {
+        return of(member).failuresPermille(nowSeconds) > 0;
+    }
+
+    /** Whether it cannot pay for another failure. */
+    public boolean isSpent() {
+        return leftPermille < FAILURE_PERMILLE;
+    }
+
+    /** @param complaintsPermille from {@link Complaints#weightsPermille} */
+    public Risk risk(PeerId provider, int complaintsPermille, long nowSeconds) {
+        Experience known = of(provider);
+        int failures = known.failuresPermille(nowSeconds);
+        return new Risk(
+                failures,
+                failures > 0 && known.failuresInARow > 1,
+                complaintsPermille,
+                !isSpent() ? Risk.Caution.NONE : known.isProven ? Risk.Caution.PROVEN : Risk.Caution.UNPROVEN);
+    }
+
+    public int leftPermille() {
+        return leftPermille;
+    }
+
+    /** A view, the least recent first. */
+    public Map<PeerId, Experience> providers() {
+        return Collections.unmodifiableMap(providers);
+    }
+
+    private Experience of(PeerId provider) {
+        return providers.getOrDefault(provider, Experience.NONE);
+    }
+
+    private void put(PeerId provider, Experience experience) {
+        providers.remove(provider);
+        providers.put(provider, experience);
+        if (providers.size() > PROVIDERS_MAX) {
+            providers.remove(providers.keySet().iterator().next());
+        }
+    }
+}
