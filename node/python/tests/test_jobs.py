@@ -67,6 +67,19 @@ def test_a_retry_warns_of_changed_inputs(fake, view):
         Node(fake.folder).job("a").retry()
 
 
+def test_an_offer_has_its_rank_and_complaints(fake):
+    complaint = {"accuser_id": "00112233aabbccdd", "accuser_name": "ann", "at": "2027-01-04T15:00:00Z"}
+    offer = {"provider": "ab" * 32, "free": 1, "cpus": 1, "memory_bytes": 2**30, "credits_per_hour": "1"}
+    offer |= {"rank": 2, "rank_reason": "moved down", "complaints": [complaint | {"weight": 0.5, "own": False}]}
+    fake.answers["offers"] = lambda request: [{"done": {"offers": [offer]}}]
+
+    [seen] = Node(fake.folder).offers()
+
+    [heard] = seen.complaints
+    assert (seen.rank, seen.rank_reason) == (2, "moved down")
+    assert (heard.accuser_name, heard.at.timestamp(), heard.weight, heard.own) == ("ann", 1799074800, 0.5, False)
+
+
 def test_jobs_are_listed_and_offers_and_results_name_a_provider_alike(fake, view):
     lab = {"provider_id": "00112233aabbccdd", "provider_name": "lab"}
     offer = {"provider": "ab" * 32, "free": 1, "cpus": 1, "memory_bytes": 2**30, "credits_per_hour": "1"} | lab

@@ -2,7 +2,7 @@
 
 from omerta._connection import NodeUnavailableError, OmertaError
 from omerta._job import Job, JobOptions, JobStatus, ProviderSummary, TaskResult
-from omerta._node import Node, Offer, Rental
+from omerta._node import Complaint, Node, Offer, Rental
 from omerta._options import Credits, VMOptions
 from omerta._pool import Pool, PoolStatus
 from omerta._vm import VM, CommandError, Result
@@ -12,6 +12,7 @@ __version__ = "0.4.0"
 __all__ = [
     "VM",
     "CommandError",
+    "Complaint",
     "Credits",
     "Job",
     "JobOptions",

@@ -17,10 +17,25 @@ from omerta._vm import VM
 
 
 @dataclass(frozen=True)
+class Complaint:
+    """A member's claim that a provider broke a session off without notice. It may be false.
+
+    `weight` is from 0 to 1. It is 0 if the node does not believe the accuser, and for its `own` complaint.
+    """
+
+    accuser_id: str
+    accuser_name: str
+    at: datetime
+    weight: float
+    own: bool
+
+
+@dataclass(frozen=True)
 class Offer:
     """What a provider rents out: `available` VMs of up to this size.
 
     `provider` is its key. `provider_id` and `provider_name` are the same in all answers, and `providers` takes either.
+    The node asks the offer of `rank` 1 first, and `rank_reason` says why. Only networks of protocol v3 have `complaints`.
     """
 
     provider: str
@@ -30,6 +45,9 @@ class Offer:
     credits_per_hour: Decimal
     provider_id: str = ""
     provider_name: str = ""
+    rank: int = 0
+    rank_reason: str = ""
+    complaints: tuple[Complaint, ...] = ()
 
 
 @dataclass(frozen=True)
@@ -70,6 +88,18 @@ class Node:
                 each["memory_bytes"] >> 20,
                 Decimal(each["credits_per_hour"]),
                 *provider_names(each),
+                rank=each.get("rank", 0),
+                rank_reason=each.get("rank_reason", ""),
+                complaints=tuple(
+                    Complaint(
+                        one["accuser_id"],
+                        one["accuser_name"],
+                        datetime.fromisoformat(one["at"]),
+                        one["weight"],
+                        one["own"],
+                    )
+                    for one in each.get("complaints", ())
+                ),
             )
             for each in ask(self._socket, "offers")["offers"]
         ]

@@ -77,7 +77,7 @@ public final class MachineTools {
         return List.of(
                 new AgentTool(
                         "machine_offers",
-                        "Lists providers and their prices, and what you may still spend.",
+                        "Lists providers with their prices, ranks and members' complaints, and what you may still spend.",
                         true,
                         new ToolInput(),
                         (arguments, say) -> offers()),

@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.stream.Collectors;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -19,9 +20,11 @@ import picocli.CommandLine.Option;
 @Command(
         name = "offers",
         description =
-                "List providers, prices and ranks. A + after the hours means that rentals can be renewed beyond them.",
+                "List providers, prices, ranks and complaints. A + after the hours means that rentals can be renewed beyond them.",
         sortOptions = false)
 final class MachineOffersCommand implements Callable<Integer> {
+    private static final int COMPLAINTS_SHOWN_MAX = 5;
+
     private final Terminal terminal;
 
     @Mixin
@@ -88,7 +91,30 @@ final class MachineOffersCommand implements Callable<Integer> {
                                     + names.text(offer.path("provider").asText()) + ": "
                                     + offer.path("rank_reason").asText() + "; "
                                     + offer.path("pricing").asText()));
+            printComplaints(offers, names);
         }
         return CliExit.HELD.code();
+    }
+
+    private void printComplaints(JsonNode offers, PeerNames names) {
+        List<JsonNode> accused = offers.valueStream().filter(offer -> !offer.path("complaints").isEmpty()).toList();
+        if (!accused.isEmpty()) {
+            terminal.out().println("");
+            terminal.out().println("complaints that a session broke off without notice (a member can lie):");
+        }
+        for (JsonNode offer : accused) {
+            JsonNode all = offer.path("complaints");
+            terminal.out().println("  about " + names.text(offer.path("provider").asText()) + ": "
+                    + all.valueStream().limit(COMPLAINTS_SHOWN_MAX).map(complaint -> text(complaint, names)).collect(Collectors.joining("; "))
+                    + (all.size() > COMPLAINTS_SHOWN_MAX ? "; and " + (all.size() - COMPLAINTS_SHOWN_MAX) + " older ones, which --json lists" : ""));
+        }
+    }
+
+    private static String text(JsonNode complaint, PeerNames names) {
+        String day = " on " + complaint.path("at").asText().split("T", -1)[0];
+        if (complaint.path("own").asBoolean()) {
+            return "this node" + day;
+        }
+        return names.text(complaint.path("accuser").asText()) + day + (complaint.path("weight").asDouble() == 0 ? ", not believed" : "");
     }
 }

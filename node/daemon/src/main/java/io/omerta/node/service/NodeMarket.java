@@ -20,6 +20,11 @@ import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.supply.SupplyPolicy;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.node.swarm.ProviderRisks;
+import io.omerta.protocol.risk.ComplaintList;
+import io.omerta.protocol.session.NodeIdentity;
+import java.nio.file.Path;
+import org.jspecify.annotations.Nullable;
 import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
@@ -35,12 +40,15 @@ final class NodeMarket {
     private final EventLog log;
     private final long joinedGrantMicros;
     private final DailyPrice daily;
+    private final Path root;
+    private volatile @Nullable ProviderRisks risks;
     private volatile Predicate<PeerId> isAdmitted = provider -> true;
     private String lastFailure = "";
 
     NodeMarket(NodeFolder folder, Supplier<NodeConfig> config, EventLog log) {
         this.config = config;
         this.log = log;
+        this.root = folder.root();
         NetworkTerms.V3 v3 = folder.networkTerms().v3();
         this.joinedGrantMicros = Math.max(new GrantFile(folder).micros(), v3 == null ? 0 : v3.grantMicros());
         this.daily = new DailyPrice(folder.root().resolve("price"), log::warn);
@@ -54,10 +62,20 @@ final class NodeMarket {
     }
 
     Preference preference() {
+        ProviderRisks known = risks;
         return new Preference(
-                joinedGrantMicros > 0 || scale().isPresent() ? ProviderOrder.ADMITTED_FIRST : ProviderOrder.CHEAPEST,
+                known != null ? ProviderOrder.BY_RISK : joinedGrantMicros > 0 || scale().isPresent() ? ProviderOrder.ADMITTED_FIRST : ProviderOrder.CHEAPEST,
                 isAdmitted,
-                scale().orElse(BalancePrice.START));
+                scale().orElse(BalancePrice.START), known);
+    }
+
+    /** On protocol v3, ranks providers by risk from now on, and returns what has to be shared with the neighbours. */
+    Optional<ProviderRisks> openRisks(LivePeer peer, NodeIdentity identity) {
+        NetworkTerms.V3 v3 = peer.terms().v3();
+        if (v3 != null) {
+            risks = new ProviderRisks(root, identity.peerId(), ComplaintList.Keys.of(identity, v3.id()), peer::nowMillis, log::warn);
+        }
+        return Optional.ofNullable(risks);
     }
 
     AutoCloseable watch(LivePeer peer) {
@@ -78,6 +96,10 @@ final class NodeMarket {
 
     private void step(LivePeer peer) throws IOException {
         isAdmitted = peer.look(NodeMarket::admitted).join();
+        ProviderRisks known = risks;
+        if (known != null) {
+            known.follow(peer.look(Peer::members).join());
+        }
         if (scale().isEmpty()) {
             daily.reset();
             return;

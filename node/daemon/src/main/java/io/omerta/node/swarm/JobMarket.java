@@ -46,7 +46,7 @@ final class JobMarket {
         }
         places.forEach(place -> keys.put(ProviderRecords.id(place.provider()), place.provider()));
         ProviderOrder order = records.preference().order();
-        List<VmOffer> rated = places.stream().map(records::offer).toList();
+        List<VmOffer> rated = records.offers(places);
         long failedMembers = records.failedMembers();
         List<VmOffer> offers = order.rank(rated, VmOffer.VIEW, fleet.nowMillis(), failedMembers)
                 .all(ThreadLocalRandom.current()::nextInt);

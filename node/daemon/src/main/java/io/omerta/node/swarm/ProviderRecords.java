@@ -17,6 +17,9 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import io.omerta.protocol.risk.Risk;
+import java.util.LinkedHashMap;
+import java.util.function.Function;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -34,6 +37,9 @@ public final class ProviderRecords {
 
     /** The full ids of providers that were admitted when they made an offer, with which the member list can be asked again. */
     private final Map<String, PeerId> members = new TreeMap<>();
+
+    /** The full ids of the providers that have most recently made an offer, admitted or not. */
+    private final Map<String, PeerId> offering = new LinkedHashMap<>();
 
     private volatile Supplier<Preference> preference = () -> Preference.CHEAPEST;
     private volatile String ownId = "";
@@ -91,9 +97,27 @@ public final class ProviderRecords {
         this.ownId = id(self);
     }
 
-    /** An offer with its provider's record. */
+    /** An offer with its provider's record and risk. */
     public VmOffer offer(Fleet.Place place) {
+        return offers(List.of(place)).get(0);
+    }
+
+    /** Like {@link #offer}, and weighs the complaints only once. */
+    public List<VmOffer> offers(List<Fleet.Place> places) {
+        ProviderRisks known = preference().risks();
+        Function<PeerId, Risk> risks = known == null ? provider -> Risk.NONE : known.risks();
+        return places.stream().map(place -> offer(place, risks.apply(place.provider()))).toList();
+    }
+
+    private VmOffer offer(Fleet.Place place, Risk risk) {
         String id = id(place.provider());
+        synchronized (this) {
+            offering.remove(id);
+            offering.put(id, place.provider());
+            if (offering.size() > UNTRIED_MAX) {
+                offering.remove(offering.keySet().iterator().next());
+            }
+        }
         boolean isAdmitted = preference().isAdmitted().test(place.provider());
         if (isAdmitted) {
             synchronized (this) {
@@ -109,7 +133,7 @@ public final class ProviderRecords {
                 && !record.isSuspect(nowMillis.getAsLong())) {
             record = record.plus(ProviderRecord.COMPLETED);
         }
-        return new VmOffer(id, id, place.free(), place.micros(), place.isAccelerated(), record, isAdmitted);
+        return new VmOffer(id, id, place.free(), place.micros(), place.isAccelerated(), record, isAdmitted, risk);
     }
 
     /** How many providers that are still admitted broke off their last session, whether or not they make an offer now. */
@@ -132,7 +156,33 @@ public final class ProviderRecords {
         return preference.get();
     }
 
-    public synchronized void add(String provider, ProviderRecord change) {
+    /** Adds to a provider's record. On protocol v3, a failure or a completed session also counts for its risk. */
+    public void add(PeerId provider, ProviderRecord change) {
+        store(id(provider), change);
+        ProviderRisks risks = preference().risks();
+        if (risks != null && (change.failures() > 0 || change.completed() > 0)) {
+            risks.ended(provider, change.failures() == 0);
+        }
+    }
+
+    /** The same for a job, which knows short ids only. One that has resumed may rate a provider before it has seen any offer. */
+    public void add(String provider, ProviderRecord change) {
+        PeerId key;
+        synchronized (this) {
+            key = offering.get(provider);
+        }
+        ProviderRisks risks = preference().risks();
+        if (key == null && risks != null) {
+            key = risks.member(provider).orElse(null);
+        }
+        if (key == null) {
+            store(provider, change);
+        } else {
+            add(key, change);
+        }
+    }
+
+    private synchronized void store(String provider, ProviderRecord change) {
         records.put(provider, of(provider).plus(change));
         ObjectNode json = JSON.createObjectNode();
         records.forEach((id, each) -> json.putObject(id)

@@ -8,6 +8,7 @@ import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.job.Ranking;
 import io.omerta.protocol.job.VmOffer;
+import io.omerta.protocol.risk.Risk;
 import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -18,6 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An offer at its place in this node's order of providers.
@@ -103,11 +105,9 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
     private static List<RankedOffer> rank(List<Offer> offers, Wish wish, ConsumerService tenant) {
         ProviderRecords records = tenant.providerRecords();
         Map<VmOffer, Offer> rated = new LinkedHashMap<>();
-        for (Offer offer : offers) {
-            rated.put(
-                    records.offer(new Fleet.Place(
-                            offer.provider(), offer.free(), offer.microsFor(wish), offer.isAccelerated())),
-                    offer);
+        List<VmOffer> known = records.offers(offers.stream().map(offer -> new Fleet.Place(offer.provider(), offer.free(), offer.microsFor(wish), offer.isAccelerated())).toList());
+        for (int i = 0; i < offers.size(); i++) {
+            rated.put(known.get(i), offers.get(i));
         }
         ProviderOrder order = records.preference().order();
         Ranking<VmOffer> ranking =
@@ -132,11 +132,38 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
                     isOwn,
                     offer.record().isPaused(tenant.nowMillis())
                             ? "its notices have wasted too much work"
+                            : order == ProviderOrder.BY_RISK && !offer.record().isSuspect(tenant.nowMillis())
+                            ? standing(order, offer.isAdmitted(), isOwn) + byRisk(ranking, before, offer)
                             : reason(tier, place, standing(order, offer.isAdmitted(), isOwn)),
                     ""));
             before = offer;
         }
         return ranked;
+    }
+
+    private static String byRisk(Ranking<VmOffer> ranking, @Nullable VmOffer before, VmOffer offer) {
+        Risk risk = offer.risk();
+        Ranking.Tier tier = ranking.tier(offer);
+        if (tier == Ranking.Tier.BROKE_OFF || tier == Ranking.Tier.NOT_ADMITTED_BROKE_OFF) {
+            return "but moved down since " + faults(risk);
+        } else if (ranking.isSmallMarket() && risk.weightPermille() > 0) {
+            return "but its price counts " + (risk.surchargedMicros(100) - 100) + " % higher since " + faults(risk);
+        }
+        return switch (ranking.standing(offer)) {
+            case PROVEN -> "known to work, which counts first since others broke off";
+            case UNPROVEN -> "at random, since others broke off and it has yet to serve this node";
+            case ORDINARY -> before == null || ranking.tier(before) != tier
+                    ? "cheapest"
+                    : ranking.isSmallMarket() && before.risk().weightPermille() > 0
+                            ? "dearer"
+                            : after(before, offer, ProviderOrder.BY_RISK);
+        };
+    }
+
+    private static String faults(Risk risk) {
+        String own = risk.isRepeated() ? "its last sessions with this node broke off" : "it has failed this node";
+        String heard = "members' complaints weigh " + BigDecimal.valueOf(risk.complaintsPermille(), 3).stripTrailingZeros().toPlainString();
+        return risk.complaintsPermille() == 0 ? own : risk.failuresPermille() == 0 ? heard : own + " and " + heard;
     }
 
     private static String after(VmOffer before, VmOffer offer, ProviderOrder order) {

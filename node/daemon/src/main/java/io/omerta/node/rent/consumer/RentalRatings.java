@@ -21,10 +21,10 @@ final class RentalRatings {
         boolean isInOrder = !tenancy.wasGivenUpSilent && (tenancy.unwanted || problem.isEmpty() || isDue);
         if (isInOrder
                 || ProviderFaults.include(problem)
-                || (records.preference().order() == ProviderOrder.ADMITTED_FIRST
+                || (records.preference().order() != ProviderOrder.CHEAPEST
                         && problem.startsWith(ProviderFaults.HALTED))) {
             records.add(
-                    ProviderRecords.id(rented.provider()),
+                    rented.provider(),
                     isInOrder ? ProviderRecord.COMPLETED : ProviderRecord.failure(nowMillis));
         }
     }

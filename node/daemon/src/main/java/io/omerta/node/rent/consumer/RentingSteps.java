@@ -169,7 +169,7 @@ public final class RentingSteps {
                 // Money may be locked by now, so nobody else is tried unasked.
                 if (!e.lacksMoney() && tenant.rentals().notices().cause(rented).isEmpty()) {
                     tenant.providerRecords()
-                            .add(ProviderRecords.id(offer.provider()), ProviderRecord.failure(tenant.nowMillis()));
+                            .add(offer.provider(), ProviderRecord.failure(tenant.nowMillis()));
                 }
                 throw suiting.size() == 1
                         ? e
