@@ -97,16 +97,24 @@ final class MachineOffersCommand implements Callable<Integer> {
     }
 
     private void printComplaints(JsonNode offers, PeerNames names) {
-        List<JsonNode> accused = offers.valueStream().filter(offer -> !offer.path("complaints").isEmpty()).toList();
+        List<JsonNode> accused = offers.valueStream()
+                .filter(offer -> !offer.path("complaints").isEmpty())
+                .toList();
         if (!accused.isEmpty()) {
             terminal.out().println("");
             terminal.out().println("complaints that a session broke off without notice (a member can lie):");
         }
         for (JsonNode offer : accused) {
             JsonNode all = offer.path("complaints");
-            terminal.out().println("  about " + names.text(offer.path("provider").asText()) + ": "
-                    + all.valueStream().limit(COMPLAINTS_SHOWN_MAX).map(complaint -> text(complaint, names)).collect(Collectors.joining("; "))
-                    + (all.size() > COMPLAINTS_SHOWN_MAX ? "; and " + (all.size() - COMPLAINTS_SHOWN_MAX) + " older ones, which --json lists" : ""));
+            terminal.out()
+                    .println("  about " + names.text(offer.path("provider").asText()) + ": "
+                            + all.valueStream()
+                                    .limit(COMPLAINTS_SHOWN_MAX)
+                                    .map(complaint -> text(complaint, names))
+                                    .collect(Collectors.joining("; "))
+                            + (all.size() > COMPLAINTS_SHOWN_MAX
+                                    ? "; and " + (all.size() - COMPLAINTS_SHOWN_MAX) + " older ones, which --json lists"
+                                    : ""));
         }
     }
 
@@ -115,6 +123,8 @@ final class MachineOffersCommand implements Callable<Integer> {
         if (complaint.path("own").asBoolean()) {
             return "this node" + day;
         }
-        return names.text(complaint.path("accuser").asText()) + day + (complaint.path("weight").asDouble() == 0 ? ", not believed" : "");
+        return names.text(complaint.path("accuser").asText())
+                + day
+                + (complaint.path("weight").asDouble() == 0 ? ", not believed" : "");
     }
 }

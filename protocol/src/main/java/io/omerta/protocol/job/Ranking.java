@@ -80,8 +80,11 @@ public final class Ranking<T> {
         this.view = view;
         this.nowMillis = nowMillis;
         this.byRisk = order == ProviderOrder.BY_RISK ? new RiskOrder<>(offers, view, nowMillis, isSmallMarket()) : null;
-        this.medianMicros =
-                order == ProviderOrder.ADMITTED_FIRST && failedMembers >= CAUTION_FAILURES_MIN && hasAdmitted(CAUTION_OFFERS_MIN) ? medianMicros() : -1;
+        this.medianMicros = order == ProviderOrder.ADMITTED_FIRST
+                        && failedMembers >= CAUTION_FAILURES_MIN
+                        && hasAdmitted(CAUTION_OFFERS_MIN)
+                ? medianMicros()
+                : -1;
     }
 
     public boolean isSmallMarket() {
@@ -170,7 +173,9 @@ public final class Ranking<T> {
 
     /** Negative if the first of two ranked offers is asked earlier; 0 for a tie. */
     public int compare(T one, T other) {
-        return byRisk != null ? byRisk.place(one).compareTo(byRisk.place(other)) : compare(one, view.record(one), other, view.record(other));
+        return byRisk != null
+                ? byRisk.place(one).compareTo(byRisk.place(other))
+                : compare(one, view.record(one), other, view.record(other));
     }
 
     private int compare(T one, ProviderRecord ones, T other, ProviderRecord others) {

@@ -46,7 +46,14 @@ public record VmOffer(
     };
 
     /** In a network of protocol v1 or v2. */
-    public VmOffer(String provider, String name, long free, long micros, boolean isAccelerated, ProviderRecord record, boolean isAdmitted) {
+    public VmOffer(
+            String provider,
+            String name,
+            long free,
+            long micros,
+            boolean isAccelerated,
+            ProviderRecord record,
+            boolean isAdmitted) {
         this(provider, name, free, micros, isAccelerated, record, isAdmitted, Risk.NONE);
     }
 

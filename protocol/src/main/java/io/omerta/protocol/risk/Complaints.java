@@ -145,8 +145,9 @@ public final class Complaints {
             if (counting == 0 || accuser.equals(self) || !isListed(accuser)) {
                 continue;
             }
-            int weight =
-                    accusesSelf || hasFailed.test(accuser) ? 0 : Math.min(COMPLAINT_PERMILLE, MEMBER_PERMILLE / counting);
+            int weight = accusesSelf || hasFailed.test(accuser)
+                    ? 0
+                    : Math.min(COMPLAINT_PERMILLE, MEMBER_PERMILLE / counting);
             for (int i = 0; i < complaints.size(); i++) {
                 if (counts(complaints.get(i), nowSeconds)) {
                     reader.read(accuser, complaints.get(i), weight);
@@ -158,7 +159,10 @@ public final class Complaints {
     /** The sum of the weights that {@link #read} gives, for each accused provider. */
     public Map<PeerId, Integer> weightsPermille(long nowSeconds, Predicate<PeerId> hasFailed) {
         Map<PeerId, Integer> sums = new LinkedHashMap<>();
-        read(nowSeconds, hasFailed, (accuser, complaint, weight) -> sums.merge(complaint.provider(), weight, Integer::sum));
+        read(
+                nowSeconds,
+                hasFailed,
+                (accuser, complaint, weight) -> sums.merge(complaint.provider(), weight, Integer::sum));
         return sums;
     }
 

@@ -38,7 +38,8 @@ public record Risk(int failuresPermille, boolean isRepeated, int complaintsPermi
 
     /** A price that is higher by itself for each level of weight. A free lease counts as the least price, so that it can be outbid too. */
     public long surchargedMicros(long micros) {
-        long surcharge = Math.min(Math.max(1, micros), Long.MAX_VALUE / (weightPermille() + LEVEL_PERMILLE)) * weightPermille();
+        long surcharge =
+                Math.min(Math.max(1, micros), Long.MAX_VALUE / (weightPermille() + LEVEL_PERMILLE)) * weightPermille();
         return micros + Math.min(Long.MAX_VALUE - micros, (surcharge + LEVEL_PERMILLE - 1) / LEVEL_PERMILLE);
     }
 

@@ -42,14 +42,21 @@ public final class RiskBudget {
         private static final Experience NONE = new Experience(0, 0, 0, false);
 
         public Experience {
-            if (failuresPermille < 0 || failuresPermille > FAILURES_MAX * FAILURE_PERMILLE || failuresInARow < 0 || failuresInARow > FAILURES_MAX || failedAtSeconds < 0) {
-                throw new IllegalArgumentException("a provider has 0 to " + FAILURES_MAX + " failures, at a time that is not negative");
+            if (failuresPermille < 0
+                    || failuresPermille > FAILURES_MAX * FAILURE_PERMILLE
+                    || failuresInARow < 0
+                    || failuresInARow > FAILURES_MAX
+                    || failedAtSeconds < 0) {
+                throw new IllegalArgumentException(
+                        "a provider has 0 to " + FAILURES_MAX + " failures, at a time that is not negative");
             }
         }
 
         /** Failures expire as complaints do, and later if the provider has failed again since. A clock that has been set back cannot prolong them much. */
         private int failuresPermille(long nowSeconds) {
-            return Math.abs(nowSeconds - failedAtSeconds) < Math.max(1, failuresInARow - 1) * Complaints.EXPIRY_SECONDS ? failuresPermille : 0;
+            return Math.abs(nowSeconds - failedAtSeconds) < Math.max(1, failuresInARow - 1) * Complaints.EXPIRY_SECONDS
+                    ? failuresPermille
+                    : 0;
         }
     }
 
@@ -87,7 +94,11 @@ public final class RiskBudget {
         leftPermille = Math.max(0, leftPermille - FAILURE_PERMILLE);
         put(
                 provider,
-                new Experience(Math.min(FAILURES_MAX * FAILURE_PERMILLE, failures + FAILURE_PERMILLE), Math.min(FAILURES_MAX, before.failuresInARow + 1), nowSeconds, false));
+                new Experience(
+                        Math.min(FAILURES_MAX * FAILURE_PERMILLE, failures + FAILURE_PERMILLE),
+                        Math.min(FAILURES_MAX, before.failuresInARow + 1),
+                        nowSeconds,
+                        false));
         return true;
     }
 

@@ -112,7 +112,9 @@ class ComplaintExchangeTest {
             books.get(1).complain(club.id(9), NOW + i);
             rounds(1);
         }
-        assertTrue(books.get(0).version() <= ComplaintExchange.BURST + 3, "" + books.get(0).version());
+        assertTrue(
+                books.get(0).version() <= ComplaintExchange.BURST + 3,
+                "" + books.get(0).version());
 
         rounds(ComplaintExchange.PACE_ROUNDS);
         assertEquals(books.get(1).listOf(club.id(1)), books.get(0).listOf(club.id(1)));

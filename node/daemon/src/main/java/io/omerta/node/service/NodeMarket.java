@@ -10,6 +10,7 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.rent.offer.HourlyPrice;
 import io.omerta.node.supply.DailyPrice;
 import io.omerta.node.swarm.Preference;
+import io.omerta.node.swarm.ProviderRisks;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.members.Membership;
@@ -17,15 +18,13 @@ import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.V2Reserve;
 import io.omerta.protocol.rental.BalancePrice;
+import io.omerta.protocol.risk.ComplaintList;
+import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.supply.SupplyPolicy;
 import io.omerta.protocol.wire.PeerId;
-import io.omerta.node.swarm.ProviderRisks;
-import io.omerta.protocol.risk.ComplaintList;
-import io.omerta.protocol.session.NodeIdentity;
-import java.nio.file.Path;
-import org.jspecify.annotations.Nullable;
 import java.io.IOException;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
@@ -33,6 +32,7 @@ import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** This node's prices and order of providers. The peer's thread reads both, so they are kept here and refreshed in the background. */
 final class NodeMarket {
@@ -64,16 +64,22 @@ final class NodeMarket {
     Preference preference() {
         ProviderRisks known = risks;
         return new Preference(
-                known != null ? ProviderOrder.BY_RISK : joinedGrantMicros > 0 || scale().isPresent() ? ProviderOrder.ADMITTED_FIRST : ProviderOrder.CHEAPEST,
+                known != null
+                        ? ProviderOrder.BY_RISK
+                        : joinedGrantMicros > 0 || scale().isPresent()
+                                ? ProviderOrder.ADMITTED_FIRST
+                                : ProviderOrder.CHEAPEST,
                 isAdmitted,
-                scale().orElse(BalancePrice.START), known);
+                scale().orElse(BalancePrice.START),
+                known);
     }
 
     /** On protocol v3, ranks providers by risk from now on, and returns what has to be shared with the neighbours. */
     Optional<ProviderRisks> openRisks(LivePeer peer, NodeIdentity identity) {
         NetworkTerms.V3 v3 = peer.terms().v3();
         if (v3 != null) {
-            risks = new ProviderRisks(root, identity.peerId(), ComplaintList.Keys.of(identity, v3.id()), peer::nowMillis, log::warn);
+            risks = new ProviderRisks(
+                    root, identity.peerId(), ComplaintList.Keys.of(identity, v3.id()), peer::nowMillis, log::warn);
         }
         return Optional.ofNullable(risks);
     }

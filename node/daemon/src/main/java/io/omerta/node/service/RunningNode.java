@@ -177,7 +177,10 @@ public final class RunningNode implements AutoCloseable {
             ledger.serve(this, mesh, this::opened);
             book.findConflictsWith(this::conflict);
             new NodeMetrics(registry, this).watch(office);
-            providing.market().openRisks(peer, NodeFolder.inProtocol(identity.signer())).ifPresent(risks -> opened(ComplaintSharing.start(mesh, neighbours, risks)));
+            providing
+                    .market()
+                    .openRisks(peer, NodeFolder.inProtocol(identity.signer()))
+                    .ifPresent(risks -> opened(ComplaintSharing.start(mesh, neighbours, risks)));
             opened(new MarketStatus(this).start());
             opened(new NameExchange(mesh, names, providing::unknownNames, log)
                     .start(identity.peerId(), config.get(ConfigKey.NAME), neighbours));

@@ -11,7 +11,8 @@ import org.jspecify.annotations.Nullable;
  *
  * @param risks for {@link ProviderOrder#BY_RISK} only
  */
-public record Preference(ProviderOrder order, Predicate<PeerId> isAdmitted, BalancePrice ownPrice, @Nullable ProviderRisks risks) {
+public record Preference(
+        ProviderOrder order, Predicate<PeerId> isAdmitted, BalancePrice ownPrice, @Nullable ProviderRisks risks) {
     public static final Preference CHEAPEST =
             new Preference(ProviderOrder.CHEAPEST, provider -> true, BalancePrice.START);
 

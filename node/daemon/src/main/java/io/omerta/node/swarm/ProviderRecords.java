@@ -10,17 +10,17 @@ import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.job.VmOffer;
 import io.omerta.protocol.job.Waste;
+import io.omerta.protocol.risk.Risk;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import io.omerta.protocol.risk.Risk;
-import java.util.LinkedHashMap;
-import java.util.function.Function;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 
@@ -106,7 +106,9 @@ public final class ProviderRecords {
     public List<VmOffer> offers(List<Fleet.Place> places) {
         ProviderRisks known = preference().risks();
         Function<PeerId, Risk> risks = known == null ? provider -> Risk.NONE : known.risks();
-        return places.stream().map(place -> offer(place, risks.apply(place.provider()))).toList();
+        return places.stream()
+                .map(place -> offer(place, risks.apply(place.provider())))
+                .toList();
     }
 
     private VmOffer offer(Fleet.Place place, Risk risk) {

@@ -49,8 +49,8 @@ public final class ProviderRisks {
         this.complaints = new Complaints(self, keys, peer -> members.isListed(peer));
         files.readComplaints(complaints::restore);
         this.savedVersion = complaints.version();
-        this.exchange = new ComplaintExchange(
-                complaints, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2));
+        this.exchange =
+                new ComplaintExchange(complaints, ThreadLocalRandom.current().nextLong(Long.MAX_VALUE / 2));
     }
 
     private long nowSeconds() {

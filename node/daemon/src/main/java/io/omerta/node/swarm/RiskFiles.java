@@ -80,8 +80,9 @@ final class RiskFiles {
                     .filter(line -> !line.isBlank() && !isRestored(line.strip(), restore))
                     .count();
             if (damaged > 0) {
-                warn.accept(complaintsFile + ": " + damaged + " of " + lines.size()
-                        + " lines are damaged or of another network; the node fetches its neighbours' complaints instead");
+                warn.accept(
+                        complaintsFile + ": " + damaged + " of " + lines.size()
+                                + " lines are damaged or of another network; the node fetches its neighbours' complaints instead");
             }
         } catch (IOException e) {
             warn.accept(complaintsFile + " cannot be read, so the node fetches its neighbours' complaints instead: "

@@ -123,7 +123,9 @@ final class ComplaintGossip {
             tellers.set(spread.accuser.number, connected.get(spread.accuser.number));
             BitSet missing = missing(spread, connected);
             BitSet hearers = new BitSet();
-            missing.stream().filter(number -> linksOf(number).intersects(tellers)).forEach(hearers::set);
+            missing.stream()
+                    .filter(number -> linksOf(number).intersects(tellers))
+                    .forEach(hearers::set);
             hearers.stream().forEach(number -> of((Identity) ledger.accounts().get(number))
                     .take(spread.list));
             spread.holders.or(hearers);

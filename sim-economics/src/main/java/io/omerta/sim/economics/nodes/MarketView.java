@@ -1,10 +1,10 @@
 package io.omerta.sim.economics.nodes;
 
+import io.omerta.protocol.risk.ComplaintList.Complaint;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.economics.nodes.api.Board;
 import io.omerta.sim.economics.nodes.api.Market;
 import io.omerta.sim.economics.nodes.api.Offer;
-import io.omerta.protocol.risk.ComplaintList.Complaint;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
@@ -89,7 +89,13 @@ record MarketView(Identity self, NodeEconomy economy) implements Market {
     public int complaints(PeerId provider) {
         int[] count = {0};
         if (economy.complaints != null) {
-            economy.complaints.of(self).read(nowSeconds(), accuser -> false, (accuser, complaint, weight) -> count[0] += complaint.provider().equals(provider) ? 1 : 0);
+            economy.complaints
+                    .of(self)
+                    .read(
+                            nowSeconds(),
+                            accuser -> false,
+                            (accuser, complaint, weight) ->
+                                    count[0] += complaint.provider().equals(provider) ? 1 : 0);
         }
         return count[0];
     }
@@ -105,12 +111,20 @@ record MarketView(Identity self, NodeEconomy economy) implements Market {
 
     @Override
     public List<PeerId> accused() {
-        return economy.complaints == null ? List.of() : economy.complaints.of(self).own(nowSeconds()).stream().map(Complaint::provider).toList();
+        return economy.complaints == null
+                ? List.of()
+                : economy.complaints.of(self).own(nowSeconds()).stream()
+                        .map(Complaint::provider)
+                        .toList();
     }
 
     @Override
     public List<PeerId> honestMembers() {
-        return economy.neighbourhood.members().stream().filter(member -> !member.group.isAttacker).map(member -> member.id).filter(this::isListed).toList();
+        return economy.neighbourhood.members().stream()
+                .filter(member -> !member.group.isAttacker)
+                .map(member -> member.id)
+                .filter(this::isListed)
+                .toList();
     }
 
     private Identity provider(Offer offer) {

@@ -21,11 +21,10 @@ import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.rent.provider.ProviderService;
 import io.omerta.node.rent.socket.MachineDesk;
+import io.omerta.node.swarm.ProviderRisks;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.rental.Notice;
-import io.omerta.node.swarm.ProviderRisks;
-import java.time.Instant;
 import java.io.IOException;
 import java.time.Instant;
 import java.util.List;
@@ -204,7 +203,8 @@ final class DeskCommands implements MachineDesk.Handler {
         List<RankedOffer> ranked = RankedOffer.of(all, wanted, tenant);
         for (Offer offer : all) {
             int place = ranked.stream().map(RankedOffer::offer).toList().indexOf(offer);
-            ObjectNode entry = members.identify(offers.addObject().put("provider", offer.provider().toHex()), "provider")
+            ObjectNode entry = members.identify(
+                            offers.addObject().put("provider", offer.provider().toHex()), "provider")
                     .put("free", offer.free())
                     .put("cpus", offer.cpus())
                     .put("memory_bytes", offer.memoryBytes())
@@ -232,7 +232,11 @@ final class DeskCommands implements MachineDesk.Handler {
         if (risks != null) {
             ArrayNode complaints = entry.putArray("complaints");
             for (ProviderRisks.Shown each : risks.about(offer.provider())) {
-                members.identify(complaints.addObject().put("accuser", each.accuser().toHex()), "accuser")
+                members.identify(
+                                complaints
+                                        .addObject()
+                                        .put("accuser", each.accuser().toHex()),
+                                "accuser")
                         .put("at", Instant.ofEpochSecond(each.atSeconds()).toString())
                         .put("weight", each.weightPermille() / 1_000.0)
                         .put("own", each.isOwn());

@@ -105,7 +105,10 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
     private static List<RankedOffer> rank(List<Offer> offers, Wish wish, ConsumerService tenant) {
         ProviderRecords records = tenant.providerRecords();
         Map<VmOffer, Offer> rated = new LinkedHashMap<>();
-        List<VmOffer> known = records.offers(offers.stream().map(offer -> new Fleet.Place(offer.provider(), offer.free(), offer.microsFor(wish), offer.isAccelerated())).toList());
+        List<VmOffer> known = records.offers(offers.stream()
+                .map(offer ->
+                        new Fleet.Place(offer.provider(), offer.free(), offer.microsFor(wish), offer.isAccelerated()))
+                .toList());
         for (int i = 0; i < offers.size(); i++) {
             rated.put(known.get(i), offers.get(i));
         }
@@ -133,8 +136,8 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
                     offer.record().isPaused(tenant.nowMillis())
                             ? "its notices have wasted too much work"
                             : order == ProviderOrder.BY_RISK && !offer.record().isSuspect(tenant.nowMillis())
-                            ? standing(order, offer.isAdmitted(), isOwn) + byRisk(ranking, before, offer)
-                            : reason(tier, place, standing(order, offer.isAdmitted(), isOwn)),
+                                    ? standing(order, offer.isAdmitted(), isOwn) + byRisk(ranking, before, offer)
+                                    : reason(tier, place, standing(order, offer.isAdmitted(), isOwn)),
                     ""));
             before = offer;
         }
@@ -162,7 +165,10 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
 
     private static String faults(Risk risk) {
         String own = risk.isRepeated() ? "its last sessions with this node broke off" : "it has failed this node";
-        String heard = "members' complaints weigh " + BigDecimal.valueOf(risk.complaintsPermille(), 3).stripTrailingZeros().toPlainString();
+        String heard = "members' complaints weigh "
+                + BigDecimal.valueOf(risk.complaintsPermille(), 3)
+                        .stripTrailingZeros()
+                        .toPlainString();
         return risk.complaintsPermille() == 0 ? own : risk.failuresPermille() == 0 ? heard : own + " and " + heard;
     }
 

@@ -23,9 +23,7 @@ final class RentalRatings {
                 || ProviderFaults.include(problem)
                 || (records.preference().order() != ProviderOrder.CHEAPEST
                         && problem.startsWith(ProviderFaults.HALTED))) {
-            records.add(
-                    rented.provider(),
-                    isInOrder ? ProviderRecord.COMPLETED : ProviderRecord.failure(nowMillis));
+            records.add(rented.provider(), isInOrder ? ProviderRecord.COMPLETED : ProviderRecord.failure(nowMillis));
         }
     }
 }

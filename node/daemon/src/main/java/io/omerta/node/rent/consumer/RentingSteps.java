@@ -12,7 +12,6 @@ import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.MeteredPayment;
 import io.omerta.node.rent.payment.Payment;
-import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.job.ProviderRecord;
@@ -168,8 +167,7 @@ public final class RentingSteps {
             } catch (RentException e) {
                 // Money may be locked by now, so nobody else is tried unasked.
                 if (!e.lacksMoney() && tenant.rentals().notices().cause(rented).isEmpty()) {
-                    tenant.providerRecords()
-                            .add(offer.provider(), ProviderRecord.failure(tenant.nowMillis()));
+                    tenant.providerRecords().add(offer.provider(), ProviderRecord.failure(tenant.nowMillis()));
                 }
                 throw suiting.size() == 1
                         ? e

@@ -7,8 +7,6 @@ import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.rental.PriceLimit;
 import io.omerta.protocol.risk.Risk;
 import io.omerta.protocol.risk.RiskBudget;
-import java.util.function.Function;
-import java.util.function.ToIntFunction;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.economics.nodes.api.Job;
 import io.omerta.sim.economics.nodes.api.Market;
@@ -24,6 +22,8 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Function;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /** Decides by the classes that a live node calls: {@link BalancePrice}, {@link PriceLimit}, {@link RiskBudget} and {@link ProviderOrder}. */
@@ -45,7 +45,14 @@ final class NodeTrader implements Trader {
     }
 
     /** @param owner decides whether to join and to leave */
-    record Spec(Pricing pricing, Order order, boolean hasBudget, boolean complains, @Nullable Long priceMaxMicros, int anchors, TraderSpec owner)
+    record Spec(
+            Pricing pricing,
+            Order order,
+            boolean hasBudget,
+            boolean complains,
+            @Nullable Long priceMaxMicros,
+            int anchors,
+            TraderSpec owner)
             implements TraderSpec {
         boolean ranksByRisk() {
             return (hasBudget || complains) && (order == Order.RANKED || order == Order.SPREAD);
@@ -67,7 +74,12 @@ final class NodeTrader implements Trader {
         }
     }
 
-    private record Knowledge(Order order, Map<PeerId, ProviderRecord> failed, Set<PeerId> proven, Market market, Function<PeerId, Risk> risks)
+    private record Knowledge(
+            Order order,
+            Map<PeerId, ProviderRecord> failed,
+            Set<PeerId> proven,
+            Market market,
+            Function<PeerId, Risk> risks)
             implements ProviderOrder.View<Offer> {
         @Override
         public long micros(Offer offer) {
@@ -158,7 +170,9 @@ final class NodeTrader implements Trader {
     public Offer choose(Member self, Job job, List<Offer> offers) {
         offers.removeIf(offer -> !job.canPay(offer));
         Market market = self.market();
-        ProviderOrder order = spec.order() == Order.NEAREST ? ProviderOrder.CHEAPEST : spec.ranksByRisk() ? ProviderOrder.BY_RISK : ProviderOrder.ADMITTED_FIRST;
+        ProviderOrder order = spec.order() == Order.NEAREST
+                ? ProviderOrder.CHEAPEST
+                : spec.ranksByRisk() ? ProviderOrder.BY_RISK : ProviderOrder.ADMITTED_FIRST;
         Ranking<Offer> ranking = order.rank(
                 offers,
                 new Knowledge(spec.order(), failed, proven, market, risks(market)),
@@ -174,10 +188,14 @@ final class NodeTrader implements Trader {
             return provider -> Risk.NONE;
         }
         long now = market.nowSeconds();
-        ToIntFunction<PeerId> complaints = spec.complains() ? market.complaintWeights(accuser -> budget.hasFailed(accuser, now)) : provider -> 0;
+        ToIntFunction<PeerId> complaints =
+                spec.complains() ? market.complaintWeights(accuser -> budget.hasFailed(accuser, now)) : provider -> 0;
         return provider -> {
             Risk risk = budget.risk(provider, complaints.applyAsInt(provider), now);
-            return spec.hasBudget() ? risk : new Risk(risk.failuresPermille(), risk.isRepeated(), risk.complaintsPermille(), Risk.Caution.NONE);
+            return spec.hasBudget()
+                    ? risk
+                    : new Risk(
+                            risk.failuresPermille(), risk.isRepeated(), risk.complaintsPermille(), Risk.Caution.NONE);
         };
     }
 
