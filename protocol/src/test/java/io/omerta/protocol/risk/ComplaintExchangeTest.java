@@ -162,8 +162,8 @@ class ComplaintExchangeTest {
                 int member = random.nextInt(4);
                 switch (random.nextInt(6)) {
                     case 0 -> restartEmpty(member);
-                    case 1 -> books.get(member).withdraw(club.id(10 + random.nextInt(3)), NOW + 60 * step);
-                    default -> books.get(member).complain(club.id(10 + random.nextInt(3)), NOW + 60 * step);
+                    case 1 -> books.get(member).withdraw(club.id(10 + random.nextInt(3)), NOW + 60L * step);
+                    default -> books.get(member).complain(club.id(10 + random.nextInt(3)), NOW + 60L * step);
                 }
                 rounds(random.nextInt(3));
             }
