@@ -30,6 +30,11 @@ import org.junit.jupiter.api.TestFactory;
 class V3AttacksIT {
     private static final List<Entry> ATTACKS = AttackFolder.load(Path.of("attacks-v3"), List.of(), List.of());
 
+    /** The others attack the market. */
+    private static final List<Entry> ON_THE_LEDGER = ATTACKS.stream()
+            .filter(entry -> entry.attack().id().startsWith("L"))
+            .toList();
+
     /** A flood costs time on its scenario's slow links, and no money. */
     private static final String FLOODS = "L12";
 
@@ -54,7 +59,7 @@ class V3AttacksIT {
     /** The suite takes any failed claim for a control's success, whatever has caused it. */
     @Test
     void eachControlOfAPlanIsADefendedPlanThatWinsForTheReasonOfItsDefence() {
-        for (Entry entry : ATTACKS) {
+        for (Entry entry : ON_THE_LEDGER) {
             List<PlanSpec> all = entry.scenario().variants().stream()
                     .flatMap(variant -> variant.scenario().mesh().workload() instanceof PlanSpec plan
                             ? Stream.of(plan)
@@ -113,7 +118,7 @@ class V3AttacksIT {
                     named.reset().results().forEach(found -> rows.add(found.group(1) + " " + found.group(2)));
                 });
         Set<String> controls = new TreeSet<>();
-        ATTACKS.forEach(entry -> entry.attack()
+        ON_THE_LEDGER.forEach(entry -> entry.attack()
                 .controls()
                 .forEach(control -> controls.add(
                         entry.attack().id() + " " + control.without().get(0))));
