@@ -1,4 +1,4 @@
-"""Measures the CPU time of a message to a Python node, and of the same model in SimPy. Needs simpy.
+"""Measures the CPU time of a message to a Python node, and of the same model in two styles of SimPy. Needs simpy.
 
 100 nodes pass 100 tokens to random peers. Start-up is removed by subtracting a short run from a long one.
 """
@@ -41,7 +41,7 @@ def in_omerta(seconds):
         return NODES * sim.run(scenario, out=out, quiet=True).summary["metrics"][0]["value"]
 
 
-def in_simpy(seconds):
+def in_simpy_processes(seconds):
     import simpy
 
     environment = simpy.Environment()
@@ -66,6 +66,27 @@ def in_simpy(seconds):
     return sum(received)
 
 
+def in_simpy_callbacks(seconds):
+    import simpy
+
+    environment = simpy.Environment()
+    neighbours = [[peer for peer in range(NODES) if peer != id] for id in range(NODES)]
+    received = [0] * NODES
+
+    def receive(id, body):
+        received[id] += 1
+        message = random.choice(neighbours[id]), {"hops": body["hops"] + 1}
+        environment.timeout(random.lognormvariate(-2, 0.3), message).callbacks.append(arrive)
+
+    def arrive(event):
+        receive(*event.value)
+
+    for id in range(NODES):
+        receive(id, {"hops": 0})
+    environment.run(seconds)
+    return sum(received)
+
+
 def timed(simulate, seconds):
     before = sum(os.times()[:4])
     messages = simulate(seconds)
@@ -75,8 +96,8 @@ def timed(simulate, seconds):
 if sys.argv[1:] == ["serve"]:
     sim.serve(Walker)
 else:
-    for simulate in (in_omerta, in_simpy):
-        (few, short), (many, long) = timed(simulate, 50), timed(simulate, 1500)
+    for simulate in (in_omerta, in_simpy_processes, in_simpy_callbacks):
+        (few, short), (many, long) = timed(simulate, 50), timed(simulate, 750)
         print(
             f"{simulate.__name__}: {1e6 * (long - short) / (many - few):.1f} µs for each of {many - few:,.0f} messages"
         )
