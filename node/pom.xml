@@ -269,6 +269,13 @@
                         <or><filename name="sim-core/**"/><contains text="@API("/></or>
                       </fileset>
                     </javadoc>
+                    <!-- Status 3 means that its tools are missing. The Markdown is packaged in any case. -->
+                    <exec executable="sh" resultproperty="site.status"><arg file="${project.basedir}/site/build.sh"/></exec>
+                    <fail message="The site cannot be built; the reason is above.">
+                      <condition><not><matches string="${site.status}" pattern="^[03]$"/></not></condition>
+                    </fail>
+                    <condition property="site.files" value="site/**" else="none"><equals arg1="${site.status}" arg2="0"/></condition>
+                    <copy todir="${staged}"><fileset dir="${root}/target" includes="${site.files}" erroronmissingdir="false"/></copy>
                     <chmod file="${staged}/omerta" perm="755"/>
                     <mkdir dir="${staged}/share"/>
                     <copy file="${project.basedir}/package/zsh-completion" tofile="${staged}/share/_omerta"/>
@@ -326,6 +333,7 @@
                     <data><src>${staged}/share/_omerta</src><type>file</type><dst>/usr/share/zsh/vendor-completions/_omerta</dst></data>
                     <data><src>${staged}/share/omerta.1</src><type>file</type><dst>/usr/share/man/man1/omerta.1</dst></data>
                     <data><src>${project.build.directory}/copyright</src><type>file</type><dst>/usr/share/doc/omerta/copyright</dst></data>
+                    <data><type>link</type><linkName>/usr/share/doc/omerta/html</linkName><linkTarget>/usr/share/omerta/site</linkTarget><symlink>true</symlink></data>
                     <data><type>link</type><linkName>/usr/share/doc/omerta/node</linkName><linkTarget>/usr/share/omerta/node/docs</linkTarget><symlink>true</symlink></data>
                   </dataSet>
                 </configuration>

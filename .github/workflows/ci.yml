@@ -96,6 +96,7 @@ jobs:
           sudo apt-get update
           sudo apt-get install -y "$GITHUB_WORKSPACE"/target/release/omerta-*.deb
           omerta run /usr/share/omerta/scenarios/protocol/happy-path.yaml
+          test -f /usr/share/omerta/site/index.html
       - uses: actions/upload-artifact@v7
         with:
           name: release

@@ -21,6 +21,9 @@ The licence texts are in the folder "licenses", or inside the jar. Further
 notices are inside the jars. The Debian package installs both folders in
 /usr/share/omerta. Source code is available from each project below.
 
+The manual in the folder "site" includes Zensical's theme, Mermaid, MiniSearch
+and lunr, all under the MIT licence. Their notices are in "site/assets".
+
 <#list dependencyMap as entry>
 <#assign library = entry.getKey()/>
 ${library.artifactId}-${library.version}.jar

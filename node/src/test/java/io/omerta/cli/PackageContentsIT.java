@@ -32,6 +32,7 @@ class PackageContentsIT {
     private static final String VERSION = BuildInfo.ofProcess().version();
     private static final String ALIAS = "-0.1.0-SNAPSHOT.jar";
     private static final Pattern LINK = Pattern.compile("]\\((?![a-z]+:)([^)#\\s]+)[^)\\s]*\\)");
+    private static final Pattern LOADED = Pattern.compile("<(?:script|img|link)\\b[^>]* (?:src|href)=\"([^\"]+)");
     private static final Pattern NOTICE = Pattern.compile("(?m)^(\\S+\\.jar)\n  licence: (.*)\n(  notice: )?");
 
     @TempDir
@@ -61,6 +62,39 @@ class PackageContentsIT {
                     .forEach(link -> dead.add(home.relativize(page) + " -> " + link.group(1)));
         }
         assertEquals(List.of(), dead);
+    }
+
+    @Test
+    void theSiteHasEveryPageAndLoadsOnlyItsOwnFiles() throws IOException {
+        for (Path page : files("[^/]+/docs/.*\\.md")) {
+            Path html = home.resolve("site/" + home.relativize(page).toString().replaceAll("md$", "html"));
+            List<String> missing = LOADED.matcher(Files.readString(html))
+                    .results()
+                    .map(loaded -> loaded.group(1))
+                    .filter(file -> !Files.exists(html.resolveSibling(file)))
+                    .toList();
+            assertEquals(List.of(), missing, html.toString());
+        }
+    }
+
+    @Test
+    void theSiteSearchesAndDrawsDiagramsFromTheDisk(@TempDir Path profile) throws Exception {
+        assertTrue(shown("search.html?q=how+do+I+restore+backups", profile)
+                .contains("<ol id=\"search-results\"><li><a href=\"node/docs/backup.html"));
+        assertTrue(shown("node/docs/vm-networking.html", profile).contains("<div class=\"mermaid\">"));
+    }
+
+    /** A page of the site, after its scripts have run. */
+    private static String shown(String page, Path profile) throws Exception {
+        return run(
+                "chromium",
+                "--headless",
+                "--no-sandbox",
+                "--disable-background-networking",
+                "--user-data-dir=" + profile,
+                "--virtual-time-budget=30000",
+                "--dump-dom",
+                home.resolve("site").toUri() + page);
     }
 
     @Test
@@ -155,7 +189,7 @@ class PackageContentsIT {
         }
     }
 
-    private static void run(String... command) throws Exception {
+    private static String run(String... command) throws Exception {
         ProcessBuilder builder =
                 new ProcessBuilder(command).directory(home.toFile()).redirectErrorStream(true);
         builder.environment().put("OMERTA_NO_BUILD", "1");
@@ -163,5 +197,6 @@ class PackageContentsIT {
         Process process = builder.start();
         String output = new String(process.getInputStream().readAllBytes(), UTF_8);
         assertEquals(0, process.waitFor(), output);
+        return output;
     }
 }

@@ -25,7 +25,8 @@ class SimulatorPageIT {
     void theExamplesEventsHappenInTheOrderShown() throws IOException {
         String page = Files.readString(Project.ROOT.resolve("scenarios/docs/simulator.md"));
         Files.writeString(folder.resolve("race.py"), blocks(page, "python").get(0));
-        Path scenario = Files.writeString(folder.resolve("race.yaml"), blocks(page, "yaml").get(0));
+        Path scenario = Files.writeString(
+                folder.resolve("race.yaml"), blocks(page, "yaml").get(0));
         List<String> commands = blocks(page, "console");
         assertEquals(2, commands.size());
 
@@ -33,7 +34,8 @@ class SimulatorPageIT {
             List<String> arguments =
                     new ArrayList<>(List.of(ShellWords.arguments(shown.substring(2, shown.indexOf('\n')))));
             arguments.set(1, scenario.toString());
-            arguments.addAll(List.of("--no-pictures", "--out", folder.resolve("out").toString()));
+            arguments.addAll(
+                    List.of("--no-pictures", "--out", folder.resolve("out").toString()));
             Transcript run = Transcript.ofFiles();
 
             assertEquals(0, Omerta.run(run.terminal(), arguments.toArray(String[]::new)), run.err());
@@ -50,7 +52,8 @@ class SimulatorPageIT {
                     .lines()
                     .skip(1)
                     .map(row -> row.split(","))
-                    .map(row -> String.format(Locale.ROOT, "[%.6f s node_%s] %s", Double.valueOf(row[4]), row[5], row[6]))
+                    .map(row ->
+                            String.format(Locale.ROOT, "[%.6f s node_%s] %s", Double.valueOf(row[4]), row[5], row[6]))
                     .toList();
         }
     }

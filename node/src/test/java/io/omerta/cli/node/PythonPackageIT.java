@@ -33,6 +33,7 @@ class PythonPackageIT {
                 ".",
                 TEMPLATE,
                 EXAMPLES,
+                "../site",
                 "../src/test/python");
         run(
                 PYTHON_SOURCE,
@@ -44,6 +45,7 @@ class PythonPackageIT {
                 ".",
                 TEMPLATE,
                 EXAMPLES,
+                "../site",
                 "../src/test/python");
         run(PYTHON_SOURCE, python("mypy"), "--cache-dir", "../target/mypy");
     }
