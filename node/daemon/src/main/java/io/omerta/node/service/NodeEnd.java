@@ -6,6 +6,7 @@ import io.omerta.protocol.host.Rejection;
 import io.prometheus.metrics.core.metrics.Counter;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 
 /** Why a running node ends: it was stopped, cannot go on, or has failed. The first reason holds. */
@@ -31,11 +32,21 @@ final class NodeEnd implements HostListener {
 
     void await() throws InterruptedException {
         try {
-            Optional<NodeRefusedException> why = ended.get();
+            ended.get();
+        } catch (ExecutionException e) {
+            // Thrown below.
+        }
+        throwIfFailed();
+    }
+
+    /** Does not wait. */
+    void throwIfFailed() {
+        try {
+            Optional<NodeRefusedException> why = ended.getNow(Optional.empty());
             if (why.isPresent()) {
                 throw why.get();
             }
-        } catch (ExecutionException e) {
+        } catch (CompletionException e) {
             throw new IllegalStateException("the node has stopped after an internal error", e.getCause());
         }
     }

@@ -197,6 +197,8 @@ public final class RunningNode implements AutoCloseable {
                     .execute(() -> serveMachines(false, isCopy));
         } catch (IOException | RuntimeException e) {
             abandon();
+            // If the peer has ended, as on a full disk, the step that failed has only found it gone.
+            ended.throwIfFailed();
             throw e;
         }
         log.info("started", "peer", identity.peerId().toHex(), "port", Integer.toString(mesh.port()));

@@ -271,10 +271,13 @@ public final class CrashPoints {
      */
     public int checkFaults(Fault fault, int stride, Check check) throws Exception {
         int struck = 0;
+        List<String> failures = new ArrayList<>();
         for (int i = 0; i < steps.size(); i += stride) {
             Step step = steps.get(i);
             ModelDisk.put(before, folder);
             Process run = start(
+                    // The filter spares all other system calls a stop, but strace injects no signal under it.
+                    fault == Fault.KILL ? "-qq" : "--seccomp-bpf",
                     "-o",
                     "/dev/null",
                     "-P",
@@ -285,8 +288,15 @@ public final class CrashPoints {
                     "inject=" + step.call() + ":" + fault.injection + ":when=" + step.number() + "+");
             String output = new String(run.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
             struck += run.waitFor() == 0 ? 0 : 1;
-            run(check, saidIn(output), fault + " at " + step + ", after\n" + output);
+            try {
+                run(check, saidIn(output), fault + " at " + step + ", after\n" + output);
+            } catch (AssertionError e) {
+                // The whole series takes minutes, so it reports every step that fails.
+                e.printStackTrace();
+                failures.add(e.getMessage());
+            }
         }
+        assertEquals(List.of(), failures);
         return struck;
     }
 
