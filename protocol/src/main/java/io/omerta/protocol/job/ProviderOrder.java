@@ -20,9 +20,9 @@ public enum ProviderOrder {
 
     /**
      * For networks of protocol v3. Admitted providers first; within both groups by {@link Risk#level}, then the cheapest, then an
-     * accelerated VM. Ties are random. A consumer whose budget for risk is spent takes the cheapest proven provider of a level, or else
-     * any. In a {@link Ranking#isSmallMarket small market} it does not, and a {@link Risk#isTolerable tolerable} risk counts as a
-     * {@link Risk#surchargedMicros surcharge} instead of a level.
+     * accelerated VM. Ties are random. Among at least 16 admitted offers, a consumer whose budget for risk is spent takes the cheapest
+     * proven provider of a level, or else any. In a {@link Ranking#isSmallMarket small market}, a {@link Risk#isTolerable tolerable}
+     * risk counts as a {@link Risk#surchargedMicros surcharge} instead of a level.
      */
     BY_RISK;
 

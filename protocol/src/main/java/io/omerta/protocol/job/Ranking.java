@@ -79,7 +79,9 @@ public final class Ranking<T> {
         this.offers = offers;
         this.view = view;
         this.nowMillis = nowMillis;
-        this.byRisk = order == ProviderOrder.BY_RISK ? new RiskOrder<>(offers, view, nowMillis, isSmallMarket()) : null;
+        this.byRisk = order == ProviderOrder.BY_RISK
+                ? new RiskOrder<>(offers, view, nowMillis, isSmallMarket(), hasAdmitted(CAUTION_OFFERS_MIN))
+                : null;
         this.medianMicros = order == ProviderOrder.ADMITTED_FIRST
                         && failedMembers >= CAUTION_FAILURES_MIN
                         && hasAdmitted(CAUTION_OFFERS_MIN)

@@ -30,12 +30,19 @@ final class RiskOrder<T> {
     private final ProviderOrder.View<? super T> view;
     private final long nowMillis;
     private final boolean isSmallMarket;
+    private final boolean allowsCaution;
 
-    RiskOrder(List<T> offers, ProviderOrder.View<? super T> view, long nowMillis, boolean isSmallMarket) {
+    RiskOrder(
+            List<T> offers,
+            ProviderOrder.View<? super T> view,
+            long nowMillis,
+            boolean isSmallMarket,
+            boolean allowsCaution) {
         this.offers = offers;
         this.view = view;
         this.nowMillis = nowMillis;
         this.isSmallMarket = isSmallMarket;
+        this.allowsCaution = allowsCaution;
     }
 
     Place place(T offer) {
@@ -52,13 +59,13 @@ final class RiskOrder<T> {
         } else {
             tier = level > 0 ? Tier.NOT_ADMITTED_BROKE_OFF : Tier.NOT_ADMITTED;
         }
-        if (!isSmallMarket && risk.caution() == Risk.Caution.UNPROVEN) {
+        if (allowsCaution && risk.caution() == Risk.Caution.UNPROVEN) {
             return new Place(tier, level, Standing.UNPROVEN, 0, false);
         }
         return new Place(
                 tier,
                 level,
-                !isSmallMarket && risk.caution() == Risk.Caution.PROVEN ? Standing.PROVEN : Standing.ORDINARY,
+                allowsCaution && risk.caution() == Risk.Caution.PROVEN ? Standing.PROVEN : Standing.ORDINARY,
                 isPriced ? risk.surchargedMicros(view.micros(offer)) : view.micros(offer),
                 view.isAccelerated(offer));
     }

@@ -149,7 +149,9 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
         Ranking.Tier tier = ranking.tier(offer);
         if (tier == Ranking.Tier.BROKE_OFF || tier == Ranking.Tier.NOT_ADMITTED_BROKE_OFF) {
             return "but moved down since " + faults(risk);
-        } else if (ranking.isSmallMarket() && risk.weightPermille() > 0) {
+        } else if (ranking.isSmallMarket()
+                && risk.weightPermille() > 0
+                && ranking.standing(offer) != Ranking.Standing.UNPROVEN) {
             return "but its price counts " + (risk.surchargedMicros(100) - 100) + " % higher since " + faults(risk);
         }
         return switch (ranking.standing(offer)) {
