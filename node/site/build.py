@@ -93,6 +93,7 @@ def in_zensicals_dialect(text: str) -> str:
         if not is_code:
             if line.startswith("|"):
                 line = re.sub(r"`[^`]*`", lambda code: code[0].replace("\\|", "|"), line)
+            line = re.sub(r"(`[^`]*`)|\\<", lambda match: match[1] or "&lt;", line)
             if re.match(r"- |1\. ", line) and not re.match(r"$| |- |\d+\. ", lines[-1]):
                 lines.append("")  # between a paragraph and its list
             line = re.sub(r"^ {2,3}(?=- )", "    ", line)
