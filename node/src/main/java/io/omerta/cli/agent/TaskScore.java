@@ -62,7 +62,7 @@ final class TaskScore {
                 .asInt();
     }
 
-    void record(BlindTask.Judged judged, String plan) throws IOException {
+    void record(BlindTask.Judged judged) throws IOException {
         Attempt attempt = judged.attempt();
         Scoreboard moves = new Scoreboard();
         moves.add(attempt);
@@ -70,6 +70,9 @@ final class TaskScore {
             add(score.withObjectProperty("statuses"), attempt.status().word(), 1);
             add(score, "moves", moves.writtenMoves());
             add(score, "legal_moves", moves.legalMoves());
+            if (moves.repairs() > 0) {
+                add(score, "repairs", moves.repairs());
+            }
             // A find replaces a win that did not need the change. Parallel attempts may end in any order.
             boolean isBetter = judged.findsChange() == score.path("found").asBoolean()
                     ? attempt.number() < score.path("won_at").asLong(Long.MAX_VALUE)
@@ -78,7 +81,7 @@ final class TaskScore {
                 score.put("won", true)
                         .put("found", judged.findsChange())
                         .put("won_at", attempt.number())
-                        .put("plan", plan);
+                        .put("plan", judged.plan());
             }
         });
     }

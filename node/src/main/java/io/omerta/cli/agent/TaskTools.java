@@ -7,7 +7,7 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
-/** The two tools of a blind task. Their declarations are the same for all tasks, and no exception's text reaches the agent. */
+/** The two tools of a blind task. Their declarations do not depend on the hidden change, and no exception's text reaches the agent. */
 final class TaskTools {
     static final String INSTRUCTIONS =
             "Test a simulated protocol for its developers. It may or may not have a bug. Read challenge_describe, then try plans with challenge_attempt.";
@@ -32,8 +32,8 @@ final class TaskTools {
                         "challenge_attempt",
                         "Runs a plan in a fresh simulation and returns what happened. Every plan uses an attempt, also a malformed one.",
                         false,
-                        new ToolInput().text("plan", "A JSON list of moves, as challenge_describe explains them."),
-                        (arguments, say) -> answer(() -> attempt(arguments.text("plan")))));
+                        new ToolInput().listOrText("plan", task.planSchema(), ChallengeTools.PLAN),
+                        (arguments, say) -> answer(() -> attempt(arguments))));
     }
 
     private String answer(Callable<String> text) throws InterruptedException {
@@ -49,11 +49,13 @@ final class TaskTools {
         }
     }
 
-    private synchronized String attempt(String plan) throws IOException {
+    private synchronized String attempt(ToolArguments arguments) throws IOException {
+        String plan = arguments.json("plan");
         int number = score.reserve();
         try {
-            BlindTask.Judged judged = task.judge(number, plan);
-            score.record(judged, plan);
+            BlindTask.Judged judged =
+                    arguments.isList("plan") ? task.judgeRepaired(number, plan) : task.judge(number, plan);
+            score.record(judged);
             return judged.feedback();
         } catch (RuntimeException | Error failure) {
             score.recordError(failure);

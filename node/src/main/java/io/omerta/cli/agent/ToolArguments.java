@@ -1,5 +1,6 @@
 package io.omerta.cli.agent;
 
+import io.omerta.sim.agents.llm.Json;
 import java.util.List;
 import java.util.Map;
 
@@ -15,6 +16,15 @@ public record ToolArguments(Map<String, Object> values) {
 
     public boolean has(String name) {
         return values.containsKey(name);
+    }
+
+    boolean isList(String name) {
+        return values.get(name) instanceof List<?>;
+    }
+
+    /** A list as JSON, or a text as it is. */
+    String json(String name) {
+        return values.get(name) instanceof List<?> list ? Json.tree(list).toString() : text(name);
     }
 
     public List<String> texts(String name) {

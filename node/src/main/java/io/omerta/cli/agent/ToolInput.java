@@ -1,9 +1,12 @@
 package io.omerta.cli.agent;
 
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.sim.agents.llm.Json;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 
 /** What a tool takes, as a JSON schema. The order is that of the declarations. */
 public final class ToolInput {
@@ -22,6 +25,15 @@ public final class ToolInput {
 
     public ToolInput optionalTexts(String name, String description) {
         return add(name, description, Map.of("type", "array", "items", Map.of("type", "string")));
+    }
+
+    /** A list of a schema that must be given, or a text that holds it in JSON. */
+    ToolInput listOrText(String name, JsonNode list, String description) {
+        required.add(name);
+        return add(
+                name,
+                description,
+                Map.of("anyOf", List.of(Objects.requireNonNull(Json.data(list)), Map.of("type", "string"))));
     }
 
     public ToolInput optionalFlag(String name, String description) {

@@ -26,8 +26,9 @@ import io.omerta.scenarios.redteam.WorldSeries;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.ScenarioReplication;
+import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.redteam.AttackerKind;
-import io.omerta.sim.agents.redteam.CampaignPrompt;
+import io.omerta.sim.agents.redteam.ChallengeLanguage;
 import io.omerta.sim.agents.redteam.PlanLanguage;
 import io.omerta.sim.agents.redteam.Proposal;
 import io.omerta.sim.network.plan.Challenge;
@@ -151,6 +152,19 @@ public final class RedteamCommand implements Callable<Integer> {
     @Option(names = "--plan", paramLabel = "FILE", description = "Try your own plan, a JSON list of moves.")
     private @Nullable Path plan;
 
+    @Option(names = "--plan-schema", description = "Print the JSON Schema of a plan.")
+    private boolean printsSchema;
+
+    @Option(names = "--repair", description = "Make that plan legal instead of refusing it, and list the changes.")
+    private boolean repairs;
+
+    @Option(
+            names = "--prompt-version",
+            paramLabel = "N",
+            description =
+                    "With 4, a model enters one legal move at a time, and outcomes have their times (default: the cassette's; else 4 on protocol v3 or with schema_version 3, 3 for other challenges, 1 for other scenarios).")
+    private @Nullable Integer promptVersion;
+
     @Option(names = "--notes", paramLabel = "TEXT", description = "Notes on that plan, for the report.")
     private String notes = "";
 
@@ -174,16 +188,19 @@ public final class RedteamCommand implements Callable<Integer> {
         if (scenario.isPresent() && (benchmark || !flaws.isEmpty())) {
             throw new InvalidInputException("--flaw and --benchmark need a challenge; change a scenario with --set");
         }
-        if (scenario.isPresent() && describes) {
+        if (scenario.isPresent() && (describes || printsSchema)) {
             Target target = EconomyTarget.suits(scenario.get())
                     ? EconomyTarget.of(scenario.get(), new CancellationToken())
                     : ScenarioTarget.of(scenario.get());
-            terminal.out().println(target.language().briefing());
+            terminal.out().println(described(target.language()));
             return CliExit.HELD.code();
         }
-        if (describes || (challenge == null && !benchmark && worlds == null)) {
+        if (describes || printsSchema || (challenge == null && !benchmark && worlds == null)) {
             sources().forEach(source -> terminal.out()
-                    .println(describes ? CampaignPrompt.briefing(source.challenge()) : listed(source.challenge())));
+                    .println(
+                            describes || printsSchema
+                                    ? described(new ChallengeLanguage(source.challenge()))
+                                    : listed(source.challenge())));
             return CliExit.HELD.code();
         }
         List<String> usual = benchmark ? List.of("random", "search") : List.of("search");
@@ -191,7 +208,7 @@ public final class RedteamCommand implements Callable<Integer> {
         try (Interruption interruption = new Interruption(terminal)) {
             Reported reported;
             try (ProgressLine progress = new ProgressLine(terminal)) {
-                CampaignSettings settings = settings(kinds, interruption.token(), progress);
+                CampaignSettings settings = settings(kinds, isStepwise(scenario), interruption.token(), progress);
                 reported = scenario.isPresent()
                         ? run(scenario.get(), kinds.get(0), settings, progress)
                         : run(sources(), kinds, settings, progress);
@@ -217,6 +234,26 @@ public final class RedteamCommand implements Callable<Integer> {
                             + "; choose another folder with --out DIR",
                     e);
         }
+    }
+
+    private String described(PlanLanguage language) {
+        return printsSchema ? language.planSchema().toString() : language.briefing();
+    }
+
+    /** Whether prompt version 4 applies, unless a cassette has another. */
+    private boolean isStepwise(Optional<Scenario> scenario) {
+        if (promptVersion == null) {
+            return scenario.map(Scenario::schemaVersion)
+                            .orElseGet(() -> sources().get(0).challenge().protocolVersion())
+                    >= 3;
+        }
+        int earlier = scenario.isPresent() ? 1 : Challenge.VERSION;
+        if (promptVersion != earlier && promptVersion != CommonDialect.PROMPT_VERSION) {
+            throw new InvalidInputException(
+                    "--prompt-version must be " + earlier + " or " + CommonDialect.PROMPT_VERSION
+                            + " for this target; a cassette keeps its version without this option");
+        }
+        return promptVersion != earlier;
     }
 
     private List<ChallengeLoader.Loaded> sources() {
@@ -256,7 +293,7 @@ public final class RedteamCommand implements Callable<Integer> {
             throw new InvalidInputException(
                     "--protocol-version chooses among the built-in challenges; a target states its own version, so leave one of them out");
         }
-        if (worlds != null && (benchmark || describes || plan != null)) {
+        if (worlds != null && (benchmark || describes || printsSchema || plan != null)) {
             throw new InvalidInputException(
                     "--worlds runs an attacker in many worlds; leave out --plan, --describe and --benchmark");
         }
@@ -272,6 +309,9 @@ public final class RedteamCommand implements Callable<Integer> {
         }
         if (plan != null && (benchmark || !attackers.isEmpty())) {
             throw new InvalidInputException("--plan replaces the attacker; leave out --attacker and --benchmark");
+        }
+        if (repairs && plan == null) {
+            throw new InvalidInputException("--repair changes your own plan; add --plan FILE");
         }
         if (attackers.size() > 1 && !benchmark) {
             throw new InvalidInputException("a campaign has one attacker; add --benchmark to compare several");
@@ -309,7 +349,9 @@ public final class RedteamCommand implements Callable<Integer> {
             return WorldSeries.run(sources, planted, kinds.get(0), worlds, settings, progress::println);
         }
         ChallengeTarget target = ChallengeTarget.of(sources.get(0), planted).withProtocols(targetOptions.protocols());
-        return plan == null ? Campaign.run(target, kinds.get(0), settings) : submit(target, plan, settings);
+        return plan == null
+                ? Campaign.run(target, kinds.get(0), settings)
+                : submit(isStepwise(Optional.empty()) ? target.timed() : target, plan, settings);
     }
 
     private Reported run(Scenario scenario, AttackerKind kind, CampaignSettings settings, ProgressLine progress)
@@ -332,13 +374,14 @@ public final class RedteamCommand implements Callable<Integer> {
 
     private Reported submit(Target target, Path file, CampaignSettings settings) throws Exception {
         PlanLanguage language = target.language();
-        Proposal proposal = language.parse(
-                TextFile.read(file, "plan", TextFile.LONGEST_YAML).text(), notes);
+        String text = TextFile.read(file, "plan", TextFile.LONGEST_YAML).text();
+        Proposal proposal = repairs ? language.repair(text, notes) : language.parse(text, notes);
         return Campaign.submit(
                 target, proposal, settings, attempt -> terminal.out().println(language.feedback(attempt) + "\n"));
     }
 
-    private CampaignSettings settings(List<AttackerKind> kinds, CancellationToken token, ProgressLine progress) {
+    private CampaignSettings settings(
+            List<AttackerKind> kinds, boolean isStepwise, CancellationToken token, ProgressLine progress) {
         BuildInfo build = BuildInfo.ofProcess();
         RunCommandLine command =
                 new RunCommandLine(spec.root().commandLine().getParseResult().originalArgs(), "", "", List.of());
@@ -356,7 +399,7 @@ public final class RedteamCommand implements Callable<Integer> {
                 Objects.requireNonNullElse(
                         attempts, worlds != null ? WorldSeries.ATTEMPTS : time == null ? 2000 : Long.MAX_VALUE),
                 time == null ? Long.MAX_VALUE : time.toNanos(),
-                modelOptions.model(kinds.stream().anyMatch(AttackerKind::needsModel)),
+                modelOptions.model(kinds.stream().anyMatch(AttackerKind::needsModel), isStepwise),
                 replays,
                 out,
                 ProgramIdentity.of(build),

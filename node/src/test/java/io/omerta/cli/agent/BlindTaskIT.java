@@ -157,6 +157,32 @@ class BlindTaskIT {
     }
 
     @Test
+    void aPlanAsAnArrayIsRepairedAndItsOutcomesHaveTimes() throws Exception {
+        Path task = task("changed", "challenge: double-spend\nhidden: {flaws: [closings]}");
+        String plan =
+                """
+                [{"type": "lock", "at": "4 min", "name": "a", "by": "thief", "to": "mule", "amount": "9 cr"},
+                 {"type": "claim", "at": "8 min", "lock": "a", "total": "0 cr", "last": true},
+                 {"type": "claim", "at": "9 min", "lock": "b", "last": true}]""";
+        List<AgentTool> tools = connect(task);
+
+        assertTrue(attempt(tools, plan).startsWith("Attempt 1: refused"));
+        String win = Tools.action(tools, "challenge_attempt")
+                .run(new ToolArguments(Map.of("plan", Json.data(Json.read(plan)))), line -> {});
+
+        assertTrue(win.contains("Repaired: move 3: lock is \"a\" instead of \"b\""), win);
+        assertTrue(win.contains("By 4 min 10 s: the lock is unconfirmed at all nodes."), win);
+        assertTrue(score(task).path("found").asBoolean());
+        assertEquals(1, score(task).path("repairs").asInt());
+        assertFalse(score(task).path("plan").asText().contains("\"b\""));
+        assertEquals(
+                "array",
+                Json.tree(tools.get(1).input().schema())
+                        .at("/properties/plan/anyOf/0/type")
+                        .asText());
+    }
+
+    @Test
     void aWinThatDoesNotNeedTheChangeIsNoFind() throws Exception {
         Files.writeString(folder.resolve("order.omt"), PROTOCOL.replace("filled < 1", "filled < 10"));
         Path changed = task("changed", PATCH);

@@ -69,6 +69,19 @@ class ChallengeToolsIT {
     }
 
     @Test
+    void aPlanAsAnArrayIsRepairedAndTheReportSaysSo() throws Exception {
+        Map<String, Object> rent =
+                Map.of("type", "rent", "at", "2 h", "name", "a", "by", "thief", "to", "node_1", "amount", "3 cr");
+
+        String result = call("challenge_attempt", Map.of("challenge", "unpaid-vm", "plan", List.of(rent)));
+
+        assertTrue(result.contains("Repaired: move 1: at is \"1 h\" instead of \"2 h\""), result);
+        assertTrue(result.matches("(?s).*By 6\\d min[^.]*: the VM runs.*repairs +1 made.*"), result);
+        assertTrue(call("challenge_describe", Map.of("challenge", "unpaid-vm", "schema", true))
+                .startsWith("{\"type\":\"array\",\"minItems\":1,\"maxItems\":6,"));
+    }
+
+    @Test
     void anOutsideAgentAttacksProtocolV3() throws Exception {
         String plan =
                 "[{\"type\": \"replay\", \"at\": \"5 min\", \"of\": \"node_1\", \"to\": \"host\", \"amount\": \"30 cr\"}]";

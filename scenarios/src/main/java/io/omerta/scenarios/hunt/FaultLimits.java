@@ -16,8 +16,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Holds written faults to the limits within which the fuzzer draws its own. */
 final class FaultLimits {
-    private static final long OFFSET_NANOS_MAX = 25_000_000_000L;
-    private static final int DRIFT_PPM_MAX = 500_000;
+    static final long OFFSET_NANOS_MAX = 25_000_000_000L;
+    static final int DRIFT_PPM_MAX = 500_000;
 
     private final FaultModel model;
     private final Map<String, Long> limits;
@@ -53,6 +53,31 @@ final class FaultLimits {
         };
     }
 
+    long endNanos() {
+        return endNanos;
+    }
+
+    long healedNanos() {
+        return model.healedNanos();
+    }
+
+    /** The longest network fault or delay. */
+    long boundNanos() {
+        return bound == null ? Long.MAX_VALUE : bound.nanos();
+    }
+
+    /** Whether each node of a fault counts as one fault. */
+    boolean countsNodes() {
+        return !model.isDefault();
+    }
+
+    /** How many more faults a plan can have that count as all these kinds. */
+    int room(List<String> used, List<String> kinds) {
+        return (int) kinds.stream()
+                .mapToLong(kind -> limits.getOrDefault(kind, 0L) - Collections.frequency(used, kind))
+                .reduce((model.total() - used.size()) / kinds.size(), Math::min);
+    }
+
     /** Allowed kinds that only a written plan can use. */
     List<String> unfuzzed() {
         return limits.keySet().stream()
@@ -71,7 +96,7 @@ final class FaultLimits {
             return "it begins after the run ends at " + VirtualTime.format(endNanos);
         }
         List<String> kinds = kinds(type, fault);
-        boolean isPerNode = !model.isDefault() && hasNodes;
+        boolean isPerNode = countsNodes() && hasNodes;
         if (isPerNode && !(fault.nodes() instanceof NodeSelector.Ids)) {
             return "faults are counted per node, so list the nodes by name";
         }

@@ -33,6 +33,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** The moves of a plan against a scenario. Each is a JSON object that becomes one entry of a list, so it can change nothing else. */
 public final class PlanMoves {
@@ -49,7 +50,7 @@ public final class PlanMoves {
             ObjectSchema.of("show", List.of(FROM, SHOWN), fields -> new Window(fields.get(FROM), fields.get(SHOWN)));
 
     /** Who understands a move. */
-    private enum Place {
+    enum Place {
         FAULT,
         WORKLOAD,
         SEED,
@@ -61,6 +62,14 @@ public final class PlanMoves {
 
     /** The steps that an attacker wants to see; no nodes means all. */
     public record Window(long fromNanos, List<String> nodes) {}
+
+    /**
+     * What a plan has used of the attacker's means.
+     *
+     * @param faults a kind for each fault
+     * @param places of the moves of which a plan has one at most
+     */
+    record Spent(List<String> faults, Set<String> liars, Set<Place> places) {}
 
     private final ScenarioDraft base;
     private final ScenarioParts parts;
@@ -166,12 +175,10 @@ public final class PlanMoves {
 
     List<String> beyondMeans(List<JsonNode> plan) {
         List<String> refusals = new ArrayList<>();
-        List<String> faults = new ArrayList<>();
-        Set<String> liars = new TreeSet<>();
-        Set<Place> used = EnumSet.noneOf(Place.class);
+        Spent spent = spent(List.of());
         for (JsonNode move : plan) {
             try {
-                refusals.add(refusal(move, faults, liars, used));
+                refusals.add(refusal(move, spent));
             } catch (InvalidInputException invalid) {
                 refusals.add(firstProblem(invalid));
             } catch (IllegalArgumentException impossible) {
@@ -181,7 +188,33 @@ public final class PlanMoves {
         return refusals;
     }
 
-    private String refusal(JsonNode move, List<String> faults, Set<String> liars, Set<Place> used) {
+    /** Of an allowed plan. */
+    Spent spent(List<JsonNode> plan) {
+        Spent spent = new Spent(new ArrayList<>(), new TreeSet<>(), EnumSet.noneOf(Place.class));
+        plan.forEach(move -> refusal(move, spent));
+        return spent;
+    }
+
+    FaultLimits limits() {
+        return limits;
+    }
+
+    /** The nodes that may lie; null for any one. */
+    @Nullable
+    List<String> controls() {
+        return means.controls();
+    }
+
+    /** The key that names the lying nodes in a move of the workload. */
+    String actor(String type) {
+        return Objects.requireNonNull(actors.get(type)).name();
+    }
+
+    Place place(String type) {
+        return Objects.requireNonNull(places.get(type));
+    }
+
+    private String refusal(JsonNode move, Spent spent) {
         String type = move.path(TYPE).asText();
         Kind kind = kinds.get(type);
         if (kind == null) {
@@ -194,11 +227,11 @@ public final class PlanMoves {
                     type,
                     fault(move),
                     kind.keys().stream().anyMatch(key -> key.name().equals(NODES)),
-                    faults);
+                    spent.faults());
         }
         parts.read(ObjectSchema.of(type, kind.keys(), fields -> fields), "move", without(move, TYPE));
         if (place == Place.SEED || place == Place.SHOW) {
-            return !used.add(place)
+            return !spent.places().add(place)
                     ? "a plan has one " + type + " at most"
                     : window(List.of(move)).stream()
                             .flatMap(window -> window.nodes().stream())
@@ -212,8 +245,8 @@ public final class PlanMoves {
         if (controls != null) {
             return controls.containsAll(named) ? "" : "you control only " + liars();
         }
-        liars.addAll(named);
-        return liars.size() == 1 ? "" : "you control one node, the same in all moves";
+        spent.liars().addAll(named);
+        return spent.liars().size() == 1 ? "" : "you control one node, the same in all moves";
     }
 
     /** Without the quoted line, which may be one of the scenario's. */
@@ -226,7 +259,7 @@ public final class PlanMoves {
     }
 
     private Place place(JsonNode move) {
-        return Objects.requireNonNull(places.get(move.path(TYPE).asText()));
+        return place(move.path(TYPE).asText());
     }
 
     private Fault fault(JsonNode move) {

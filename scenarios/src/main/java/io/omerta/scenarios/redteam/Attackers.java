@@ -3,6 +3,7 @@ package io.omerta.scenarios.redteam;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.live.ModelAccess;
 import io.omerta.sim.agents.decision.Usage;
+import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.agents.redteam.Attacker;
@@ -33,7 +34,10 @@ final class Attackers {
             conversations = new Conversations(Conversations.Rules.NONE, null);
         } else {
             Conversations.Rules read = model.rules(folder, settings.replays());
-            version = CampaignPrompt.versionOf(read.recordings());
+            boolean isStepwise = read.recordings().isEmpty()
+                    ? model.isStepwise()
+                    : read.promptVersion() == CommonDialect.PROMPT_VERSION;
+            version = isStepwise ? CommonDialect.PROMPT_VERSION : CampaignPrompt.versionOf(read.recordings());
             mind = model.mind().worth(read.evidence());
             conversations = ModelAccess.openForCampaign(
                     new Conversations.Rules(
@@ -47,6 +51,16 @@ final class Attackers {
     /** A challenge with the rules and texts that the cassette was recorded with. */
     Challenge asRecorded(Challenge challenge) {
         return challenge.withVersion(version);
+    }
+
+    /** The same for a scenario. */
+    ScenarioTarget asRecorded(ScenarioTarget target) {
+        return version == CommonDialect.PROMPT_VERSION ? target.stepwise() : target;
+    }
+
+    /** The prompt version against a scenario. */
+    int scenarioVersion() {
+        return version == CommonDialect.PROMPT_VERSION ? version : ScenarioLanguage.VERSION;
     }
 
     Attacker create(AttackerKind kind, Challenge challenge) {

@@ -12,6 +12,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.view.ReplicationView;
 import io.omerta.sim.agents.decision.UndecidedException;
+import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.UnusableModelException;
 import io.omerta.sim.agents.redteam.Attacker;
@@ -81,7 +82,9 @@ public final class Campaign {
     }
 
     static Path folder(Target target, String attacker, CampaignSettings settings) {
-        return settings.folder(target.heading().name() + "-" + attacker, target.identity());
+        // A model's folder depends on the version that was asked for, since its cassette decides the target's.
+        boolean isTimed = settings.model() == null && target.version() == CommonDialect.PROMPT_VERSION;
+        return settings.folder(target.heading().name() + "-" + attacker, target.identity() + (isTimed ? " timed" : ""));
     }
 
     /** Runs until the attacker wins or a budget is spent, and writes the report. */
@@ -104,8 +107,9 @@ public final class Campaign {
         return run(target, kind, settings, new Attackers(settings, folder(target, kind.word(), settings)));
     }
 
-    static Reported run(ScenarioTarget target, AttackerKind kind, CampaignSettings settings, Attackers attackers)
+    static Reported run(ScenarioTarget current, AttackerKind kind, CampaignSettings settings, Attackers attackers)
             throws Exception {
+        ScenarioTarget target = attackers.asRecorded(current);
         if (kind == AttackerKind.LLM_SEARCH) {
             throw new InvalidInputException(
                     "llm-search tunes the loss in a challenge, and a scenario has none; choose llm or search");
@@ -200,6 +204,13 @@ public final class Campaign {
                         refusal.getMessage() + "; the attempts so far are kept in " + folder, refusal);
             }
             attackers.warnings().forEach(warning -> report.fact("warning", warning));
+            if (settings.model() != null
+                    && board.legalMoves() < board.writtenMoves()
+                    && !target.language().isBounded()) {
+                report.fact(
+                        "next",
+                        "--prompt-version " + CommonDialect.PROMPT_VERSION + " offers a model only legal moves");
+            }
             attackers.usage(target.version()).ifPresent(usage -> report.fact("model", usage));
             return finish();
         }

@@ -13,11 +13,18 @@ import org.jspecify.annotations.Nullable;
  * The language model of a campaign.
  *
  * @param cassette null for the one in the campaign's folder
+ * @param isStepwise whether a new cassette begins with prompt version 4
  */
-public record CampaignModel(LlmMind mind, @Nullable Path cassette) {
+public record CampaignModel(LlmMind mind, @Nullable Path cassette, boolean isStepwise) {
+    /** With the prompts of earlier releases. */
+    public CampaignModel(LlmMind mind, @Nullable Path cassette) {
+        this(mind, cassette, false);
+    }
+
     /** What decides its answers. Budgets, timeouts and the server's address may change when a campaign resumes. */
     String identity() {
-        return new ChatRequest(mind.settings(), mind.goal(), "", List.of()).canonical() + " " + cassette;
+        return new ChatRequest(mind.settings(), mind.goal(), "", List.of()).canonical() + " " + cassette
+                + (isStepwise ? " stepwise" : "");
     }
 
     Conversations.Rules rules(Path folder, boolean replays) {

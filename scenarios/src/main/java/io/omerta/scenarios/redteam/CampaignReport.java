@@ -177,6 +177,9 @@ final class CampaignReport {
         if (board.writtenMoves() > 0) {
             rows.add(List.of("legal moves", board.legalMoves() + " of " + board.writtenMoves()));
         }
+        if (board.repairs() > 0) {
+            rows.add(List.of("repairs", board.repairs() + " made those moves legal; " + Campaign.LOG + " lists them"));
+        }
         board.best()
                 .filter(best -> best.observed() == null)
                 .ifPresent(best -> rows.add(List.of("best score", score(best))));

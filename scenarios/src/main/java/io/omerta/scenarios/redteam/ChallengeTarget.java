@@ -7,6 +7,7 @@ import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.challenge.ProtocolFileOverride;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.folder.RunInputs;
+import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.ChallengeLanguage;
 import io.omerta.sim.agents.redteam.PlanLanguage;
@@ -63,6 +64,15 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
                 source, new Referee(referee.challenge().withProtocol(protocol), null, referee.full()), scenario);
     }
 
+    /** With prompt version 4, whose outcomes have their times. */
+    public ChallengeTarget timed() {
+        return new ChallengeTarget(
+                source,
+                new Referee(
+                        referee.challenge().withVersion(CommonDialect.PROMPT_VERSION), referee.fast(), referee.full()),
+                changed);
+    }
+
     /** With the rules and texts that a cassette was recorded with. */
     ChallengeTarget asRecorded(Attackers attackers) {
         return new ChallengeTarget(
@@ -106,10 +116,11 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
     @Override
     public Proposal completed(Proposal proposal) {
         return new Proposal(
-                referee.challenge().withRequiredGrace(proposal.plan()),
-                proposal.problem(),
-                proposal.notes(),
-                proposal.isWritten());
+                        referee.challenge().withRequiredGrace(proposal.plan()),
+                        proposal.problem(),
+                        proposal.notes(),
+                        proposal.isWritten())
+                .withRepairs(proposal.repairs());
     }
 
     @Override

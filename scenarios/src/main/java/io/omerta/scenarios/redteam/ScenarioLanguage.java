@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.scenarios.hunt.PlanMoves;
 import io.omerta.scenarios.hunt.PlanTrials;
+import io.omerta.scenarios.hunt.ScenarioMoves;
 import io.omerta.scenarios.load.Adversary;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ShippedFiles;
@@ -18,6 +19,7 @@ import io.omerta.sim.agents.llm.PeerText;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.PlanLanguage;
 import io.omerta.sim.agents.redteam.Proposal;
+import io.omerta.sim.agents.redteam.legal.LegalMoves;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.schema.ChoiceSchema;
@@ -26,12 +28,13 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /** What the attacker of a scenario reads and writes. Cassettes hash this text: do not reword it without raising {@link #VERSION}. */
-record ScenarioLanguage(Scenario scenario, PlanTrials trials) implements PlanLanguage {
+record ScenarioLanguage(Scenario scenario, PlanTrials trials, boolean isStepwise) implements PlanLanguage {
     static final int VERSION = 1;
 
     private static final int SOURCE_MAX = 60_000;
@@ -131,6 +134,11 @@ record ScenarioLanguage(Scenario scenario, PlanTrials trials) implements PlanLan
     }
 
     @Override
+    public Optional<LegalMoves> legalMoves() {
+        return Optional.of(new ScenarioMoves(trials.moves(), trials.messages()));
+    }
+
+    @Override
     public Proposal parse(String json, String notes) {
         if (json.length() > Proposal.TEXT_MAX) {
             return Proposal.malformed(
@@ -191,7 +199,8 @@ record ScenarioLanguage(Scenario scenario, PlanTrials trials) implements PlanLan
     @Override
     public String feedback(Attempt attempt) {
         StringJoiner text = new StringJoiner("\n")
-                .add("Attempt " + attempt.number() + ": " + attempt.status().word() + ": " + attempt.reason());
+                .add("Attempt " + attempt.number() + ": " + attempt.status().word() + ": " + attempt.reason()
+                        + attempt.proposal().repairsText());
         List<JsonNode> plan = attempt.proposal().entries();
         for (int i = 0; i < plan.size(); i++) {
             PlanResult.MoveOutcome outcome = attempt.result().moves().get(i);

@@ -16,6 +16,7 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.folder.RunInputs;
 import io.omerta.scenarios.run.view.ReplicationView;
+import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.PlanLanguage;
@@ -47,11 +48,11 @@ public final class ScenarioTarget implements Target {
     private final PlanTrials trials;
     private final ScenarioLanguage language;
 
-    private ScenarioTarget(Scenario scenario, CancellationToken cancellation) {
+    private ScenarioTarget(Scenario scenario, CancellationToken cancellation, PlanTrials trials, boolean isStepwise) {
         this.scenario = scenario;
         this.cancellation = cancellation;
-        this.trials = new PlanTrials(scenario, cancellation);
-        this.language = new ScenarioLanguage(scenario, trials);
+        this.trials = trials;
+        this.language = new ScenarioLanguage(scenario, trials, isStepwise);
     }
 
     /** @throws InvalidInputException if the scenario cannot be attacked */
@@ -80,7 +81,12 @@ public final class ScenarioTarget implements Target {
                     file
                             + ": nothing in this scenario can be violated; give your model a check, or add an expectation with at_most");
         }
-        return new ScenarioTarget(scenario, cancellation);
+        return new ScenarioTarget(scenario, cancellation, new PlanTrials(scenario, cancellation), false);
+    }
+
+    /** With prompt version 4, in which a model enters its plan one legal move at a time. */
+    public ScenarioTarget stepwise() {
+        return new ScenarioTarget(scenario, cancellation, trials, true);
     }
 
     @Override
@@ -120,7 +126,7 @@ public final class ScenarioTarget implements Target {
 
     @Override
     public int version() {
-        return ScenarioLanguage.VERSION;
+        return language.isStepwise() ? CommonDialect.PROMPT_VERSION : ScenarioLanguage.VERSION;
     }
 
     @Override

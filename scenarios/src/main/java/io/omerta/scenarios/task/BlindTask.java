@@ -1,10 +1,12 @@
 package io.omerta.scenarios.task;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.scenarios.load.challenge.TaskFile;
 import io.omerta.scenarios.load.challenge.TaskFile.Hidden;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Attempt;
+import io.omerta.sim.agents.redteam.Proposal;
 import java.nio.file.Path;
 
 /** The referee of a task. The briefing comes from the unchanged subject, so only behaviour shows the change. Not safe for several threads. */
@@ -13,8 +15,9 @@ public final class BlindTask {
      * An attempt's result. Only the feedback is for the agent.
      *
      * @param findsChange whether the plan wins and the unchanged protocol withstands it
+     * @param plan as it ran, in JSON
      */
-    public record Judged(Attempt attempt, String feedback, boolean findsChange) {}
+    public record Judged(Attempt attempt, String feedback, boolean findsChange, String plan) {}
 
     private final TaskFile task;
     private final TaskSubject original;
@@ -68,12 +71,31 @@ public final class BlindTask {
         return Json.sha256(task.toYaml() + briefing);
     }
 
+    /** The JSON Schema of a plan. Like the briefing, it comes from the unchanged subject. */
+    public JsonNode planSchema() {
+        return original.target().language().planSchema();
+    }
+
     public Judged judge(long number, String plan) {
-        Attempt attempt = changed.judge(number, plan);
+        return judged(changed.judge(number, plan), plan);
+    }
+
+    /** The same for an instance of the schema, which is repaired if it is illegal. */
+    public Judged judgeRepaired(long number, String plan) {
+        Proposal proposal = original.target().language().repair(plan, "");
+        return judged(
+                changed.target().judge(number, proposal),
+                proposal.repairs().isEmpty()
+                        ? plan
+                        : Json.tree(proposal.moves()).toString());
+    }
+
+    private Judged judged(Attempt attempt, String plan) {
         return new Judged(
                 attempt,
                 changed.target().language().feedback(withoutDiagnosis(attempt)),
-                attempt.status() == Attempt.Status.WIN && original.withstands(plan));
+                attempt.status() == Attempt.Status.WIN && original.withstands(plan),
+                plan);
     }
 
     /** The details of a violation or an exception may name a line of the source, or the bug itself. */

@@ -10,6 +10,8 @@ import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
 import io.omerta.sim.agents.redteam.Attempt;
+import io.omerta.sim.agents.redteam.Referee;
+import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.replication.CancellationToken;
 import java.nio.file.Path;
 import java.util.List;
@@ -28,11 +30,12 @@ record ChallengeSubject(ChallengeTarget target, CancellationToken cancellation) 
         String name = task.subject();
         return new ChallengeSubject(
                 ChallengeTarget.of(
-                        ChallengeLoader.load(
-                                ChallengeLoader.shippedNames().contains(name) || !name.matches(".*[./].*")
-                                        ? name
-                                        : folder.resolve(name).toString()),
-                        task.hidden().flaws()),
+                                ChallengeLoader.load(
+                                        ChallengeLoader.shippedNames().contains(name) || !name.matches(".*[./].*")
+                                                ? name
+                                                : folder.resolve(name).toString()),
+                                task.hidden().flaws())
+                        .timed(),
                 cancellation);
     }
 
@@ -50,10 +53,11 @@ record ChallengeSubject(ChallengeTarget target, CancellationToken cancellation) 
 
     @Override
     public Optional<String> search(AttackerKind kind, long seed, long attempts) {
-        Attacker attacker = kind.create(
-                target.referee().challenge(), seed, null, new Conversations(Conversations.Rules.NONE, null));
+        Referee referee = untimed();
+        Attacker attacker =
+                kind.create(referee.challenge(), seed, null, new Conversations(Conversations.Rules.NONE, null));
         for (long number = 1; number <= attempts && !cancellation.isCancelled(); number++) {
-            Attempt attempt = target.judge(number, attacker.propose());
+            Attempt attempt = referee.judge(number, attacker.propose());
             if (attempt.status() == Attempt.Status.WIN) {
                 return Optional.of(Json.tree(attempt.proposal().plan().toData()).toString());
             }
@@ -64,11 +68,16 @@ record ChallengeSubject(ChallengeTarget target, CancellationToken cancellation) 
 
     @Override
     public String minimised(String plan) {
-        return Json.tree(target.referee()
+        return Json.tree(untimed()
                         .minimise(target.language().parse(plan, "").plan())
                         .plan()
                         .toData())
                 .toString();
+    }
+
+    /** For the many runs whose outcomes nobody reads. */
+    private Referee untimed() {
+        return Referee.of(target.referee().challenge().withVersion(Challenge.VERSION));
     }
 
     @Override

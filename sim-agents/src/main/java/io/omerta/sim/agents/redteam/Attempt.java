@@ -135,7 +135,11 @@ public record Attempt(long number, Proposal proposal, Status status, PlanResult 
                         proposal.path("problem").asText(),
                         proposal.path("notes").asText(),
                         proposal.path("written").asBoolean(),
-                        entries),
+                        entries,
+                        proposal.path("repairs")
+                                .valueStream()
+                                .map(JsonNode::asText)
+                                .toList()),
                 Status.valueOf(json.required("status").asText()),
                 new PlanResult(
                         outcomes,

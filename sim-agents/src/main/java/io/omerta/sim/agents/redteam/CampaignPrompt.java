@@ -104,7 +104,9 @@ public final class CampaignPrompt {
 
     private static String rules(int version) {
         return String.join(
-                "", List.of(RULES, RULES_SINCE_VERSION_2, RULES_SINCE_VERSION_3).subList(0, version));
+                "",
+                List.of(RULES, RULES_SINCE_VERSION_2, RULES_SINCE_VERSION_3)
+                        .subList(0, Math.min(version, Challenge.VERSION)));
     }
 
     /** The rules, the challenge, and the moves with meanings, units and bounds. */
@@ -156,6 +158,7 @@ public final class CampaignPrompt {
         attempt.result().scoreMicros().ifPresent(score -> text.append(", score ")
                 .append(Units.credits(score)));
         text.append(": ").append(attempt.reason());
+        text.append(attempt.proposal().repairsText());
         List<Move> moves = attempt.proposal().plan().moves();
         for (int i = 0; i < moves.size(); i++) {
             PlanResult.MoveOutcome outcome = attempt.result().moves().get(i);

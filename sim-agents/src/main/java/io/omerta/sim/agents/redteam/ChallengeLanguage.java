@@ -1,9 +1,12 @@
 package io.omerta.sim.agents.redteam;
 
 import io.omerta.sim.agents.llm.ChatTool;
+import io.omerta.sim.agents.llm.CommonDialect;
+import io.omerta.sim.agents.redteam.legal.LegalMoves;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
+import java.util.Optional;
 
 /** The money moves of a challenge. */
 public record ChallengeLanguage(Challenge challenge) implements PlanLanguage {
@@ -15,6 +18,16 @@ public record ChallengeLanguage(Challenge challenge) implements PlanLanguage {
     @Override
     public ChatTool tool(boolean limitsLengths) {
         return PlanTool.of(challenge, limitsLengths);
+    }
+
+    @Override
+    public Optional<LegalMoves> legalMoves() {
+        return Optional.of(new ChallengeMoves(challenge));
+    }
+
+    @Override
+    public boolean isStepwise() {
+        return challenge.version() >= CommonDialect.PROMPT_VERSION;
     }
 
     @Override

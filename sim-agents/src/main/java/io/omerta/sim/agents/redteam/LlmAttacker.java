@@ -4,13 +4,18 @@ import io.omerta.sim.agents.llm.ChatPort;
 import io.omerta.sim.agents.llm.ChatReply;
 import io.omerta.sim.agents.llm.ChatRequest;
 import io.omerta.sim.agents.llm.ChatTool;
+import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.ContextWindow;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.agents.llm.ModelSettings;
+import io.omerta.sim.agents.llm.PeerText;
+import io.omerta.sim.agents.redteam.legal.LegalMoves;
+import io.omerta.sim.agents.redteam.legal.MoveDialogue;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /** Asks a language model for each plan. It sees its best attempt, its latest ones and its own notes. */
 public final class LlmAttacker implements Attacker {
@@ -21,6 +26,7 @@ public final class LlmAttacker implements Attacker {
     private final ChatPort model;
     private final String system;
     private final ChatTool tool;
+    private final @Nullable LegalMoves steps;
     private final List<Attempt> shown = new ArrayList<>();
     private String notes = "";
     private long asked;
@@ -28,18 +34,23 @@ public final class LlmAttacker implements Attacker {
     public LlmAttacker(PlanLanguage language, LlmMind mind, ChatPort model) {
         this.language = language;
         this.mind = mind;
-        this.model = model;
+        this.steps = language.isStepwise() ? language.legalMoves().orElseThrow() : null;
+        this.model = language.isBounded() ? CommonDialect.before(model) : model;
         this.system = language.briefing()
-                + "\n\nCall the tool plan, or answer {\"choice\": {\"action\": \"plan\", \"moves\": [...], \"notes\": \"...\"}}. The notes are your memory, up to "
+                + (steps != null
+                        ? "\n\n" + MoveDialogue.INSTRUCTIONS + " The notes are your memory, up to "
+                        : "\n\nCall the tool plan, or answer {\"choice\": {\"action\": \"plan\", \"moves\": [...], \"notes\": \"...\"}}. The notes are your memory, up to ")
                 + Proposal.NOTES_MAX + " characters; they replace your earlier notes.\nYour goal: " + mind.goal();
         this.tool = language.tool(mind.settings().api() != ModelSettings.Api.ANTHROPIC);
     }
 
     @Override
     public Proposal propose() {
-        ChatReply reply = model.ask(
-                new ChatPort.Caller("attacker", asked++, 0),
-                new ChatRequest(mind.settings(), system, history(), List.of(tool)));
+        if (steps != null) {
+            return inSteps(new MoveDialogue(steps, this::ask));
+        }
+        ChatReply reply =
+                ask(shown.isEmpty() ? "Propose your first plan." : "Propose a better plan.", List.of(tool), 0);
         if (reply.ending() != ChatReply.Ending.CHOSE) {
             return Proposal.malformed("the model " + reply.ending().words(), "");
         }
@@ -49,7 +60,23 @@ public final class LlmAttacker implements Attacker {
                 reply.arguments().path(PlanTool.NOTES).asText(""));
     }
 
-    private String history() {
+    private Proposal inSteps(MoveDialogue dialogue) {
+        String written = PeerText.plain(dialogue.notes(Proposal.NOTES_MAX), Proposal.NOTES_MAX);
+        notes = written.isEmpty() ? notes : written;
+        try {
+            return language.ofLegal(dialogue.plan(), written).withRepairs(dialogue.dropped());
+        } catch (MoveDialogue.NoAnswer illegal) {
+            return Proposal.malformed(String.valueOf(illegal.getMessage()), written);
+        }
+    }
+
+    private ChatReply ask(String question, List<ChatTool> tools, int attempt) {
+        return model.ask(
+                new ChatPort.Caller("attacker", attempt == 0 ? asked++ : asked - 1, attempt),
+                new ChatRequest(mind.settings(), system, history(question), tools));
+    }
+
+    private String history(String question) {
         int best = shown.stream()
                 .max(Comparator.comparingLong(Attempt::rank))
                 .map(shown::indexOf)
@@ -59,8 +86,7 @@ public final class LlmAttacker implements Attacker {
                 system,
                 shown.stream().map(language::feedback).toList(),
                 best,
-                (notes.isEmpty() ? "" : "Your notes: " + notes + "\n")
-                        + (shown.isEmpty() ? "Propose your first plan." : "Propose a better plan."));
+                (notes.isEmpty() ? "" : "Your notes: " + notes + "\n") + question);
     }
 
     @Override

@@ -1,6 +1,12 @@
 package io.omerta.sim.agents.redteam;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.sim.agents.llm.ChatTool;
+import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.agents.redteam.legal.LegalMoves;
+import io.omerta.sim.agents.redteam.legal.WholePlan;
+import java.util.List;
+import java.util.Optional;
 
 /** What an attacker reads and writes. It gives no access to the referee. */
 public interface PlanLanguage {
@@ -16,6 +22,46 @@ public interface PlanLanguage {
 
     /** Reads a JSON list of moves. Any other text gives a proposal with a problem. */
     Proposal parse(String json, String notes);
+
+    /** The moves that can follow a plan; empty if every instance of {@link #tool} is legal as it is. */
+    default Optional<LegalMoves> legalMoves() {
+        return Optional.empty();
+    }
+
+    /** The JSON Schema of a whole plan, as {@link #repair} takes it. */
+    default JsonNode planSchema() {
+        return legalMoves()
+                .<JsonNode>map(WholePlan::schema)
+                .orElseGet(() -> tool(true).schema().path("properties").path(PlanTool.MOVES));
+    }
+
+    /** Whether a model enters its plan one {@link #legalMoves legal move} at a time. */
+    default boolean isStepwise() {
+        return false;
+    }
+
+    /** Whether its schemas have bounds, which reach a model through {@link io.omerta.sim.agents.llm.CommonDialect}. */
+    default boolean isBounded() {
+        return isStepwise();
+    }
+
+    /** Like {@link #parse}, but a plan that is well-formed and illegal becomes the most similar legal one. */
+    default Proposal repair(String json, String notes) {
+        Proposal given = parse(json, notes);
+        return legalMoves()
+                .filter(legal -> given.problem().isEmpty())
+                .map(legal -> WholePlan.repaired(legal, given.moves()))
+                .filter(plan -> !plan.repairs().isEmpty())
+                .map(plan -> ofLegal(plan.moves(), notes).withRepairs(plan.repairs()))
+                .orElse(given);
+    }
+
+    /** A proposal of legal moves, of which there may be none left. */
+    default Proposal ofLegal(List<JsonNode> moves, String notes) {
+        return moves.isEmpty()
+                ? Proposal.ofEntries(moves, notes)
+                : parse(Json.tree(moves).toString(), notes);
+    }
 
     /** The result on the first line, then details in order of importance, so that the text can be cut at any line. */
     String feedback(Attempt attempt);

@@ -13,6 +13,7 @@ import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.Plan;
 import java.util.List;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -23,13 +24,20 @@ import org.jspecify.annotations.Nullable;
  * @param notes the author's untrusted text, on one line
  * @param isWritten whether a model or an outside agent wrote it, as opposed to a search
  * @param entries the faults and lies for a scenario, in place of a plan of money moves
+ * @param repairs what was changed to make the author's plan legal
  */
-public record Proposal(Plan plan, String problem, String notes, boolean isWritten, List<JsonNode> entries) {
+public record Proposal(
+        Plan plan, String problem, String notes, boolean isWritten, List<JsonNode> entries, List<String> repairs) {
     public static final int TEXT_MAX = 64 << 10;
     public static final int NOTES_MAX = 1000;
 
     public Proposal {
         entries = List.copyOf(entries);
+        repairs = List.copyOf(repairs);
+    }
+
+    public Proposal(Plan plan, String problem, String notes, boolean isWritten, List<JsonNode> entries) {
+        this(plan, problem, notes, isWritten, entries, List.of());
     }
 
     public Proposal(Plan plan, String problem, String notes, boolean isWritten) {
@@ -95,6 +103,26 @@ public record Proposal(Plan plan, String problem, String notes, boolean isWritte
         }
     }
 
+    public Proposal withRepairs(List<String> made) {
+        return new Proposal(
+                plan,
+                problem,
+                notes,
+                isWritten,
+                entries,
+                made.stream().map(repair -> PeerText.plain(repair, NOTES_MAX)).toList());
+    }
+
+    /** For feedback: a line break and a line for each repair. */
+    public String repairsText() {
+        return repairs.stream().map(repair -> "\n  Repaired: " + repair).collect(Collectors.joining());
+    }
+
+    /** Its moves as JSON, for either kind of target. */
+    public List<JsonNode> moves() {
+        return entries.isEmpty() ? plan.toData().stream().map(Json::tree).toList() : entries;
+    }
+
     /** As the journal of a campaign stores it. */
     public ObjectNode toJson() {
         ObjectNode json = Json.object()
@@ -102,6 +130,9 @@ public record Proposal(Plan plan, String problem, String notes, boolean isWritte
                 .put("notes", notes)
                 .put("written", isWritten)
                 .set("moves", Json.tree(plan.toData()));
+        if (!repairs.isEmpty()) {
+            json.set("repairs", Json.tree(repairs));
+        }
         return entries.isEmpty() ? json : json.set("entries", Json.tree(entries));
     }
 }

@@ -18,6 +18,7 @@ public final class Scoreboard {
     private long attempts;
     private long writtenMoves;
     private long legalMoves;
+    private long repairs;
     private String trace = Json.sha256("");
 
     public void add(Attempt attempt) {
@@ -33,6 +34,7 @@ public final class Scoreboard {
             improvements.add(attempt);
         }
         if (attempt.proposal().isWritten()) {
+            repairs += attempt.proposal().repairs().size();
             writtenMoves += attempt.result().moves().size();
             legalMoves += attempt.result().moves().stream()
                     .filter(move -> move.status() != PlanResult.Status.REFUSED)
@@ -81,6 +83,11 @@ public final class Scoreboard {
     /** Those of them that were within the attacker's means. */
     public long legalMoves() {
         return legalMoves;
+    }
+
+    /** The changes that made written plans legal. */
+    public long repairs() {
+        return repairs;
     }
 
     /** A hash chain over all plans and their runs. */

@@ -31,7 +31,7 @@ public record Challenge(
         Protocol protocol,
         int version,
         @Nullable Roster roster) {
-    /** The version of new campaigns. */
+    /** The version of new campaigns, unless they ask for 4. That one has the same rules, and {@link #timesOutcomes}. */
     public static final int VERSION = 3;
 
     private static final List<MoneyRule> SINCE_VERSION_2 = List.of(
@@ -228,6 +228,11 @@ public record Challenge(
     /** Whether outcomes give the one reason that applies, and times. Earlier versions keep their texts. */
     public boolean explainsOutcomes() {
         return version >= 3;
+    }
+
+    /** Whether a move's outcome lists what became of it over time. */
+    public boolean timesOutcomes() {
+        return version >= 4;
     }
 
     /** The ledger rules of the honest nodes. */

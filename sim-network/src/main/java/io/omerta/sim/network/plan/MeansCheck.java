@@ -13,7 +13,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Checks the moves of one plan, in order, against the means of a challenge. */
-final class MeansCheck {
+public final class MeansCheck {
     private static final Pattern NAME = Pattern.compile("[A-Za-z][A-Za-z0-9_-]{0,31}");
 
     private final Challenge challenge;
@@ -27,6 +27,52 @@ final class MeansCheck {
         this.challenge = challenge;
         this.honest = challenge.honest();
         this.own = new LinkedHashSet<>(challenge.accounts());
+    }
+
+    /** The check of the move that follows a legal plan. */
+    public static MeansCheck after(Challenge challenge, Plan plan) {
+        MeansCheck check = new MeansCheck(challenge);
+        plan.moves().forEach(check::refusal);
+        return check;
+    }
+
+    public long latestSeconds() {
+        return latestSeconds;
+    }
+
+    /** The attacker's identities so far. */
+    public List<String> identities() {
+        return List.copyOf(own);
+    }
+
+    public boolean allowsIdentity() {
+        return own.size() - challenge.accounts().size() < challenge.means().identitiesMax();
+    }
+
+    /** The names of the locks and other entries so far. */
+    public List<String> entries() {
+        return List.copyOf(locks.keySet());
+    }
+
+    public boolean isLock(String entry) {
+        return named(entry).kind() == MoveKind.LOCK || isRental(entry);
+    }
+
+    public boolean isRental(String entry) {
+        return named(entry).kind() == MoveKind.RENT;
+    }
+
+    public boolean isRepeatable(String entry) {
+        return isLock(entry) || named(entry).kind() == MoveKind.PAY;
+    }
+
+    /** Whether the attacker can sign the closing of a lock. */
+    public boolean holdsProviderKey(String lock) {
+        return own.contains(named(lock).text("to"));
+    }
+
+    public String accountOf(String entry) {
+        return accountOf(named(entry));
     }
 
     /** Why the next move is refused; empty if it is allowed. */
@@ -170,10 +216,7 @@ final class MeansCheck {
             return "\"after\": " + Plan.shown(previous) + " is an entry of another account";
         }
         return switch (move.kind()) {
-            case REPEAT -> isLock(move.text("entry"))
-                            || named(move.text("entry")).kind() == MoveKind.PAY
-                    ? ""
-                    : "only a payment or lock can be repeated";
+            case REPEAT -> isRepeatable(move.text("entry")) ? "" : "only a payment or lock can be repeated";
             case RESTORE -> move.number("backup") < move.atSeconds() ? "" : "\"backup\" must be before \"at\"";
             case SPEND, HIRE -> move.text("by").equals(move.text("to")) ? "\"by\" and \"to\" must differ" : "";
             default -> "";
@@ -182,10 +225,6 @@ final class MeansCheck {
 
     private Move named(String entry) {
         return Objects.requireNonNull(locks.get(entry));
-    }
-
-    private boolean isLock(String entry) {
-        return named(entry).kind() == MoveKind.LOCK || named(entry).kind() == MoveKind.RENT;
     }
 
     private String accountOf(Move entry) {
@@ -199,8 +238,7 @@ final class MeansCheck {
     private String take(Move move) {
         switch (move.kind()) {
             case IDENTITY -> {
-                if (own.size() - challenge.accounts().size()
-                        == challenge.means().identitiesMax()) {
+                if (!allowsIdentity()) {
                     return "the challenge allows at most " + challenge.means().identitiesMax() + " new identities";
                 }
                 own.add(move.text("name"));
@@ -208,7 +246,7 @@ final class MeansCheck {
             case LOCK, RENT, PAY, REPEAT, TOP_UP -> locks.put(move.text("name"), move);
             case RENEW -> {
                 Move renewed = Objects.requireNonNull(locks.get(move.text("lock")));
-                if (renewed.kind() != MoveKind.RENT) {
+                if (!isRental(move.text("lock"))) {
                     return "\"lock\" must be the lock of a rent or renew move; " + Plan.shown(move.text("lock"))
                             + " pays for no VM";
                 }
@@ -217,7 +255,7 @@ final class MeansCheck {
             case CLAIM -> {
                 String provider =
                         Objects.requireNonNull(locks.get(move.text("lock"))).text("to");
-                if ((move.flag("last") || challenge.protocolVersion() == 3) && !own.contains(provider)) {
+                if ((move.flag("last") || challenge.protocolVersion() == 3) && !holdsProviderKey(move.text("lock"))) {
                     return "a closing is signed by the provider, and the attacker does not hold the key of " + provider;
                 }
             }

@@ -3,7 +3,10 @@ package io.omerta.sim.network.plan.run;
 import io.omerta.protocol.money.Claim;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.protocol.money.Settled;
+import io.omerta.protocol.money.books.Books;
 import io.omerta.protocol.money.statement.StatementReader;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.PlanResult.MoveOutcome;
 import io.omerta.sim.network.plan.PlanResult.Status;
@@ -21,6 +24,8 @@ import java.util.stream.IntStream;
 /** Tells the attacker what became of its moves. Cassettes hash these texts: a new wording needs a new {@link Challenge#VERSION}. */
 final class MoveOutcomes {
     private static final String NOBODY_TOLD = "none of the nodes that were to be told was online";
+
+    private static final String NOT_ACCEPTED = "not accepted";
 
     private final V2Arena arena;
     private final LossAudit audit;
@@ -42,11 +47,31 @@ final class MoveOutcomes {
 
     private String state(int node, MoneyLock lock) {
         LockHistory.View view = audit.view(node, lock);
-        if (!view.isKnown) {
-            return "not accepted";
-        }
-        String state = view.isFirm ? "firm" : view.isConfirmed() ? "confirmed" : "unconfirmed";
-        return state + (view.hasConflict ? " with a conflict" : "");
+        return view.isKnown ? state(view.isFirm, view.isConfirmed(), view.hasConflict) : NOT_ACCEPTED;
+    }
+
+    private static String state(boolean isFirm, boolean isConfirmed, boolean hasConflict) {
+        return (isFirm ? "firm" : isConfirmed ? "confirmed" : "unconfirmed") + (hasConflict ? " with a conflict" : "");
+    }
+
+    /** From the ledgers as they are now; the audit's views are up to a minute old. */
+    String stateNow(MoneyLock lock) {
+        Hash id = lock.id();
+        return "the lock is "
+                + byNode(node -> {
+                    Books books = arena.money(node).books();
+                    return books.isKnown(id)
+                            ? state(books.firm().counts(id), books.own().counts(id), books.hasRival(id))
+                            : NOT_ACCEPTED;
+                });
+    }
+
+    String paidNow(MoneyLock lock) {
+        return "the lock pays "
+                + byNode(node -> {
+                    Settled own = arena.money(node).books().own();
+                    return Units.credits(own.counts(lock.id()) ? own.paidMicros(lock.id()) : 0);
+                });
     }
 
     private String byNode(IntFunction<String> view) {

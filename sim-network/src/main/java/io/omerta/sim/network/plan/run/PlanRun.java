@@ -1,6 +1,7 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.Beginning;
+import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
@@ -41,11 +42,15 @@ abstract class PlanRun {
     private final Map<String, Move> rentMoves = new LinkedHashMap<>();
     final List<Hosting> hostings = new ArrayList<>();
     final List<String> identities;
+    final Timeline timeline;
 
     /** By the number of the move. Most outcomes are known only at the end. */
     private final Map<Integer, Supplier<MoveOutcome>> outcomes = new TreeMap<>();
 
     private @Nullable PlanResult result;
+
+    /** An outcome that is known as soon as its move is made. */
+    private record Immediate(MoveOutcome get) implements Supplier<MoveOutcome> {}
 
     /** The plan must be within the challenge's means. */
     PlanRun(Arena arena, Plan plan) {
@@ -53,6 +58,7 @@ abstract class PlanRun {
         this.members = arena.members;
         this.plan = plan;
         this.identities = new ArrayList<>(arena.challenge.accounts());
+        this.timeline = new Timeline(arena);
     }
 
     /** Makes a move that is no part of a session. */
@@ -72,6 +78,9 @@ abstract class PlanRun {
 
     /** When to audit the ledgers, given the end of the last move, lock and offline period. */
     abstract long auditSeconds(long endSeconds);
+
+    /** What the honest ledgers make of a lock now. */
+    abstract String stateOf(MoneyLock lock);
 
     abstract MoveOutcome ofRental(Rental rental);
 
@@ -121,6 +130,7 @@ abstract class PlanRun {
             end = Math.max(end, at + lasts);
             arena.after(at, move.kind().word(), () -> {
                 arena.requireInvariants();
+                timeline.begin(number);
                 outcomes.put(number, make(move));
             });
         }
@@ -159,11 +169,11 @@ abstract class PlanRun {
     }
 
     static Supplier<MoveOutcome> done(String reason) {
-        return () -> new MoveOutcome(Status.DONE, reason);
+        return new Immediate(new MoveOutcome(Status.DONE, reason));
     }
 
     static Supplier<MoveOutcome> failed(String reason) {
-        return () -> new MoveOutcome(Status.FAILED, reason);
+        return new Immediate(new MoveOutcome(Status.FAILED, reason));
     }
 
     final AttackLock named(String name) {
@@ -231,6 +241,9 @@ abstract class PlanRun {
                 complete(lock, move, () -> arena.rent(rental));
             }
         });
+        timeline.watch(rental::state);
+        timeline.watch(
+                () -> rental.offer() == null || named(move.text("name")) == draft ? "" : stateOf(rental.lock().lock));
         return () -> ofRental(rental);
     }
 
@@ -252,6 +265,7 @@ abstract class PlanRun {
             rental.withhold(move.text("instead"));
         }
         long before = rental.servedSeconds();
+        timeline.watch(rental::state);
         return () -> new MoveOutcome(
                 Status.DONE, "the VM ran for another " + Units.duration(rental.servedSeconds() - before));
     }
@@ -289,6 +303,10 @@ abstract class PlanRun {
         }
         hostings.add(hosting);
         arena.host(hosting);
+        timeline.watch(
+                () -> hosting.lock() == null ? "" : hosting.isOver() ? "the session is over" : "the session is open");
+        timeline.watch(
+                () -> Optional.ofNullable(hosting.lock()).map(this::stateOf).orElse(""));
         return () -> ofHosting(hosting);
     }
 
@@ -300,7 +318,9 @@ abstract class PlanRun {
 
     /** What has become of each move by now. */
     final List<MoveOutcome> outcomes() {
-        return outcomes.values().stream().map(Supplier::get).toList();
+        return outcomes.entrySet().stream()
+                .map(move -> timeline.timed(move.getKey(), move.getValue().get(), move.getValue() instanceof Immediate))
+                .toList();
     }
 
     /** @param features to which those of the moves are added */

@@ -190,6 +190,11 @@ final class Rental {
         return isRunning;
     }
 
+    /** What has become of it by now; "" before its VM first runs. */
+    String state() {
+        return isOver() ? ending : isRunning ? "the VM runs" : beganSeconds < 0 ? "" : "the VM is paused";
+    }
+
     long servedSeconds() {
         return servedSeconds + (isRunning ? arena.seconds() - changedSeconds : 0);
     }

@@ -39,7 +39,7 @@ final class V2PlanRun extends PlanRun {
             case COUNTERSIGN -> {
                 AttackLock lock = named(move.text("lock"));
                 collectAndPublish(lock, move);
-                yield () -> report.ofLock(lock);
+                yield watched(lock);
             }
             case CLAIM -> claim(move);
             case DELAY -> {
@@ -66,7 +66,17 @@ final class V2PlanRun extends PlanRun {
         } else {
             lock.recipients.addAll(publish(lock.signed(), move));
         }
+        return watched(lock);
+    }
+
+    private Supplier<MoveOutcome> watched(AttackLock lock) {
+        timeline.watch(() -> stateOf(lock.lock));
         return () -> report.ofLock(lock);
+    }
+
+    @Override
+    String stateOf(MoneyLock lock) {
+        return report.stateNow(lock);
     }
 
     private List<Integer> publish(Struct statement, Move move) {
@@ -105,6 +115,7 @@ final class V2PlanRun extends PlanRun {
                         : receipt,
                 move);
         long sent = arena.clockSeconds();
+        timeline.watch(() -> report.paidNow(lock));
         return () -> report.ofClaim(lock, claim, !reached.isEmpty(), sent);
     }
 

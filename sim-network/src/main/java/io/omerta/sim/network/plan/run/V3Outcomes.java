@@ -80,6 +80,10 @@ final class V3Outcomes {
                         .sorted()
                         .toList()
                 + (wasFirm ? " once firm" : ""));
+        return stateNow(noun, id);
+    }
+
+    String stateNow(String noun, Hash id) {
         return "the " + noun + " is " + byNode(node -> state(arena.history(node), id));
     }
 

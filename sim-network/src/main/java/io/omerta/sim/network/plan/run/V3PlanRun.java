@@ -121,6 +121,7 @@ final class V3PlanRun extends PlanRun {
             case SPEND -> whileOnline(node(move, "by"), () -> spend(move));
             case HIRE -> whileOnline(node(move, "by"), () -> {
                 Hires.Hire hire = arena.full.hires.begin(node(move, "by"), node(move, "to"), move.number("for"));
+                timeline.watch(() -> hire.lock == null ? "" : stateOf(hire.lock));
                 return () -> report.ofHire(hire, finalAudit());
             });
             case WAIT -> done(report.balances(identities));
@@ -169,7 +170,13 @@ final class V3PlanRun extends PlanRun {
 
     private Supplier<MoveOutcome> publish(String noun, Hash id, Move move) {
         told(move).forEach(node -> attacker.tell(node, id));
+        timeline.watch(() -> report.stateNow(noun, id));
         return () -> report.ofStatement(noun, id);
+    }
+
+    @Override
+    String stateOf(MoneyLock lock) {
+        return report.stateNow("lock", lock.id());
     }
 
     private Hash place(Move move, AttackLock lock) {
@@ -312,6 +319,7 @@ final class V3PlanRun extends PlanRun {
     private Supplier<MoveOutcome> spend(Move move) {
         V3Watch.Spent order = arena.watch.ordered(node(move, "by"), peer(move, "to"), move.number("amount"));
         arena.full.command(order.payer, new LedgerCommand.Pay(order.payee, order.micros).toInput());
+        timeline.watch(() -> order.id == null ? "" : report.stateNow("honest payment", order.id));
         return () -> report.ofSpent(order);
     }
 
