@@ -87,6 +87,14 @@ class V3AppointmentsTest {
         assertEquals(0, Objects.requireNonNull(result.figures()).lostFirmPayments());
     }
 
+    @Test
+    void aFormerStewardsBackupDoesNotBringItsListBack() throws IOException {
+        PlanResult result = run(
+                Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/restored-former-steward.yaml")));
+
+        assertTrue(result.toString().contains("the steward was dishonest"), result::toString);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"lost-head.yaml", "lost-head-at-handover.yaml", "lost-first-list.yaml"})
     void ledgersAgreeAgainOnceTheStewardHasReplacedAListThatARestoreHasSpoiled(String file) throws IOException {

@@ -122,6 +122,9 @@ final class V3Watch {
     /** The nodes that have signed no list since the members last appointed a steward. */
     private final BitSet passedOver = new BitSet();
 
+    /** The nodes whose next list is that of a backup. It is no new one, even if it names them as the steward. */
+    private final BitSet atBackup = new BitSet();
+
     private boolean ownersChangeLists;
 
     V3Watch(V3Arena arena) {
@@ -226,6 +229,7 @@ final class V3Watch {
             }
             entry.sealed.remove(node);
         }
+        atBackup.set(node);
         changed.set(node);
     }
 
@@ -233,7 +237,8 @@ final class V3Watch {
     boolean read(int node) {
         History history = arena.history(node);
         Offices list = new Offices(history.members().witnesses());
-        boolean hasNewList = !list.equals(listsRead.put(node, list));
+        boolean hasNewList = !list.equals(listsRead.put(node, list)) && !atBackup.get(node);
+        atBackup.clear(node);
         if (!hasNewList && !changed.get(node)) {
             return false;
         }
