@@ -85,6 +85,23 @@ def test_a_sweep_on_a_topology_has_a_column_for_its_axis(scenario):
     assert table["program.delay.max"][1] == 40
 
 
+def test_an_economy_has_its_rentals_and_its_sweep_the_tables_of_its_points(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    group = {"name": "inf", "count": 4, "buys": {"per_day": 1}, "sells": {}}
+    economy = {"schema_version": 3, "replications": 1, "economy": {"type": "nodes", "days": 5, "groups": [group]}}
+
+    run = sim.run(economy, rentals=True)
+    sweep = sim.sweep(economy | {"sweep": {"axes": [{"key": "economy.groups[0].count", "values": [3, 5]}]}})
+
+    assert len(run.table("rentals")) == run.table("members")["wanted"].sum() > 0
+    assert set(run.table("rentals")["group"]) == {"inf"}
+    assert sweep.table("members").groupby(["point", "economy.groups[0].count"]).size().to_dict() == {
+        (0, 3): 3,
+        (1, 5): 5,
+    }
+    assert sweep.table("series")["x"].min() == 0
+
+
 def test_errors_name_their_cause(scenario, monkeypatch):
     with pytest.raises(sim.SimulationError, match="network"):
         sim.run(scenario)

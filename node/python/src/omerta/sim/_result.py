@@ -9,7 +9,19 @@ from functools import cached_property
 from pathlib import Path
 from typing import Any, Literal
 
-_TEXT_COLUMNS = ("metric", "quantity", "label", "unit", "scenario", "variant", "chart", "series", "x_unit", "y_unit")
+_TEXT_COLUMNS = (
+    "metric",
+    "quantity",
+    "label",
+    "unit",
+    "scenario",
+    "variant",
+    "chart",
+    "series",
+    "x_unit",
+    "y_unit",
+    "group",
+)
 
 
 def _pandas() -> Any:
@@ -77,7 +89,10 @@ class Result:
         return by_id
 
     def table(self, name: str) -> Any:
-        """A table by its file name without extensions, such as `series` or `samples-latency`."""
+        """A table by its file name without extensions, such as `series` or `samples-latency`.
+
+        A sweep with `schema_version: 3` has those of its points, with a column for `point` and for each axis.
+        """
         files = {file.name.partition(".csv")[0]: file for file in self.folder.glob("*.csv*")}
         if name not in files:
             raise KeyError(f"{self.folder} has no table {name!r}, only {sorted(files)}")

@@ -37,6 +37,8 @@ class Options(TypedDict, total=False):
     out: str | os.PathLike[str]
     pictures: bool
     """Whether to draw the report's charts; off by default."""
+    rentals: bool
+    """Whether `run` writes the table `rentals` of an economy."""
     quiet: bool
     """Hides progress and what the model prints."""
 
@@ -66,6 +68,8 @@ def _call(command: str, scenario: Scenario, options: Options) -> Result:
     words += [f"--set={key}={to_yaml(value, data)}" for key, value in options.get("set", {}).items()]
     if not options.get("pictures"):
         words.append("--no-pictures")
+    if options.get("rentals"):
+        words.append("--rentals")
     with _as_file(scenario, data) as file:
         result = Result(_execute([*words, os.path.abspath(file)], options.get("quiet", False)))
     for warning in result.warnings:

@@ -1,5 +1,7 @@
 package io.omerta.cli.results;
 
+import java.util.stream.IntStream;
+import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.terminal.Terminal;
@@ -153,12 +155,13 @@ public final class RunSummary {
 
     /** The first points of a sweep, without the links to their reports. */
     private void points(Table all) {
-        int columns = all.columns().size() - (all.columns().contains(PointFolders.LINK) ? 1 : 0);
-        List<List<String>> rows = all.rows().stream()
-                .limit(MOST_POINTS)
-                .map(row -> row.subList(0, columns))
+        int link = all.columns().indexOf(PointFolders.LINK);
+        UnaryOperator<List<String>> shown = row -> IntStream.range(0, row.size())
+                .filter(column -> column != link)
+                .mapToObj(row::get)
                 .toList();
-        TextTable.of(new Table(all.id(), all.title(), "", all.columns().subList(0, columns), rows))
+        List<List<String>> rows = all.rows().stream().limit(MOST_POINTS).map(shown).toList();
+        TextTable.of(new Table(all.id(), all.title(), "", shown.apply(all.columns()), rows))
                 .print(terminal.out(), TextTable.widthColumns(terminal));
         if (rows.size() < all.rows().size()) {
             terminal.out().println("  ... and " + (all.rows().size() - rows.size()) + " more in the report");

@@ -70,6 +70,17 @@ class AttackSuiteTest {
                 1, AttackRecord.read(folder.resolve("out/latest")).attacks().size());
     }
 
+    @Test
+    void thePageBeginsWithTheAttacksByName() throws Exception {
+        write("one.yaml", "Silence", 8, "A1");
+
+        assertEquals(0, suite(), transcript.err());
+
+        String page = Files.readString(folder.resolve("out/latest/index.html"));
+        String lead = page.substring(page.indexOf("<main>"), page.indexOf("id=\"about\""));
+        assertTrue(lead.contains("A1 Silence") && !lead.contains("<figure"), lead);
+    }
+
     /** After no success in two seeds the bound is 1 - sqrt(0.05) for one statement, and 1 - sqrt(0.05 / 2) for each of two. */
     @Test
     void boundsForAllAtOnceCountEveryStatementThatMayBeWrong() throws Exception {

@@ -84,8 +84,10 @@ class EconomyReportTest {
 
     @Test
     void aComparisonListsTheChangesAndGroupsOfEachVariant() throws IOException {
-        economy.run("run", VARIANTS, "--no-pictures");
+        economy.run("run", VARIANTS, "--no-pictures", "--set=economy.groups[0].sells.breaks=0.25");
 
+        assertTrue(header().contains("Command line:") && !header().contains("Variant"), header());
+        assertTrue(table(Table.GROUPS).rows().get(0).contains("price: 2 cr, machines: 1, breaks: 0.25"));
         assertTrue(table("changes").rows().contains(List.of("variant short", "economy.days", "5", "20")));
         assertTrue(economy.page().contains("What each variant changes"));
         assertEquals(

@@ -13,9 +13,6 @@ public final class Changes {
     /** Identifier of the table. */
     public static final String TABLE = "changes";
 
-    /** The command line and one variant or point. More sources are the variants of a comparison, which need a table. */
-    private static final int SOURCES_MAX = 2;
-
     private Changes() {}
 
     /** One table, or none if nothing was changed. */
@@ -33,15 +30,32 @@ public final class Changes {
                                 .toList()));
     }
 
-    /** For each source, such as "Variant slow", a clause for each change; empty if they are too many for a few lines. */
+    /** For each source, such as "Variant slow", a clause for each change. Variants that are compared are left to the table. */
     public static Map<String, List<String>> lines(RunResult result) {
+        Map<String, List<String>> lines = all(result);
+        if (isComparison(result)) {
+            lines.keySet().removeIf(by -> !isCommandLine(by));
+        }
+        return lines;
+    }
+
+    /** Whether several variants have changes of their own. */
+    public static boolean isComparison(RunResult result) {
+        return all(result).keySet().stream().filter(by -> !isCommandLine(by)).count() > 1;
+    }
+
+    private static boolean isCommandLine(String by) {
+        return by.equalsIgnoreCase(ChangedValue.COMMAND_LINE);
+    }
+
+    private static Map<String, List<String>> all(RunResult result) {
         Map<String, List<String>> lines = new LinkedHashMap<>();
         result.tables().stream()
                 .filter(table -> table.id().equals(TABLE))
                 .flatMap(table -> table.rows().stream())
                 .forEach(row -> lines.computeIfAbsent(capitalised(row.get(0)), any -> new ArrayList<>())
                         .add(clause(row.get(1), row.get(2), row.get(3))));
-        return lines.size() > SOURCES_MAX ? new LinkedHashMap<>() : lines;
+        return lines;
     }
 
     private static String clause(String key, String value, String inFile) {

@@ -272,7 +272,7 @@ public final class ReportPage {
                 html.closeLine();
             } else if (table.id().equals(Table.GROUPS)) {
                 new Tables(html).write(table);
-            } else if (table.id().equals(Changes.TABLE) && Changes.lines(result).isEmpty()) {
+            } else if (table.id().equals(Changes.TABLE) && Changes.isComparison(result)) {
                 html.open("details").element("summary", "What each variant changes");
                 new Tables(html).writeRows(table);
                 html.closeLine();

@@ -50,7 +50,7 @@ final class Tables {
         table.end();
     }
 
-    /** A cell; one that is the relative path of another report leads there, and a long list is folded up. */
+    /** A cell; one that is the relative path of another report leads there, and a long list is folded up behind its first item. */
     private void cell(String cell) {
         String[] items = cell.split("; ");
         if (REPORT.matcher(cell).matches()) {
@@ -62,7 +62,7 @@ final class Tables {
                     .element("a", "play back the run", "href", cell)
                     .close();
         } else if (items.length > ITEMS_SHOWN_MAX) {
-            html.open("td", "class", "words").open("details").element("summary", items.length + " in all");
+            html.open("td", "class", "words").open("details").element("summary", items[0] + "; " + items.length + " in all");
             html.open("ul");
             for (String item : items) {
                 html.element("li", item);

@@ -279,7 +279,7 @@ final class ReportPageTest {
         String html = page(withTable(table));
 
         assertTrue(html.contains("a; b; c; d; e; f; g; h</td>"));
-        assertTrue(html.contains("<summary>9 in all</summary><ul><li>a</li>"));
+        assertTrue(html.contains("<summary>a; 9 in all</summary><ul><li>a</li>"));
     }
 
     @Test

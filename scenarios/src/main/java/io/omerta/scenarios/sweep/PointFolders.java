@@ -13,7 +13,7 @@ public final class PointFolders {
     /** The first column of the table of points. */
     static final String NUMBER = "point";
 
-    /** Its last column. */
+    /** Its second column. */
     public static final String LINK = "report";
 
     private PointFolders() {}
@@ -41,7 +41,7 @@ public final class PointFolders {
         List<List<String>> rows = table.rows();
         String link = rows.stream()
                 .filter(row -> row.get(0).equals(Integer.toString(point)))
-                .map(row -> row.get(row.size() - 1))
+                .map(row -> row.get(1))
                 .findFirst()
                 .orElseThrow(() -> new InvalidInputException(folder + " has no point " + point + "; its " + rows.size()
                         + " points have numbers from " + rows.get(0).get(0) + " to "

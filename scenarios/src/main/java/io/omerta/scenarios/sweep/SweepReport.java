@@ -77,7 +77,7 @@ public final class SweepReport {
         List<Table> tables = new ArrayList<>(List.of(report.table(folders)));
         tables.addAll(RunSetup.ofPoints(report.byName()));
         tables.addAll(
-                RunSetup.settings(scenario, Map.of("", scenario), " The axes of the sweep change them at each point."));
+                RunSetup.settings(scenario, Map.of("", scenario), " At a point, the values of the axes replace these."));
         List<String> notes = new ArrayList<>(scenario.report().notes());
         notes.addAll(report.notes());
         List<Warning> warnings = new ArrayList<>(Warnings.ofPoints(report.byName()));
@@ -253,13 +253,13 @@ public final class SweepReport {
             }
             if (hasLinks) {
                 row.add(0, Integer.toString(i));
-                row.add(PointFolders.link(Objects.requireNonNull(folders.get(i))));
+                row.add(1, PointFolders.link(Objects.requireNonNull(folders.get(i))));
             }
             rows.add(row);
         }
         if (hasLinks) {
             columns.add(0, PointFolders.NUMBER);
-            columns.add(PointFolders.LINK);
+            columns.add(1, PointFolders.LINK);
         }
         return new Table(
                 TABLE,

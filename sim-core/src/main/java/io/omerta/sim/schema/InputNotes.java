@@ -30,7 +30,9 @@ public final class InputNotes {
      * @param key dotted; "" for a variant that changes nothing
      * @param inFile "" if the file leaves it to its default
      */
-    public record ChangedValue(String by, String key, String value, String inFile) {}
+    public record ChangedValue(String by, String key, String value, String inFile) {
+        public static final String COMMAND_LINE = "command line";
+    }
 
     /** Notes such a value. The same scenario can be reached by other changes, so they do not count for equality. */
     public synchronized void changed(ChangedValue change) {

@@ -39,7 +39,7 @@ public record ChangedValues(YamlNode file, List<Change> overrides) {
         overrides.stream()
                 .filter(change -> !STATED.contains(change.root()) && !leftOut.contains(change.root()))
                 .filter(change -> change.adds() || change.standsIn(tree))
-                .forEach(change -> notes.changed(value("command line", change)));
+                .forEach(change -> notes.changed(value(ChangedValue.COMMAND_LINE, change)));
     }
 
     private ChangedValue value(String by, Change change) {

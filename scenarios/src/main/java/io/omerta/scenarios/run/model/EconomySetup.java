@@ -14,8 +14,12 @@ import java.util.Map;
 /** "What was run" for an economy of nodes. It reads the resolved scenario, so it shows the keys of every trader and supply. */
 final class EconomySetup {
     private static final List<String> COLUMNS =
-            List.of("group", "members", "leaves per year", "admitted", "buys", "sells", "decides");
+            List.of("group", "members", "leaves per year", "admitted", "balance", "buys", "sells", "decides");
     private static final List<String> RULES = List.of("neighbours", "session", "witnesses", "prepaid", "details");
+
+    /** Settings of demand and offers that say nothing worth a place in the table. */
+    private static final List<String> PLAIN = List.of(
+            "size: 1", "avoids_failed: false", "retries: 0", "checkpoint: 1 h", "waits: 0 s", "own_use: false", "spread: 0", "available: 1", "breaks: 0");
 
     private EconomySetup() {}
 
@@ -83,8 +87,6 @@ final class EconomySetup {
     }
 
     private static List<String> row(JsonNode group) {
-        JsonNode buys = group.path("buys");
-        JsonNode sells = group.path("sells");
         int count = group.path("count").asInt();
         int last = group.path("grows_to").asInt(count);
         return List.of(
@@ -92,14 +94,15 @@ final class EconomySetup {
                 count + (last == count ? "" : " to " + last),
                 RunSetup.rounded(group.path("leaves_per_year").asDouble()),
                 RunSetup.rounded(100 * group.path("admitted").asDouble(1)) + " %",
-                buys.isMissingNode()
-                        ? "nothing"
-                        : "jobs a day: " + nested(buys.path("per_day")) + ", hours: " + nested(buys.path("hours"))
-                                + ", VMs: " + nested(buys.path("machines")),
-                sells.isMissingNode()
-                        ? "nothing"
-                        : "VMs: " + text(sells.path("machines")) + ", price: " + text(sells.path("price")),
+text(group.path("balance")), settings(group.path("buys")), settings(group.path("sells")),
                 text(group.path("decides")));
+    }
+
+    private static String settings(JsonNode side) {
+        List<String> settings = new ArrayList<>();
+        side.properties().forEach(field -> settings.add(field.getKey() + ": " + nested(field.getValue())));
+        settings.removeAll(PLAIN);
+        return settings.isEmpty() ? "nothing" : String.join(", ", settings);
     }
 
     /** A value in few signs: the kind of an object first, and then its settings. */
