@@ -1,5 +1,6 @@
 package io.omerta.sim.schema;
 
+import io.omerta.sim.record.ChangedValue;
 import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.WarningId;
 import java.util.ArrayList;
@@ -23,18 +24,7 @@ public final class InputNotes {
     private final Set<Integer> usedPlugins = new LinkedHashSet<>();
     private final List<ChangedValue> changes = new ArrayList<>();
 
-    /**
-     * A value that is not that of the scenario's file.
-     *
-     * @param by such as "command line" or "variant slow"
-     * @param key dotted; "" for a variant that changes nothing
-     * @param inFile "" if the file leaves it to its default
-     */
-    public record ChangedValue(String by, String key, String value, String inFile) {
-        public static final String COMMAND_LINE = "command line";
-    }
-
-    /** Notes such a value. The same scenario can be reached by other changes, so they do not count for equality. */
+    /** Notes a value that differs from the file. The same scenario can be reached by other changes, so they do not count for equality. */
     public synchronized void changed(ChangedValue change) {
         changes.add(change);
     }
