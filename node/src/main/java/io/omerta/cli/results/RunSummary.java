@@ -1,7 +1,5 @@
 package io.omerta.cli.results;
 
-import java.util.stream.IntStream;
-import java.util.function.UnaryOperator;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.terminal.Terminal;
@@ -31,6 +29,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.function.UnaryOperator;
+import java.util.stream.IntStream;
 
 /** What a finished run prints on standard output. */
 public final class RunSummary {
@@ -160,7 +160,8 @@ public final class RunSummary {
                 .filter(column -> column != link)
                 .mapToObj(row::get)
                 .toList();
-        List<List<String>> rows = all.rows().stream().limit(MOST_POINTS).map(shown).toList();
+        List<List<String>> rows =
+                all.rows().stream().limit(MOST_POINTS).map(shown).toList();
         TextTable.of(new Table(all.id(), all.title(), "", shown.apply(all.columns()), rows))
                 .print(terminal.out(), TextTable.widthColumns(terminal));
         if (rows.size() < all.rows().size()) {

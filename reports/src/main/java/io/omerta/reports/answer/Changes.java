@@ -1,8 +1,8 @@
 package io.omerta.reports.answer;
 
+import io.omerta.sim.record.ChangedValue;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Table;
-import io.omerta.sim.record.ChangedValue;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

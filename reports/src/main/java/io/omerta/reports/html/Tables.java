@@ -62,7 +62,9 @@ final class Tables {
                     .element("a", "play back the run", "href", cell)
                     .close();
         } else if (items.length > ITEMS_SHOWN_MAX) {
-            html.open("td", "class", "words").open("details").element("summary", items[0] + "; " + items.length + " in all");
+            html.open("td", "class", "words")
+                    .open("details")
+                    .element("summary", items[0] + "; " + items.length + " in all");
             html.open("ul");
             for (String item : items) {
                 html.element("li", item);

@@ -76,8 +76,8 @@ public final class SweepReport {
                 && points.values().stream().allMatch(point -> point.completion() == Completion.COMPLETE);
         List<Table> tables = new ArrayList<>(List.of(report.table(folders)));
         tables.addAll(RunSetup.ofPoints(report.byName()));
-        tables.addAll(
-                RunSetup.settings(scenario, Map.of("", scenario), " At a point, the values of the axes replace these."));
+        tables.addAll(RunSetup.settings(
+                scenario, Map.of("", scenario), " At a point, the values of the axes replace these."));
         List<String> notes = new ArrayList<>(scenario.report().notes());
         notes.addAll(report.notes());
         List<Warning> warnings = new ArrayList<>(Warnings.ofPoints(report.byName()));

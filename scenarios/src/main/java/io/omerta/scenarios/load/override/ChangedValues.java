@@ -1,7 +1,7 @@
 package io.omerta.scenarios.load.override;
 
-import io.omerta.sim.schema.InputNotes;
 import io.omerta.sim.record.ChangedValue;
+import io.omerta.sim.schema.InputNotes;
 import io.omerta.sim.schema.text.YamlNode;
 import java.util.List;
 

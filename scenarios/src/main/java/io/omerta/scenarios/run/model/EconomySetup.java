@@ -19,7 +19,15 @@ final class EconomySetup {
 
     /** Settings of demand and offers that say nothing worth a place in the table. */
     private static final List<String> PLAIN = List.of(
-            "size: 1", "avoids_failed: false", "retries: 0", "checkpoint: 1 h", "waits: 0 s", "own_use: false", "spread: 0", "available: 1", "breaks: 0");
+            "size: 1",
+            "avoids_failed: false",
+            "retries: 0",
+            "checkpoint: 1 h",
+            "waits: 0 s",
+            "own_use: false",
+            "spread: 0",
+            "available: 1",
+            "breaks: 0");
 
     private EconomySetup() {}
 
@@ -94,7 +102,9 @@ final class EconomySetup {
                 count + (last == count ? "" : " to " + last),
                 RunSetup.rounded(group.path("leaves_per_year").asDouble()),
                 RunSetup.rounded(100 * group.path("admitted").asDouble(1)) + " %",
-text(group.path("balance")), settings(group.path("buys")), settings(group.path("sells")),
+                text(group.path("balance")),
+                settings(group.path("buys")),
+                settings(group.path("sells")),
                 text(group.path("decides")));
     }
 
