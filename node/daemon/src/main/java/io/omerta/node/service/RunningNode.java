@@ -288,6 +288,10 @@ public final class RunningNode implements AutoCloseable {
         return registry;
     }
 
+    UdpMesh mesh() {
+        return mesh;
+    }
+
     Providing providing() {
         return providing;
     }

@@ -1,0 +1,116 @@
+package io.omerta.node.swarm;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.protocol.crypto.Sha256Hasher;
+import io.omerta.protocol.crypto.SimulatedIdentities;
+import io.omerta.protocol.job.ProviderOrder;
+import io.omerta.protocol.job.ProviderRecord;
+import io.omerta.protocol.job.Waste;
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.rental.BalancePrice;
+import io.omerta.protocol.risk.ComplaintList;
+import io.omerta.protocol.risk.Risk;
+import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ProviderRisksTest {
+    private static final long NOW_MILLIS = 1_800_000_000_000L;
+
+    @TempDir
+    Path folder;
+
+    private final SimulatedIdentities identities = new SimulatedIdentities(1);
+    private final List<String> warnings = new ArrayList<>();
+    private ProviderRisks risks;
+    private ProviderRecords records;
+
+    private PeerId id(int member) {
+        return identities.signer(member).peerId();
+    }
+
+    /** This node is member 0 and the steward, so it is listed. */
+    private void start() {
+        byte[] zeros = new byte[Hash.BYTES];
+        NodeIdentity self =
+                new NodeIdentity(identities.signer(0), new Sha256Hasher(), identities.verifier(), ByteString.of(zeros));
+        risks = new ProviderRisks(
+                folder, id(0), ComplaintList.Keys.of(self, Hash.of(zeros)), () -> NOW_MILLIS, warnings::add);
+        risks.follow(Membership.under(new Appointment(id(0), "key")));
+        records = new ProviderRecords(folder.resolve("providers"), warnings::add);
+        records.follow(() -> new Preference(ProviderOrder.BY_RISK, any -> true, BalancePrice.START, risks));
+    }
+
+    private Risk risk(int provider) {
+        return records.offer(new Fleet.Place(id(provider), 1, 1, false)).risk();
+    }
+
+    /** As a job does, after it has seen an offer. */
+    private void rate(int provider, ProviderRecord change) {
+        risk(provider);
+        records.add(ProviderRecords.id(id(provider)), change);
+    }
+
+    @Test
+    void whatJobsReportSpendsTheBudgetAndIsPublishedAndBothSurviveARestart() {
+        start();
+        rate(1, ProviderRecord.failure(NOW_MILLIS));
+        rate(2, ProviderRecord.failure(NOW_MILLIS));
+        rate(3, ProviderRecord.COMPLETED);
+
+        start();
+
+        assertEquals(new Risk(1_000, false, 0, Risk.Caution.UNPROVEN), risk(1));
+        assertEquals(Risk.Caution.PROVEN, risk(3).caution());
+        assertEquals(Risk.Caution.PROVEN, risk(0).caution());
+        assertEquals(List.of(new ProviderRisks.Shown(id(0), NOW_MILLIS / 1_000, 0, true)), risks.about(id(2)));
+        assertEquals(List.of(), warnings);
+
+        for (int i = 0; i < 4; i++) {
+            rate(2, ProviderRecord.COMPLETED);
+        }
+        start();
+        assertEquals(List.of(), risks.about(id(2)));
+    }
+
+    @Test
+    void aNoticeAndAFailureOfTheOwnVmAreNoRisk() {
+        start();
+        rate(1, new ProviderRecord(0, 0, 0, 0, 0, new Waste(1, 60_000, NOW_MILLIS, 60_000)));
+        rate(0, ProviderRecord.failure(NOW_MILLIS));
+        rate(2, ProviderRecord.failure(NOW_MILLIS));
+
+        assertEquals(Risk.NONE, risk(1));
+        assertEquals(List.of(), risks.about(id(1)));
+    }
+
+    @Test
+    void damagedFilesAreNamedAndWhatIsSoundIsKept() throws IOException {
+        start();
+        rate(1, ProviderRecord.failure(NOW_MILLIS));
+        Path complaints = folder.resolve("complaints");
+        Files.writeString(complaints, "é\r\n00\r\n" + Files.readString(complaints));
+
+        for (String damaged : List.of("", "{", "{\"version\": 2}", "{\"version\": 1, \"providers\": {\"x\": {}}}")) {
+            Files.writeString(folder.resolve("risk"), damaged);
+            warnings.clear();
+            start();
+
+            assertEquals(Risk.NONE, risk(1));
+            assertEquals(1, risks.about(id(1)).size());
+            assertTrue(warnings.get(0).contains("risk cannot be read"), warnings::toString);
+            assertTrue(warnings.get(1).contains("2 of 3 lines are damaged"), warnings::toString);
+        }
+    }
+}
