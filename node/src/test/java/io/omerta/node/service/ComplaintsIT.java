@@ -1,7 +1,6 @@
 package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -117,17 +116,24 @@ class ComplaintsIT {
         return node;
     }
 
+    /** No guest is needed: QEMU refuses this kernel. Under the name of the small image, a node takes it for one that boots. */
     private void failAtLab(RunningNode consumer) throws Exception {
         ImageStore images = new ImageStore(consumer.folder().images());
-        images.name(
-                "broken",
-                new Image(List.of(
-                        images.add(Image.Role.KERNEL, Files.writeString(root.resolve("kernel"), "no kernel")),
-                        images.add(Image.Role.INITRAMFS, Files.writeString(root.resolve("initramfs"), "nothing")))));
+        Image image = new Image(List.of(
+                images.add(Image.Role.KERNEL, Files.writeString(root.resolve("kernel"), "no kernel")),
+                images.add(Image.Role.INITRAMFS, Files.writeString(root.resolve("initramfs"), "nothing"))));
+        images.name("untried", image);
+        images.name("small", image);
         assertEquals(lab.peerId(), order(consumer).get(0));
-        Transcript request = machine(consumer, "request", "--image=broken");
-        assertNotEquals("", request.err());
-        assertTrue(Files.exists(consumer.folder().root().resolve("risk")), request.err());
+        String from = "--from=" + lab.peerId().toHex();
+
+        machine(consumer, "request", from, "--image=untried");
+        assertEquals(shop.peerId(), order(consumer).get(0));
+        assertEquals(0, complaints(consumer, lab).size());
+
+        while (complaints(consumer, lab).isEmpty()) {
+            machine(consumer, "request", from); // the lab's VM may still be taken
+        }
     }
 
     /** Announces a list to Ann under a number that she lacks, until she has asked for it twice, and so has read the first answer. */
@@ -146,7 +152,8 @@ class ComplaintsIT {
         byte[] announcement =
                 ComplaintMessage.CODEC.encode(new ComplaintMessage(1, List.of(head), List.of(), List.of()));
         while (fetched.get() < 2) {
-            var unused = sender.mesh().request(ann.peerId(), ComplaintSharing.TOPIC, announcement, Duration.ofSeconds(5));
+            var unused =
+                    sender.mesh().request(ann.peerId(), ComplaintSharing.TOPIC, announcement, Duration.ofSeconds(5));
             Thread.sleep(1_000);
         }
     }
@@ -162,7 +169,10 @@ class ComplaintsIT {
         Transcript transcript = Transcript.ofFiles();
         Omerta.run(
                 transcript.terminal(),
-                Stream.of(List.of("machine"), List.of(words), List.of("--data=" + node.folder().root()))
+                Stream.of(
+                                List.of("machine"),
+                                List.of(words),
+                                List.of("--data=" + node.folder().root()))
                         .flatMap(List::stream)
                         .toArray(String[]::new));
         return transcript;

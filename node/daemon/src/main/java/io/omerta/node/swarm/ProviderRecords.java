@@ -167,7 +167,20 @@ public final class ProviderRecords {
         }
     }
 
-    /** The same for a job, which knows short ids only. One that has resumed may rate a provider before it has seen any offer. */
+    /** Adds to the record alone, for a failure that may be this node's fault. */
+    public void addWithoutBlame(PeerId provider, ProviderRecord change) {
+        store(id(provider), change);
+    }
+
+    /** Counts such a failure for the provider's risk after all. */
+    public void blame(PeerId provider) {
+        ProviderRisks risks = preference().risks();
+        if (risks != null) {
+            risks.ended(provider, false);
+        }
+    }
+
+    /** Like {@link #add(PeerId, ProviderRecord)} for a job, which knows short ids only. One that has resumed may rate a provider before it has seen any offer. */
     public void add(String provider, ProviderRecord change) {
         PeerId key;
         synchronized (this) {

@@ -120,7 +120,7 @@ final class ComplaintGossip {
         for (Spread spread : spreads) {
             BitSet tellers = (BitSet) spread.holders.clone();
             tellers.and(relays);
-            tellers.set(spread.accuser.number, connected.get(spread.accuser.number));
+            voices(spread.accuser).forEach(voice -> tellers.set(voice.number, connected.get(voice.number)));
             BitSet missing = missing(spread, connected);
             BitSet hearers = new BitSet();
             missing.stream()
@@ -133,6 +133,11 @@ final class ComplaintGossip {
                 start(spread);
             }
         }
+    }
+
+    /** A Sybil identity has no links, and speaks through the members of its group. */
+    private static List<Identity> voices(Identity accuser) {
+        return accuser.group.people.contains(accuser) ? List.of(accuser) : accuser.group.people;
     }
 
     private static BitSet missing(Spread spread, BitSet connected) {

@@ -71,6 +71,7 @@ public final class ConsumerService implements AutoCloseable {
     private final ImageStore images;
     private final SshKey key;
     private final ProviderRecords records;
+    private final FailedStarts failedStarts = new FailedStarts();
     private final ProviderRequests providers;
     private final ImageChoice imageChoice;
     private final Queueing queueing;
@@ -112,6 +113,10 @@ public final class ConsumerService implements AutoCloseable {
 
     public long nowMillis() {
         return ports.nowMillis().getAsLong();
+    }
+
+    FailedStarts failedStarts() {
+        return failedStarts;
     }
 
     public ProviderRecords providerRecords() {

@@ -2,6 +2,7 @@ package io.omerta.node.rent.consumer;
 
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Image;
+import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.ProgressListener;
 import io.omerta.node.rent.RentException;
@@ -12,6 +13,7 @@ import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.MeteredPayment;
 import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.job.ProviderRecord;
@@ -162,12 +164,13 @@ public final class RentingSteps {
                 if (last.isEmpty()) {
                     use(rented, image, salt, offer.firstSeconds(wish), tenant.renewalLimitMicros(bounded, rented));
                     up = true;
+                    tenant.failedStarts().booted(image).forEach(tenant.providerRecords()::blame);
                     return rented;
                 }
             } catch (RentException e) {
                 // Money may be locked by now, so nobody else is tried unasked.
                 if (!e.lacksMoney() && tenant.rentals().notices().cause(rented).isEmpty()) {
-                    tenant.providerRecords().add(offer.provider(), ProviderRecord.failure(tenant.nowMillis()));
+                    failed(offer.provider(), image);
                 }
                 throw suiting.size() == 1
                         ? e
@@ -273,6 +276,16 @@ public final class RentingSteps {
             Thread.currentThread().interrupt();
             throw new RentException("interrupted", e);
         }
+    }
+
+    /** The small image needs no proof that it boots. */
+    private void failed(PeerId provider, Image image) {
+        ProviderRecords records = tenant.providerRecords();
+        records.addWithoutBlame(provider, ProviderRecord.failure(tenant.nowMillis()));
+        (wish.image().equals(SmallImage.NAME)
+                        ? List.of(provider)
+                        : tenant.failedStarts().failed(image, provider))
+                .forEach(records::blame);
     }
 
     private void use(Rented rented, Image image, ByteString salt, long firstSeconds, long renewalMicrosMax)
