@@ -36,7 +36,7 @@ final class NodeDoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
     @Option(
             names = "--recompute",
             description =
-                    "Also check every signature, compute the ledger from the statements again, and compare. Needs as much free disk as the history.")
+                    "Also check every signature, compute the ledger from the statements again, and compare. Needs free disk of twice the history's size.")
     private boolean recomputes;
 
     NodeDoctorCommand(Terminal terminal) {

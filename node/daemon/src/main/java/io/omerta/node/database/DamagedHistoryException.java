@@ -10,7 +10,7 @@ public final class DamagedHistoryException extends JournalException {
 
     private final String what;
 
-    DamagedHistoryException(Path folder, String what, @Nullable Throwable cause) {
+    public DamagedHistoryException(Path folder, String what, @Nullable Throwable cause) {
         super(
                 folder + ": the history is damaged (" + what + "); the node's next start"
                         + " keeps the intact statements, and fetches the rest from its neighbours",

@@ -76,6 +76,11 @@ public final class DiskStore implements Store, AutoCloseable {
         return Files.exists(folderIn(nodeFolder).resolve("CURRENT")) || syncedCommits(nodeFolder) > 0;
     }
 
+    /** False also for a store whose mark is lost, which may then lack its last commits unnoticed. */
+    public static boolean isMarkedIn(Path nodeFolder) {
+        return Files.exists(nodeFolder.resolve(MARK));
+    }
+
     /** Opens the store of a node, or begins one. */
     public static DiskStore open(Path nodeFolder) {
         Path folder = requireNoNotedDamage(nodeFolder);

@@ -48,6 +48,11 @@ public final class JointJournal implements Journal {
         outbox.complete(journal);
     }
 
+    /** Whether a journal is a new one in the place of that which the store has fed. */
+    public static boolean isLost(DiskStore store, FileJournal journal) {
+        return new Outbox(store).isEmptied(journal);
+    }
+
     /** The machine that a host with this journal must run in place of one that acts on the store. */
     public Machine committing(Machine machine) {
         return (nowNanos, input, effects) -> {

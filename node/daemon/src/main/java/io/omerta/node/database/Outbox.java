@@ -63,6 +63,11 @@ final class Outbox {
         journalEnd = end;
     }
 
+    /** Whether the journal has had entries, and has none now. */
+    boolean isEmptied(FileJournal journal) {
+        return journal.isEmpty() && journalEnd > journal.end();
+    }
+
     /** Gives the journal what a crash has kept from it. */
     void complete(FileJournal journal) {
         journal.appendMissing(journalEnd, entriesOf(copied));

@@ -35,7 +35,7 @@ public record StoreFolders(Path root) {
         return Files.exists(old());
     }
 
-    /** Why the old store was set aside; empty if it comes from a backup. */
+    /** Why the old store was set aside; empty if it is intact, or comes from a backup. */
     public Optional<String> damage() {
         return Database.notedDamage(old());
     }
@@ -50,6 +50,18 @@ public record StoreFolders(Path root) {
             Files.createDirectories(DiskStore.folderIn(root));
             Database.noteDamage(DiskStore.folderIn(root), damage);
             DurableFile.rename(DiskStore.folderIn(root), old());
+        }
+    }
+
+    /** Makes an undamaged store the old one. */
+    public void setAsideIntact() throws IOException {
+        DurableFile.rename(DiskStore.folderIn(root), old());
+    }
+
+    /** The size of the store. A running node may change it meanwhile. */
+    public long bytes() throws IOException {
+        try (Stream<Path> files = Files.list(DiskStore.folderIn(root))) {
+            return files.mapToLong(file -> file.toFile().length()).sum();
         }
     }
 

@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import io.omerta.node.database.DiskStore;
+import io.omerta.node.database.StoreFolders;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.wallet.AccountStatement;
@@ -35,7 +36,12 @@ public final class FolderHistory implements AutoCloseable {
     /** @throws NodeRefusedException if the folder has none */
     public static FolderHistory read(NodeFolder folder) {
         folder.requireV3("history of statements");
-        if (!DiskStore.existsIn(folder.root())) {
+        NodeHistory.requireNotLost(folder);
+        if (new StoreFolders(folder.root()).awaitsRebuild()) {
+            // What is there until then is only a part.
+            throw new NodeRefusedException(folder.root()
+                    + ": this node's history is not rebuilt yet; try again when \"omerta node start\" has done that");
+        } else if (!DiskStore.existsIn(folder.root())) {
             throw new NodeRefusedException(
                     folder.root() + ": this node has no history yet; \"omerta node start\" fetches it");
         }

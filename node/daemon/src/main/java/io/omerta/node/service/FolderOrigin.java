@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.function.Predicate;
 
 /**
  * Whether a folder is the one in which its node last ran, or a copy of it, such as a backup that was put back. A file says which
@@ -20,6 +21,9 @@ final class FolderOrigin {
     private static final String DOUBTFUL = "doubtful";
     private static final String RESTORING = "restoring";
     private static final String MAKING = "making";
+
+    /** The mark's second line. */
+    private static final String WITH_HISTORY = "\nhistory";
 
     /** From the creation of the mark to its content, at most. */
     private static final Duration WRITING = Duration.ofSeconds(10);
@@ -37,7 +41,8 @@ final class FolderOrigin {
 
     /** Folders of earlier versions have no mark, and are taken for originals. */
     boolean isCopy() throws IOException {
-        return Files.exists(mark) && (!FileEntry.of(marked).matches(read()) || isOverwritten());
+        return Files.exists(mark)
+                && (!FileEntry.of(marked).matches(read().replace(WITH_HISTORY, "")) || isOverwritten());
     }
 
     /** Copying a backup over the folder keeps all inodes. But the node only ever creates the mark anew, so its two times then differ. */
@@ -53,6 +58,20 @@ final class FolderOrigin {
     /** This is the original from now on. */
     void settle() {
         write(mark, () -> FileEntry.of(marked).text());
+    }
+
+    /** The same for a folder whose history is on the disk. A history that is lost with its own mark would otherwise look like a first start. */
+    void settleWithHistory() {
+        write(mark, () -> FileEntry.of(marked).text() + WITH_HISTORY);
+    }
+
+    /** Whether a node has run on a history here, as far as the mark knows. */
+    boolean hadHistory() {
+        return says(text -> text.endsWith(WITH_HISTORY));
+    }
+
+    boolean exists() {
+        return Files.exists(mark);
     }
 
     /** Creates the mark anew every minute, so that copies made during this run are told from it too. A copy is {@linkplain #doubt doubted} first. */
@@ -78,7 +97,7 @@ final class FolderOrigin {
 
     /** Whether a restore into the folder has begun and not ended. */
     boolean isRestoring() {
-        return says(RESTORING);
+        return says(RESTORING::equals);
     }
 
     /** The folder is no node, whatever is in it, until it is {@linkplain #settle settled}. */
@@ -88,12 +107,12 @@ final class FolderOrigin {
 
     /** Whether the making of a node in the folder has begun and not ended. */
     boolean isMaking() {
-        return says(MAKING);
+        return says(MAKING::equals);
     }
 
-    private boolean says(String word) {
+    private boolean says(Predicate<String> words) {
         try {
-            return read().equals(word);
+            return words.test(read());
         } catch (IOException none) {
             return false;
         }

@@ -33,7 +33,8 @@ public final class HistoryRepair {
             try {
                 NodeHistory.verify(folder);
                 if (recomputes && NodeHistory.isInUse(folder)) {
-                    folders.setAside("by its owner's word");
+                    NodeHistory.requireRoomToRecompute(folder.root(), NodeExamination.freeBytes(folder));
+                    folders.setAsideIntact();
                 }
             } catch (DamagedHistoryException damage) {
                 folders.setAside(damage.what());
@@ -46,6 +47,9 @@ public final class HistoryRepair {
         return Optional.of(folders.damage()
                 .map(what -> "history: damaged (" + what + "); \"omerta node start\" rebuilds it from the intact"
                         + " statements, and fetches the rest from neighbours")
-                .orElse("history: intact"));
+                .orElse(
+                        folders.awaitsRebuild()
+                                ? "history: intact; \"omerta node start\" computes the ledger from the statements again, and the node then acts as a restored one"
+                                : "history: intact"));
     }
 }

@@ -120,7 +120,7 @@ public final class NodeExamination {
                 folder, folder.identity(passphrase, new SecureRandom()), NodeConfig.read(folder.config()));
         try {
             new NodeHistory(folder, self)
-                    .recompute(System.currentTimeMillis(), progress)
+                    .recompute(() -> freeBytes(folder), System.currentTimeMillis(), progress)
                     .ifPresent(difference -> {
                         throw new NodeRefusedException(
                                 "the stored ledger is not what its statements give: " + difference

@@ -12,12 +12,15 @@ import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.store.Codec;
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /** The work on a v3 node's whole store: to open, rebuild, check and back it up. */
@@ -118,10 +121,33 @@ final class NodeHistory {
      * @throws DamagedHistoryException if the store is damaged
      */
     static void verify(NodeFolder folder) {
+        requireNotLost(folder);
         if (isInUse(folder)) {
             try (DiskStore store = DiskStore.read(folder.root())) {
                 store.verify();
             }
+        }
+    }
+
+    /** @throws DamagedHistoryException if the node has had a store, and no trace of it is left */
+    static void requireNotLost(NodeFolder folder) {
+        Path root = folder.root();
+        if (folder.origin().hadHistory() && !DiskStore.existsIn(root) && !new StoreFolders(root).awaitsRebuild()) {
+            throw new DamagedHistoryException(DiskStore.folderIn(root), "it is missing", null);
+        }
+    }
+
+    /**
+     * Recomputing writes the statements in their order and a second store, and must leave a running node its room.
+     *
+     * @throws NodeRefusedException if the free bytes are too few for that
+     */
+    static void requireRoomToRecompute(Path root, long freeBytes) throws IOException {
+        long neededBytes = 2 * new StoreFolders(root).bytes() + NodeExamination.DISK_BYTES_MIN;
+        if (freeBytes < neededBytes) {
+            throw new NodeRefusedException("nothing is recomputed: that needs " + ((neededBytes >> 20) + 1)
+                    + " MiB free in " + root + ", and the disk has " + (freeBytes >> 20)
+                    + " MiB; free some space, or leave out --recompute");
         }
     }
 
@@ -131,9 +157,24 @@ final class NodeHistory {
     }
 
     /** Computes all from the statements again, in a scratch store, and returns how the node's own differs. The node may be running. */
-    Optional<String> recompute(long nowMillis, Consumer<String> progress) throws IOException {
-        Path scratch = folders.scratch("check");
-        StoreFolders.remove(scratch);
+    Optional<String> recompute(LongSupplier freeBytes, long nowMillis, Consumer<String> progress) throws IOException {
+        // A file's lock belongs to the whole process.
+        synchronized (NodeHistory.class) {
+            try (FileChannel turn =
+                    FileChannel.open(folders.scratch("lock"), StandardOpenOption.CREATE, StandardOpenOption.WRITE)) {
+                if (turn.tryLock() == null) {
+                    progress.accept("waiting for another command that recomputes this ledger");
+                    var unused = turn.lock();
+                }
+                Path scratch = folders.scratch("check");
+                StoreFolders.remove(scratch);
+                requireRoomToRecompute(root, freeBytes.getAsLong());
+                return recomputeIn(scratch, nowMillis, progress);
+            }
+        }
+    }
+
+    private Optional<String> recomputeIn(Path scratch, long nowMillis, Consumer<String> progress) throws IOException {
         try (DiskStore stored = checked(DiskStore.read(root));
                 OldStore old = OldStore.of(stored, scratch)) {
             boolean unused = copyNotes(old, scratch);

@@ -35,6 +35,9 @@ final class V3Folder {
         DiskStore own = openOrRebuild(new NodeHistory(folder, self));
         opened.accept(own);
         store = own;
+        if (JointJournal.isLost(own, journal)) {
+            folder.origin().doubt();
+        }
         boolean isCopy = folder.origin().isCopy();
         JointJournal.complete(own, journal, isCopy);
         if (isCopy) {
@@ -45,12 +48,16 @@ final class V3Folder {
             own.commit();
             journal.replace(RestoredJournal.afterGap(self.apart(), start.clock().wallNanos(), journal.readAll()));
         }
-        folder.origin().settle();
+        folder.origin().settleWithHistory();
     }
 
     private DiskStore openOrRebuild(NodeHistory history) throws IOException {
         if (!folders.awaitsRebuild()) {
             try {
+                NodeHistory.requireNotLost(folder);
+                if (lacksMark()) {
+                    folder.origin().doubt();
+                }
                 return history.open();
             } catch (DamagedHistoryException damage) {
                 folders.setAside(damage.what());
@@ -65,6 +72,13 @@ final class V3Folder {
             start.log().warn(text);
         });
         return history.open();
+    }
+
+    /** Without its marks a folder cannot show that it is whole. Only one from protocol v2 may never have had an origin. */
+    private boolean lacksMark() {
+        return folder.origin().exists()
+                ? folder.origin().hadHistory() && !DiskStore.isMarkedIn(folder.root())
+                : folder.networkTerms().base() == null;
     }
 
     private String repairText(String damage, NodeHistory.Rebuilt rebuilt) {

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.config.NodeConfig;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.StoreFolders;
 import io.omerta.protocol.v3.ledger.Account;
@@ -20,6 +21,7 @@ import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -27,6 +29,8 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A steward whose history is damaged while it is stopped. Its statements lie partly in sorted files, and partly in the log. */
 @Timeout(600)
@@ -39,6 +43,7 @@ class DamagedHistoryIT {
         NO_LOG,
         NO_TABLE,
         NO_FOLDER,
+        NO_FOLDER_OR_MARK,
         CUT_MANIFEST,
         NO_POINTER;
 
@@ -99,7 +104,7 @@ class DamagedHistoryIT {
                     case CUT_LOG, CHANGED_LOG, NO_LOG -> ".log";
                     case CUT_TABLE, CHANGED_TABLE, NO_TABLE -> ".sst";
                     case CUT_MANIFEST -> "MANIFEST";
-                    case NO_POINTER, NO_FOLDER -> "CURRENT";
+                    case NO_POINTER, NO_FOLDER, NO_FOLDER_OR_MARK -> "CURRENT";
                 });
         byte[] bytes = Files.readAllBytes(file);
         switch (damage) {
@@ -110,6 +115,7 @@ class DamagedHistoryIT {
             }
             case NO_LOG, NO_TABLE, NO_POINTER -> Files.delete(file);
             case NO_FOLDER -> StoreFolders.remove(file.getParent());
+            case NO_FOLDER_OR_MARK -> new StoreFolders(folder.root()).removeAll();
         }
     }
 
@@ -205,8 +211,17 @@ class DamagedHistoryIT {
 
         assertTrue(finding("ledger").contains("the stored account " + ann.peerId() + " differs"), finding("ledger"));
         assertEquals("history: intact", HistoryRepair.run(folder, false).orElseThrow());
-        HistoryRepair.run(folder, true);
+        for (boolean recomputes : List.of(true, false)) {
+            String said = HistoryRepair.run(folder, recomputes).orElseThrow();
+            assertTrue(
+                    said.startsWith("history: ") && said.contains("from the statements") && !said.contains("damaged"),
+                    said);
+        }
+        assertTrue(assertThrows(NodeRefusedException.class, () -> FolderHistory.read(folder))
+                .getMessage()
+                .contains("not rebuilt yet"));
         ann = net.start("ann");
+        assertEquals(List.of(), warnings("damaged"));
 
         assertEquals(digest, digest(ann));
         assertEquals("", finding("ledger"));
@@ -253,5 +268,46 @@ class DamagedHistoryIT {
         assertFalse(warnings("it is that of another node or network").isEmpty());
         assertEquals(GRANT_MICROS + paidMicros, net.balanceMicros(ann, bob.peerId()));
         assertFalse(wasPaidBefore(ann, bob.peerId(), "rent"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {"journal.history history/*.log", "journal journal.synced", "origin history journal.history"})
+    void aStewardThatHasLostAFileWithItsMarkCountsAsRestored(String lost) throws Exception {
+        ann.admissions().admit(List.of(CrashScript.PAYEE), false, false);
+        payAndStop();
+        net.stop(bob);
+        for (String name : lost.split(" ", -1)) {
+            StoreFolders.remove(
+                    name.endsWith(".log") ? largest(".log") : folder.root().resolve(name));
+        }
+
+        ann = net.start("ann");
+
+        assertEquals(1, warnings("this steward was restored").size());
+    }
+
+    @Test
+    void twoChecksAtOnceBothFindTheLedgerRight() throws Exception {
+        net.stop(ann);
+        LongHistory.write(folder, 600, true, made -> {});
+
+        CompletableFuture<String> other = CompletableFuture.supplyAsync(() -> finding("ledger"));
+
+        assertEquals("", finding("ledger"));
+        assertEquals("", other.join());
+    }
+
+    @Test
+    void aCheckThatCouldFillTheDiskDoesNotBegin() {
+        NodeHistory history =
+                new NodeHistory(folder, PeerSetup.self(folder, ann.identity(), NodeConfig.read(folder.config())));
+
+        String why = assertThrows(
+                        NodeRefusedException.class,
+                        () -> history.recompute(() -> NodeExamination.DISK_BYTES_MIN, 0, step -> {}))
+                .getMessage();
+
+        assertTrue(why.contains("needs 17 MiB free") && why.contains("has 16 MiB"), why);
     }
 }

@@ -2,7 +2,6 @@ package io.omerta.node.service;
 
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
-import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.StoreFolders;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.ops.EventLog;
@@ -15,7 +14,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Stream;
 
 /**
  * What a {@link LongHistory} costs a live node: {@code start [STATEMENTS]} or {@code download [STATEMENTS]}. The measured node is a
@@ -45,7 +43,9 @@ public final class HistoryFigures {
                     print("writing: %,d statements, %.0f CPU s", made, cpuSeconds());
                 }
             });
-            print("%,d statements take %,d MB", statements, bytes(net.folder("founder")) / 1_000_000);
+            print(
+                    "%,d statements take %,d MB",
+                    statements, new StoreFolders(net.folder("founder").root()).bytes() / 1_000_000);
             if (downloads) {
                 net.start("founder");
                 run("downloading", net.invited("newcomer").root().toString(), "" + statements);
@@ -114,12 +114,6 @@ public final class HistoryFigures {
                 return taken;
             }
             Thread.sleep(200);
-        }
-    }
-
-    private static long bytes(NodeFolder folder) throws IOException {
-        try (Stream<Path> files = Files.list(DiskStore.folderIn(folder.root()))) {
-            return files.mapToLong(file -> file.toFile().length()).sum();
         }
     }
 
