@@ -13,6 +13,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
 
 /** The node's background work for its network's money: it compares terms with neighbours, pays portions, audits reserves and answers audits. */
 final class Community implements Steward.Members, ReserveWatch.Holders, AutoCloseable {
@@ -26,6 +28,9 @@ final class Community implements Steward.Members, ReserveWatch.Holders, AutoClos
     private final ReserveWatch reserves;
     private final Recurring audits;
     private final Map<String, String> lastFailures = new ConcurrentHashMap<>();
+
+    /** A node drops a request for a page while another of the same auditor waits. So the owner's audit and the node's own take turns. */
+    private final Map<PeerId, Lock> asking = new ConcurrentHashMap<>();
 
     private interface Step {
         void run() throws IOException;
@@ -80,7 +85,16 @@ final class Community implements Steward.Members, ReserveWatch.Holders, AutoClos
 
     @Override
     public SupplyAudit.Pages chainOf(PeerId member) {
-        return ChainPages.of(mesh, member);
+        SupplyAudit.Pages theirs = ChainPages.of(mesh, member);
+        Lock turn = asking.computeIfAbsent(member, any -> new ReentrantLock(true));
+        return height -> {
+            turn.lock();
+            try {
+                return theirs.from(height);
+            } finally {
+                turn.unlock();
+            }
+        };
     }
 
     @Override

@@ -385,6 +385,10 @@ public final class RunningNode implements AutoCloseable {
         return System.nanoTime() - began;
     }
 
+    UdpMesh mesh() {
+        return mesh;
+    }
+
     Connectivity connectivity() {
         return connectivity;
     }

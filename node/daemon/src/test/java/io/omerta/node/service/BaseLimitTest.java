@@ -17,8 +17,7 @@ import org.junit.jupiter.api.Test;
 class BaseLimitTest {
     @Test
     void membersReadTheLargestBaseAndALargerOneIsRefused() {
-        int rowBytes = (base(2_000).bytes().length() - base(1_000).bytes().length()) / 1_000;
-        int most = 1_000 + (BaseDocument.BYTES_MAX - base(1_000).bytes().length()) / rowBytes;
+        int most = accountsMax();
 
         BaseDocument largest = V2Migration.withinLimits(base(most));
         String message = assertThrows(NodeRefusedException.class, () -> V2Migration.withinLimits(base(most + 1)))
@@ -30,7 +29,12 @@ class BaseLimitTest {
         assertTrue(message.startsWith("nothing was changed") && message.contains("at most 1048576"), message);
     }
 
-    private static BaseDocument base(int accounts) {
+    static int accountsMax() {
+        int rowBytes = (base(2_000).bytes().length() - base(1_000).bytes().length()) / 1_000;
+        return 1_000 + (BaseDocument.BYTES_MAX - base(1_000).bytes().length()) / rowBytes;
+    }
+
+    static BaseDocument base(int accounts) {
         List<BaseDocument.Row> rows = IntStream.range(0, accounts)
                 .mapToObj(i -> ByteBuffer.allocate(PeerId.BYTES).putInt(i).array())
                 .map(bytes -> new BaseDocument.Row(PeerId.of(bytes), Hash.of(bytes), 1, 0, 0, 0))
