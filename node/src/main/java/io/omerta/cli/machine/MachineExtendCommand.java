@@ -62,6 +62,8 @@ final class MachineExtendCommand implements Callable<Integer> {
         boolean isPending = machine.path("renewing").asBoolean();
         if (json) {
             terminal.out().println(machine.toPrettyString());
+        } else if (RenewalNotice.waits(machine)) {
+            RenewalNotice.of(machine).ifPresent(terminal.out()::println);
         } else if (isPending) {
             terminal.out()
                     .println(

@@ -3,11 +3,12 @@ package io.omerta.cli.machine;
 import com.fasterxml.jackson.databind.JsonNode;
 import java.util.Optional;
 
-/** Tells whoever waits for a machine that it has fallen silent, and that it is back: its connections just stand still. Also tells once of a failed renewal, and of each notice. */
+/** Tells whoever waits for a machine that it has fallen silent, and that it is back: its connections just stand still. Also tells once of a renewal that waits or has failed, and of each notice. */
 final class MachineSilence {
     private final String id;
     private boolean told;
     private boolean warned;
+    private boolean toldWait;
     private String noticedUntil = "";
 
     MachineSilence(String id) {
@@ -54,6 +55,12 @@ final class MachineSilence {
                 if (silence.isPresent() != told) {
                     told = silence.isPresent();
                     return silence.or(() -> Optional.of("the VM " + id + " answers again"));
+                }
+                if (RenewalNotice.waits(machine) != toldWait) {
+                    toldWait = !toldWait;
+                    if (toldWait) {
+                        return RenewalNotice.of(machine);
+                    }
                 }
                 if (!warned && machine.has("renews_from") && machine.has("renewal_problem")) {
                     warned = true;

@@ -6,13 +6,24 @@ import java.util.Optional;
 
 /** What the owner of a VM has to know about its next renewal, from an entry of the list of rented VMs. */
 final class RenewalNotice {
+    private static final String WAITS = "renewal_waits_because";
+
     private RenewalNotice() {}
+
+    /** Whether a renewal stands at the provider's trust limit. */
+    static boolean waits(JsonNode machine) {
+        return machine.has(WAITS);
+    }
 
     static Optional<String> of(JsonNode machine) {
         String id = machine.path("id").asText();
         if (machine.path("renewing").asBoolean()) {
             return Optional.of(id + " is being renewed; its current lock lasts until "
-                    + machine.path("locked_until").asText());
+                    + machine.path("locked_until").asText()
+                    + (waits(machine)
+                            ? ". The renewal waits: "
+                                    + DeskClient.printable(machine.path(WAITS).asText())
+                            : ""));
         }
         if (machine.has("renewal_problem") || !machine.has("renews_from")) {
             return failure(machine);

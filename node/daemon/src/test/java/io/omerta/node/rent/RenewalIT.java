@@ -10,11 +10,16 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.devnet.Devnet;
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.rent.consumer.RentalState;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.payment.Payment.Stage;
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -244,6 +249,42 @@ class RenewalIT {
 
             assertEquals(4_500_000, pair.rental.current().microsPerHour());
             release(pair);
+        }
+    }
+
+    @Test
+    void aRenewalAtATrustLimitNamesTheMissingWitnessAndEndsWhenThatIsReplaced() throws Exception {
+        PeerId away = PeerId.of(new byte[PeerId.BYTES]);
+        try (RentingPair pair =
+                new RentingPair(folder, HOUR, RentingPair.offer(RentingPair.PRICE, true), Devnet.Ledger.V3)) {
+            pair.orderProvider(new MemberCommand.Admit(List.of(away)).toInput());
+            pair.orderProvider(new MemberCommand.SetWitnesses(List.of(away)).toInput());
+            pair.orderProvider(new PeerCommand.Trust(pair.id(CONSUMER), 0).toInput());
+
+            CompletableFuture<String> outcome = pair.rental.extend(HOUR, 0);
+            pair.lookUntil(pair.rental::waitsLong);
+            pair.rental.look(true);
+
+            String why = pair.rental
+                    .describe(JsonNodeFactory.instance.objectNode())
+                    .path("renewal_waits_because")
+                    .asText();
+            assertTrue(
+                    why.contains("trust limit")
+                            && why.contains(
+                                    "not connected: " + ShortPeerId.of(away).hex()),
+                    why);
+            assertEquals(
+                    1, pair.warnings.stream().filter(line -> line.contains(why)).count(), pair.warnings::toString);
+            assertEquals("", pair.rental.holdUp());
+
+            pair.orderProvider(new MemberCommand.SetWitnesses(List.of()).toInput());
+            pair.lookUntil(() -> {
+                pair.clock.sleep(Duration.ofSeconds(5));
+                return outcome.isDone();
+            });
+            assertEquals("", outcome.get());
+            assertEquals(1, pair.made.get());
         }
     }
 }

@@ -9,6 +9,7 @@ import io.omerta.node.devnet.Devnet;
 import io.omerta.node.devnet.Founding;
 import io.omerta.node.host.HostListener;
 import io.omerta.node.host.SetClock;
+import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.link.Link;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.machine.Image;
@@ -16,7 +17,10 @@ import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.QemuMachines;
+import io.omerta.node.peer.GracePeriod;
+import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.peer.LivePeer;
+import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.rent.consumer.Rental;
 import io.omerta.node.rent.consumer.RentalState;
@@ -38,7 +42,11 @@ import io.omerta.protocol.crypto.Ed25519Verifier;
 import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.host.Input;
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.Wallet;
+import io.omerta.protocol.peer.Feature;
 import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionId;
@@ -56,6 +64,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -119,11 +128,16 @@ final class RentingPair implements AutoCloseable {
     }
 
     RentingPair(Path folder, long seconds, OfferTerms first) throws Exception {
+        this(folder, seconds, first, Devnet.Ledger.V2);
+    }
+
+    /** Under protocol v3 the provider is the steward, and the only witness. */
+    RentingPair(Path folder, long seconds, OfferTerms first, Devnet.Ledger ledger) throws Exception {
         long price = first.microsPerHour();
         this.offer = first;
         this.folder = folder;
         this.images = new ImageStore(folder.resolve("images"));
-        found();
+        found(ledger);
         ByteString salt = RentingSteps.salt();
         Hash session = SessionId.of(id(CONSUMER), salt, new Sha256Hasher());
         this.rented = new Rented(
@@ -131,6 +145,15 @@ final class RentingPair implements AutoCloseable {
         new RentalState(folder, rented, 3_600).save();
         start(PROVIDER);
         start(CONSUMER);
+        if (ledger == Devnet.Ledger.V3) {
+            for (LivePeer peer : peers) {
+                peer.command(new MemberCommand.Follow(appointment(id(PROVIDER))).toInput());
+                peer.look(followed -> true).join();
+            }
+            orderProvider(new MemberCommand.SetGrant(50_000_000, List.of()).toInput());
+            orderProvider(new MemberCommand.Admit(List.of(id(CONSUMER))).toInput());
+            await(() -> new LiveLedger(peers[CONSUMER]).read(own -> own.node().spendableMicros() > 0));
+        }
         assertEquals("", ask(id(CONSUMER), reservation(session, price)).refusal());
         await(() -> ask(id(CONSUMER), Note.about("state").with("session", session))
                 .text("state")
@@ -158,7 +181,7 @@ final class RentingPair implements AutoCloseable {
                 .with("micros_per_hour", microsPerHour);
     }
 
-    private void found() {
+    private void found(Devnet.Ledger ledger) {
         List<Signer> signers = new ArrayList<>();
         for (int i = 0; i < Devnet.NODES_MIN; i++) {
             signers.add(new Ed25519Signer(
@@ -175,12 +198,27 @@ final class RentingPair implements AutoCloseable {
                             new Ed25519Verifier(100),
                             ByteString.of(signer.peerId().toByteArray())),
                     founding.chains().get(node),
-                    founding.terms(),
-                    PeerLimits.DEFAULT,
+                    ledger == Devnet.Ledger.V2
+                            ? founding.terms()
+                            : NetworkTerms.usual()
+                                    .withGrace(GracePeriod.DEFAULT)
+                                    .withV3(NetworkTerms.V3.created(
+                                            appointment(signers.get(PROVIDER).peerId()), 50_000_000)),
+                    ledger == Devnet.Ledger.V2
+                            ? PeerLimits.DEFAULT
+                            : PeerLimits.DEFAULT.offering(EnumSet.allOf(Feature.class)),
                     new TreeMap<>(Map.of(signers.get(1 - node).peerId(), 100_000_000L)),
                     PRICE,
                     0));
         }
+    }
+
+    private static Appointment appointment(PeerId steward) {
+        return new Appointment(steward, new NetworkKey(new byte[NetworkKey.BYTES]).networkId());
+    }
+
+    void orderProvider(Input.Command command) {
+        assertTrue(peers[PROVIDER].command(command));
     }
 
     PeerId id(int node) {
@@ -241,7 +279,7 @@ final class RentingPair implements AutoCloseable {
             rentals.serve(peer::command);
             return;
         }
-        payment = Payments.of(peer, other -> true);
+        payment = Payments.of(peer, id(PROVIDER)::equals);
         Asking asking = (to, question, patience) -> listeners.containsKey(PROVIDER)
                 ? CompletableFuture.completedFuture(ask(id(CONSUMER), Objects.requireNonNull(Note.read(question)))
                         .encode())

@@ -175,9 +175,9 @@ final class DeskCommands implements MachineDesk.Handler {
                     .completeOnTimeout("", TELL_SECONDS, TimeUnit.SECONDS)
                     .join();
         }
-        ObjectNode answer = rental.describe(object().put("id", rented.id()));
+        ObjectNode answer = describe(rental, object().put("id", rented.id()));
         if (!outcome.getNow("").isEmpty()) {
-            throw new RentException("the VM " + rented.id() + " was not renewed: " + outcome.join());
+            throw new RentException("the VM " + rented.id() + " was not renewed: " + members.annotate(outcome.join()));
         }
         return answer.put("seconds", rental.current().seconds())
                 .put("credits_per_hour", Amount.text(rental.current().microsPerHour()));
@@ -276,7 +276,7 @@ final class DeskCommands implements MachineDesk.Handler {
                     .put("problem", tenant.rentals().isLost(rented) ? LOST : standing.problem());
             members.identify(machine, "provider");
             if (standing.stage() == Payment.Stage.RUNNING) {
-                rental.describe(machine);
+                describe(rental, machine);
                 Optional.of(rental.holdUp())
                         .filter(why -> !why.isEmpty())
                         .ifPresent(why -> machine.put("paused_because", members.annotate(why)));
@@ -335,5 +335,16 @@ final class DeskCommands implements MachineDesk.Handler {
         ArrayNode notGone = answer.putArray("not_gone");
         troubles.get().forEach(notGone::add);
         return answer;
+    }
+
+    /** With the names of the witnesses that a renewal needs. */
+    private ObjectNode describe(Rental rental, ObjectNode machine) {
+        rental.describe(machine);
+        for (String key : List.of("renewal_waits_because", "renewal_problem")) {
+            if (machine.has(key)) {
+                machine.put(key, members.annotate(machine.path(key).asText()));
+            }
+        }
+        return machine;
     }
 }

@@ -65,6 +65,9 @@ final class PaidRental implements Rental {
     private boolean isDeleted;
     private volatile String holdUp = "";
 
+    /** The trust limit at which the next session waits while the current one runs, or an empty text. */
+    private String renewalHoldUp = "";
+
     /** The provider's price in its last answer about a renewal. */
     private long askedMicros;
 
@@ -195,6 +198,12 @@ final class PaidRental implements Rental {
     public synchronized ObjectNode describe(ObjectNode machine) {
         long now = ports.nowMillis().getAsLong();
         machine.put("renewing", isRenewing());
+        if (state.next != null) {
+            noteRenewalHoldUp(state.next);
+            if (!renewalHoldUp.isEmpty()) {
+                machine.put("renewal_waits_because", renewalHoldUp);
+            }
+        }
         OptionalLong end = endMillis();
         if (end.isPresent()) {
             machine.put("until", time(end.getAsLong())).put("locked_until", time(lockedUntilMillis(now)));
@@ -280,6 +289,9 @@ final class PaidRental implements Rental {
         noteHoldUp(payment.holdUp(state.current.session())
                 .or(() -> next == null || runs ? Optional.empty() : payment.holdUp(next.session())));
         if (next != null) {
+            if (runs) {
+                noteRenewalHoldUp(next);
+            }
             advance(next, runs, isWanted, now);
         } else if (request != null) {
             lock(request, runs && isWanted, now);
@@ -303,6 +315,14 @@ final class PaidRental implements Rental {
         holdUp = why.map(Payment.HoldUp::text).orElse("");
     }
 
+    private void noteRenewalHoldUp(Term next) {
+        String why = payment.holdUp(next.session()).map(Payment.HoldUp::text).orElse("");
+        if (!why.isEmpty() && renewalHoldUp.isEmpty()) {
+            ports.warn().accept("the renewal of the VM " + rented.id() + " waits: " + why);
+        }
+        renewalHoldUp = why;
+    }
+
     @Override
     public String holdUp() {
         return holdUp;
@@ -313,6 +333,7 @@ final class PaidRental implements Rental {
         Hash session = SessionId.of(ports.self(), salt, new Sha256Hasher());
         outcome = new CompletableFuture<>();
         givenUp = "";
+        renewalHoldUp = "";
         isResumed = false;
         isContinued = false;
         request = new Request(session, salt, seconds, microsPerHourMax, provider.reserve(session, microsPerHourMax));
@@ -403,7 +424,11 @@ final class PaidRental implements Rental {
             }
             case END_NEXT -> {
                 if (givenUp.isEmpty()) {
-                    givenUp = isWanted ? "the provider has not started the new session" : "it was released";
+                    givenUp = isWanted
+                            ? payment.holdUp(next.session())
+                                    .map(Payment.HoldUp::text)
+                                    .orElse("the provider has not started the new session")
+                            : "it was released";
                 }
                 payment.end(next.session());
             }
