@@ -5,7 +5,6 @@ import io.omerta.node.migration.Carried;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.StatusLine;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.v3.statement.BaseDocument;
 import io.omerta.protocol.v3.statement.LedgerList;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -90,8 +89,8 @@ final class MigrationStatus {
     private void describeAdditions() {
         Map<PeerId, Long> added = node.v3().ledger().read(own -> {
             Map<PeerId, Long> micros = new TreeMap<>();
-            for (BaseDocument.Row row : migration.base().accounts()) {
-                micros.put(row.account(), own.node().history().addedMicros(row.account()));
+            for (PeerId account : own.node().history().ledger().accounts().keySet()) {
+                micros.put(account, own.node().history().addedMicros(account));
             }
             return micros;
         });

@@ -54,6 +54,14 @@ class MigrationCommandIT {
                             .path("created_credits")
                             .asText());
 
+            // A member that the steward's old ledger never knew is not in the base.
+            net.join("carol", "ann");
+            net.ask("ann", "migrate", "settle", net.id("carol").toHex() + "=2");
+            net.await("bob sees both additions", () -> net.balanceMicros("bob", "carol") == 2_000_000);
+            String added = net.ask("bob", "status").path("added_by_steward").asText();
+            assertTrue(added.contains("1 credits for") && added.contains("2 credits for"), added);
+            net.stop("carol");
+
             // An older invite does not take a restored node back to protocol v2.
             NodeBackup.write(net.folder("ann"), temporary.resolve("backup"), null, null);
             NodeBackup.restore(temporary.resolve("backup"), net.folder("copy"), List.of(), ofV2, null, null);

@@ -1,6 +1,7 @@
 package io.omerta.protocol.v3.node;
 
 import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Rule;
 import io.omerta.protocol.v3.statement.LedgerList;
@@ -66,10 +67,30 @@ public final class Office {
             throw new IllegalStateException("only the steward admits members, and that is "
                     + history.members().steward());
         }
-        Statement admission = steward.admission(member, grantMicros, nowMillis);
-        publish.accept(admission, nowMillis);
+        return publishNow(steward.admission(member, grantMicros, nowMillis), nowMillis);
+    }
+
+    /**
+     * Signs an addition, and returns its id. The member need not be in the base: the steward's old ledger may never have known it.
+     *
+     * @throws IllegalStateException if the network has no base, or this node is not the steward
+     * @throws IllegalArgumentException if the total is out of range
+     */
+    public Hash add(PeerId member, long totalMicros, long nowMillis) {
+        if (history.terms().base() == null) {
+            throw new IllegalStateException("only a network with a base has differences to settle");
+        } else if (!steward.isInOffice() || !newest.steward().equals(self)) {
+            throw new IllegalStateException("only the steward signs additions; ask its owner to run this command");
+        } else if (totalMicros < 0 || totalMicros > Base.MICROS_MAX) {
+            throw new IllegalArgumentException("an addition is 0 to 2^60 micro-credits");
+        }
+        return publishNow(steward.addition(member, totalMicros, nowMillis), nowMillis);
+    }
+
+    private Hash publishNow(Statement statement, long nowMillis) {
+        publish.accept(statement, nowMillis);
         wake.accept(nowMillis);
-        return admission.id();
+        return statement.id();
     }
 
     /**

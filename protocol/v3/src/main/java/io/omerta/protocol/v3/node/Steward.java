@@ -64,6 +64,10 @@ final class Steward implements Duty {
         return author.admission(head(false, nowMillis), member, grantMicros);
     }
 
+    Statement addition(PeerId member, long totalMicros, long nowMillis) {
+        return author.addition(head(false, nowMillis), member, totalMicros);
+    }
+
     /**
      * The list that follows another. Testimony of former witnesses does not count, so all that they have decided is sealed first. A
      * change of steward pins the heads of the former one.

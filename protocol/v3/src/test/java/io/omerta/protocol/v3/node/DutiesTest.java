@@ -11,6 +11,7 @@ import io.omerta.protocol.v3.fuzz.Club;
 import io.omerta.protocol.v3.fuzz.Identity;
 import io.omerta.protocol.v3.fuzz.Member;
 import io.omerta.protocol.v3.ledger.Audit;
+import io.omerta.protocol.v3.ledger.Base;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
 import io.omerta.protocol.v3.ledger.Slots;
 import io.omerta.protocol.v3.statement.Author;
@@ -360,5 +361,24 @@ class DutiesTest {
                                 .size())
                         .toList());
         assertEquals(peers.subList(0, 5), WitnessChoice.fill(peers.subList(0, 5), peers.subList(0, 6)));
+    }
+
+    @Test
+    void anAdditionDoesNotFollowAHeadThatIsDatedFarAhead() {
+        Identity ids = new Club(1, LedgerTerms.STANDARD).identity();
+        Base base = new Base(List.of(new Base.Opening(ids.id, Hash.ofWords(1, 2, 3, 4), Club.GRANT, 0)), List.of());
+        Club moved = new Club(1, LedgerTerms.STANDARD.on(base));
+        Identity identity = moved.identity();
+        Member founder = moved.join(identity, identity.id);
+        founder.signList(List.of(founder.id), List.of(founder.id));
+        Statement ahead = identity.author.payment(null, founder.id, 1, moved.now() + 9_000 * Millis.DAY);
+        founder.call(node -> node.submit(ahead.struct(), founder.now()));
+        moved.run(2 * Millis.DAY);
+        assertEquals(1, founder.node().history().heads(founder.id).size());
+
+        Hash addition = founder.node().office().add(founder.id, 5, founder.now());
+
+        assertTrue(founder.node().archive().rank(addition) * Millis.MINUTE <= founder.now());
+        assertEquals(5, founder.node().history().addedMicros(founder.id));
     }
 }
