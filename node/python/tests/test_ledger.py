@@ -1,6 +1,7 @@
 import copy
 import gzip
 import json
+import math
 import subprocess
 import sys
 from pathlib import Path
@@ -54,7 +55,10 @@ def test_it_exits_with_1_if_the_admissions_are_left_out(tmp_path):
 
 
 @pytest.mark.parametrize(
-    "text", ["", "[]", "{}", json.dumps(RICH)[:-9], json.dumps(RICH | {"statements": [{"type": "gift"}]})], ids=len
+    "text",
+    ["", "[]", "{}", json.dumps(RICH)[:-9]]
+    + [json.dumps(RICH | change) for change in ({"statements": [{"type": "gift"}]}, {"fee": 1e17}, {"fee": math.nan})],
+    ids=len,
 )
 def test_it_exits_with_3_for_anything_but_a_whole_history(tmp_path, text):
     result = check(tmp_path, text.encode())

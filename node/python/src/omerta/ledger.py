@@ -219,17 +219,30 @@ def _clear(funds: defaultdict[str, int], items: Mapping[str, list[_Item]]) -> di
     return counted
 
 
+def _refuse_fraction(text: str) -> None:
+    """Tools that read numbers as floats round large amounts, which must not look like a fault of the node."""
+    raise ValueError(f"{text} is no whole number")
+
+
 def main(arguments: list[str] | None = None) -> int:
     parser = argparse.ArgumentParser(
         prog="python3 -m omerta.ledger", description=__doc__, formatter_class=argparse.RawDescriptionHelpFormatter
     )
     parser.add_argument("file", nargs="?", default="-", help="the exported history (default: standard input)")
     file = parser.parse_args(arguments).file
+    if file == "-" and sys.stdin.isatty():
+        print('name a file, or run "omerta node history --json | python3 -m omerta.ledger"', file=sys.stderr)
+        return 3
     try:
-        history = json.loads(sys.stdin.buffer.read() if file == "-" else Path(file).read_bytes())
+        content = sys.stdin.buffer.read() if file == "-" else Path(file).read_bytes()
+        history = json.loads(content, parse_float=_refuse_fraction, parse_constant=_refuse_fraction)
+        del content
         found = differences(history)
     except OSError as error:
         print(f"{file}: {error.strerror}", file=sys.stderr)
+        return 3
+    except MemoryError:
+        print("the history does not fit into memory; check it on a larger computer", file=sys.stderr)
         return 3
     except (ValueError, LookupError, TypeError, AttributeError, RecursionError) as error:
         why = f"the key {error} is missing" if isinstance(error, KeyError) else error

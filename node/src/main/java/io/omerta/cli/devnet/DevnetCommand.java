@@ -37,6 +37,7 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 public final class DevnetCommand implements Callable<Integer> {
     private static final int NODES_MAX = 64;
+    private static final int SECONDS_MAX = 3_500;
 
     private final Terminal terminal;
 
@@ -119,6 +120,15 @@ public final class DevnetCommand implements Callable<Integer> {
                     spec.commandLine(),
                     "a devnet has " + Devnet.NODES_MIN + " to " + NODES_MAX + " nodes, but " + nodes
                             + " were asked for");
+        }
+        if (seconds < 0 || seconds > SECONDS_MAX) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(),
+                    "--seconds is 0 to " + SECONDS_MAX + ", since the devnet's lock lasts an hour, but was " + seconds);
+        }
+        if (patienceSeconds != null && patienceSeconds < 0) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "--patience cannot be negative, but was " + patienceSeconds);
         }
         return DevnetFolder.use(terminal, data, this::run);
     }
