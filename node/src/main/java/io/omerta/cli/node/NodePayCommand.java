@@ -115,12 +115,17 @@ final class NodePayCommand implements Callable<Integer> {
             ended.remove();
         }
         boolean isPaid = payment.path("state").asText().equals("paid");
-        if (!isPaid) {
+        boolean waits = payment.path("state").asText().equals("waiting");
+        if (!isPaid && !waits) {
             terminal.err().println(unknown);
         }
         if (json) {
             ObjectNode withId = payment.<ObjectNode>deepCopy().put("id", name);
             terminal.out().println(JSON.writerWithDefaultPrettyPrinter().writeValueAsString(withId));
+        } else if (waits) {
+            terminal.out()
+                    .println("not paid yet: this payment is signed, but "
+                            + payment.path("why").asText() + "; do not pay again");
         } else if (payment.path("paid_before").asBoolean()) {
             terminal.out().println("paid: this payment was made before, and is not made again");
         } else if (isPaid) {

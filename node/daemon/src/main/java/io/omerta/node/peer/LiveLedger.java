@@ -41,6 +41,12 @@ public final class LiveLedger {
         return await(peer.look(own -> question.apply(ProtocolV3.ledger(own).orElseThrow())));
     }
 
+    /** The same, when all that it can see is on the disk. For answers after which an owner would not pay or sign again. */
+    public <T> T readSynced(Function<V3Ledger, T> question) {
+        return await(
+                peer.lookWhenSynced(own -> question.apply(ProtocolV3.ledger(own).orElseThrow())));
+    }
+
     /** Sets who else is told, on the host's thread, what the ledger does. */
     public void listen(V3Observer listener) {
         peer.book().ofLedger().listen(listener);

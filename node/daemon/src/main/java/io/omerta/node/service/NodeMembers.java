@@ -50,6 +50,11 @@ final class NodeMembers {
         }
     }
 
+    /** Returns the list once all commands so far are on the disk. Before that, a crash would undo what the owner is told. */
+    Membership synced() {
+        return node.peer().lookWhenSynced(Peer::members).join();
+    }
+
     Membership membership() {
         KeyAccess access = node.access().get();
         return access.isOut() ? access.list() : node.look(Peer::members);
@@ -74,7 +79,7 @@ final class NodeMembers {
         Membership before = node.look(Peer::members);
         var unused = node.peer().book().takeListRefusal();
         command(command);
-        if (node.peer().lookWhenSynced(Peer::members).join().equals(before)) {
+        if (synced().equals(before)) {
             node.peer().book().takeListRefusal().ifPresent(why -> {
                 throw new NodeRefusedException(outcome + ", because " + why);
             });

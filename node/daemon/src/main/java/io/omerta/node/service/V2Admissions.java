@@ -65,7 +65,7 @@ final class V2Admissions implements Admissions {
                             ? "only portions from this node's own reserve have stopped; the member list is unchanged"
                             : "admitted only to portions from this node's own reserve; the member list is unchanged");
         }
-        Membership after = members.membership();
+        Membership after = members.synced();
         List<PeerId> unpaid =
                 done.stream().filter(peer -> !after.hasGrant(peer)).toList();
         if (obstacle.isEmpty() && after.grantMicros() > 0 && !unpaid.isEmpty()) {

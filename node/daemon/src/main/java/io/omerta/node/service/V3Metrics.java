@@ -5,6 +5,7 @@ import io.omerta.node.wallet.LedgerReport;
 import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.peer.v3.Finality;
 import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.v3.statement.Refusal;
 import io.prometheus.metrics.model.registry.MultiCollector;
 import io.prometheus.metrics.model.snapshots.CounterSnapshot;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -66,12 +67,13 @@ final class V3Metrics implements MultiCollector {
         CounterSnapshot.Builder counter = CounterSnapshot.builder()
                 .name("omerta_statement_refusals")
                 .help("Statements that the ledger did not take");
-        ledger.node()
-                .refusals()
-                .forEach((reason, count) -> counter.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
-                        .labels(Labels.of("reason", reason.name().toLowerCase(Locale.ROOT)))
-                        .value((double) count)
-                        .build()));
+        // Zeros too: a rate misses what a series begins with.
+        for (Refusal reason : Refusal.values()) {
+            counter.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
+                    .labels(Labels.of("reason", reason.name().toLowerCase(Locale.ROOT)))
+                    .value(ledger.node().refusals().getOrDefault(reason, 0L).doubleValue())
+                    .build());
+        }
         return counter.build();
     }
 

@@ -132,7 +132,7 @@ final class V3Migration {
     }
 
     long addedMicros(PeerId member) {
-        return ledger.read(own -> own.node().history().addedMicros(member));
+        return ledger.readSynced(own -> own.node().history().addedMicros(member));
     }
 
     // ---- For the status

@@ -72,7 +72,7 @@ final class V3Payments {
                     + node.names().text(payment.payee()) + " at " + TransferText.since(payment)
                     + "; give each payment an id of its own");
         }
-        return paid(session, payment).put("paid_before", isRepeated);
+        return describe(session, payment).put("paid_before", isRepeated);
     }
 
     private void requireSafe(PeerId payee) {
@@ -118,28 +118,39 @@ final class V3Payments {
             throw new NodeRefusedException("a session has 64 hexadecimal digits, but was \"" + text + "\"");
         }
         Hash session = Hash.ofHex(text);
-        return find(session).map(payment -> paid(session, payment)).orElseGet(() -> answer(session, "failed")
+        return find(session).map(payment -> describe(session, payment)).orElseGet(() -> answer(session, "failed")
                 .put("why", "this node has signed no such payment"));
     }
 
     /** A payment has no state machine, but {@code tx} finds it by the whole {@code session} of its answer. */
     void addSession(String text, ArrayNode sessions) {
-        if (text.matches(SESSION) && find(Hash.ofHex(text)).isPresent()) {
-            sessions.addObject()
+        if (text.matches(SESSION)) {
+            find(Hash.ofHex(text)).ifPresent(payment -> sessions.addObject()
                     .put("session", text)
                     .put("transaction", "payment")
                     .put("role", "Payer")
-                    .put("state", "PAID")
-                    .put("ended", true);
+                    .put("state", obstacle(payment).isEmpty() ? "PAID" : "WAITING")
+                    .put("ended", obstacle(payment).isEmpty()));
         }
     }
 
     private Optional<Transfer> find(Hash session) {
-        return ledger.read(own -> own.readings().payment(session));
+        return ledger.readSynced(own -> own.readings().payment(session));
     }
 
-    private ObjectNode paid(Hash session, Transfer payment) {
-        return answer(session, "paid")
+    /** Why a signed payment does not count now. It will without another command. */
+    private static Optional<String> obstacle(Transfer payment) {
+        return switch (payment.state()) {
+            case WAITS -> Optional.of("this node lacks the money for it, and it counts as soon as enough has come in");
+            case DISPLACED -> Optional.of("a rival of it has won, and this node repeats it");
+            case OPEN, COUNTS, FIRM -> Optional.empty();
+        };
+    }
+
+    private ObjectNode describe(Hash session, Transfer payment) {
+        return obstacle(payment)
+                .map(why -> answer(session, "waiting").put("why", why))
+                .orElseGet(() -> answer(session, "paid"))
                 .put("statement", payment.id().toHex())
                 .put("firm", payment.state() == Transfer.State.FIRM)
                 .put("payee_connected", node.isConnected(payment.payee()))

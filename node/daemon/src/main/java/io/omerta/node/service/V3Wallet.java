@@ -36,7 +36,7 @@ final class V3Wallet {
     ObjectNode answer(JsonNode request) {
         Map<Hash, Long> signed = new NodeMoney(node).signed();
         List<PeerId> listed = new NodeMembers(node).membership().listed();
-        Reading reading = node.v3().ledger().read(ledger -> {
+        Reading reading = node.v3().ledger().readSynced(ledger -> {
             Wallet wallet = ledger.wallet();
             return new Reading(
                     ledger.readings().account(LISTED_MAX, signed),

@@ -47,10 +47,16 @@ final class V3Witnesses {
                 ? withSteward(listedOf(present()))
                 : request.path("replace").asBoolean() ? replacing(named) : withSteward(named);
         requireFit(next);
-        return change(next, abandons);
+        List<PeerId> spares = request.path("replace").asBoolean()
+                ? present().stream()
+                        .filter(peer -> !named.contains(peer) && !next.contains(peer))
+                        .toList()
+                : List.of();
+        return change(new MemberCommand.SetWitnesses(next, spares), abandons);
     }
 
-    private ObjectNode change(List<PeerId> next, boolean abandons) {
+    private ObjectNode change(MemberCommand.SetWitnesses command, boolean abandons) {
+        List<PeerId> next = command.witnesses();
         boolean isLost = abandons
                 ? node.admissions().abandonLostHeads(UNCHANGED)
                 : ledger.read(own -> own.node().office().listWarning().isPresent());
@@ -66,7 +72,7 @@ final class V3Witnesses {
         } else if (next.equals(present())) {
             return describe(answer.put("note", UNCHANGED + (abandons ? ", and no head is lost" : "")));
         }
-        members.sign(new MemberCommand.SetWitnesses(next), UNCHANGED);
+        members.sign(command, UNCHANGED);
         answer.put("member_list", members.summary(members.membership()));
         if (next.size() == 2 || next.size() == 3) {
             answer.put(
@@ -91,7 +97,7 @@ final class V3Witnesses {
                 .toList();
     }
 
-    /** Connected members with a grant take the places. Where they are too few, the next smaller default number is left. */
+    /** Connected members with a grant take the places, unless they were removed before. Where they are too few, the next smaller default number is left. */
     private List<PeerId> replacing(List<PeerId> leaving) {
         List<PeerId> present = present();
         for (PeerId peer : leaving) {
@@ -105,9 +111,11 @@ final class V3Witnesses {
             }
         }
         Membership list = members.membership();
+        List<PeerId> removed = ledger.read(V3Ledger::removedWitnesses);
         List<PeerId> fit = Stream.concat(
                         listedOf(present).stream(),
-                        ledger.read(V3Ledger::listedNeighbours).stream().filter(list::mayHaveGrant))
+                        ledger.read(V3Ledger::listedNeighbours).stream()
+                                .filter(peer -> list.mayHaveGrant(peer) && !removed.contains(peer)))
                 .filter(peer -> !leaving.contains(peer))
                 .distinct()
                 .toList();

@@ -23,6 +23,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -226,5 +227,28 @@ class RestoreOnV3IT {
             assertEquals(List.of(), warnings(bob, "damaged"));
             net.stop(bob);
         }
+    }
+
+    @Test
+    void aRepeatedRequestSaysThatItsPaymentWaitsUntilItCounts() throws Exception {
+        Path backup = backUp("bob");
+        pay(bob, annId, 300);
+        net.awaitBalance(ann, annId, GRANT_MICROS + 300 * CREDIT);
+        net.stop(bob);
+        net.stop(ann);
+        bob = restore(backup, "bob again");
+        Supplier<JsonNode> request = () -> net.ask(bob, "pay", "peer", annId.toHex(), "amount", "200", "id", "rent");
+        String session = request.get().path("session").asText();
+        ann = net.start("ann");
+        TestNodes.await(() -> net.ask(bob, "status").toString().contains("in debt"));
+
+        for (JsonNode answer : List.of(request.get(), net.ask(bob, "payment", "session", session))) {
+            assertEquals("waiting", answer.path("state").asText());
+            assertTrue(answer.path("why").asText().contains("lacks the money"), answer::toString);
+        }
+
+        pay(ann, bobId, 250);
+        net.awaitBalance(bob, annId, GRANT_MICROS + 250 * CREDIT - 1_000);
+        assertEquals("paid", request.get().path("state").asText());
     }
 }

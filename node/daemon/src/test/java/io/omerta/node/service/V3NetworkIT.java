@@ -5,13 +5,26 @@ import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.recording.Replay;
+import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.peer.v3.LedgerCommand;
+import io.omerta.protocol.v3.statement.Refusal;
+import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.Future;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -70,6 +83,14 @@ class V3NetworkIT {
         try (V3Network net = new V3Network(root)) {
             RunningNode ann = net.create("ann");
             assertEquals(GRANT, net.balanceMicros(ann, ann.peerId()));
+            assertEquals(
+                    Refusal.values().length,
+                    new V3Metrics(ann)
+                            .collect().stream()
+                                    .filter(metric ->
+                                            metric.getMetadata().getName().equals("omerta_statement_refusals"))
+                                    .mapToInt(metric -> metric.getDataPoints().size())
+                                    .sum());
             RunningNode lab = net.admitted("lab");
             RunningNode bob = net.admitted("bob");
             net.ask(bob, "pay", "peer", lab.peerId().toHex(), "amount", "5");
@@ -79,6 +100,57 @@ class V3NetworkIT {
                 assertEquals(GRANT, net.balanceMicros(each, ann.peerId()));
                 assertEquals("[]", net.ask(each, "status").path("troubles").toString());
             }
+        }
+    }
+
+    @Test
+    void noAnswerShowsAPaymentThatIsNotOnTheDiskYet() throws Exception {
+        ExecutorService owners = Executors.newCachedThreadPool();
+        try (V3Network net = new V3Network(root)) {
+            RunningNode ann = net.create("ann");
+            Hash session = Hash.ofWords(1, 2, 3, 4);
+            List<Future<JsonNode>> answers;
+            // The thread that syncs stops here, at the member list.
+            synchronized (ann.journalCare().journal()) {
+                ann.peer().command(new MemberCommand.Admit(List.of(CrashScript.PAYEE)).toInput());
+                ann.peer().command(new LedgerCommand.Pay(CrashScript.PAYEE, 1, session).toInput());
+                TestNodes.await(
+                        () -> ann.v3().ledger().read(own -> own.readings().isSigned(session)));
+                answers = List.of(
+                        owners.submit(() -> net.ask(ann, "payment", "session", session.toHex())),
+                        owners.submit(() -> net.ask(ann, "wallet")));
+
+                for (Future<JsonNode> answer : answers) {
+                    assertThrows(TimeoutException.class, () -> answer.get(500, TimeUnit.MILLISECONDS));
+                }
+            }
+            assertEquals("paid", answers.get(0).get().path("state").asText());
+        } finally {
+            owners.shutdownNow();
+        }
+    }
+
+    @Test
+    void aReplacedWitnessReturnsOnlyWhenTheStewardNamesIt() throws Exception {
+        try (V3Network net = new V3Network(root)) {
+            RunningNode ann = net.create("ann");
+            PeerId laptop = net.admitted("laptop").peerId();
+            PeerId bob = net.admitted("bob").peerId();
+            PeerId lab = net.admitted("lab").peerId();
+            Supplier<Set<PeerId>> witnesses = () -> Set.copyOf(ann.v3()
+                    .ledger()
+                    .<List<PeerId>>read(own -> own.node().office().newestWitnesses()));
+            net.ask(ann, "witnesses", "peers", List.of(laptop.toHex()), "replace", true);
+            assertEquals(Set.of(ann.peerId()), witnesses.get());
+
+            PeerId kim = net.admitted("kim").peerId();
+            assertEquals(Set.of(ann.peerId(), bob, lab, kim), witnesses.get());
+            net.ask(ann, "witnesses", "peers", List.of(kim.toHex()), "replace", true);
+            assertEquals(Set.of(ann.peerId()), witnesses.get());
+
+            net.ask(ann, "witnesses", "peers", List.of(laptop.toHex()));
+            ann.admissions().admit(List.of(CrashScript.PAYEE), false, true);
+            assertEquals(Set.of(ann.peerId(), laptop, bob, lab), witnesses.get());
         }
     }
 }

@@ -102,17 +102,41 @@ public sealed interface MemberCommand {
         }
     }
 
-    /** The steward names the witnesses of protocol v3, who must be listed. It is the first of them, whether named or not. */
-    record SetWitnesses(List<PeerId> witnesses) implements MemberCommand {
+    /**
+     * The steward names the witnesses of protocol v3, who must be listed. It is the first of them, whether named or not. Free places are
+     * never filled with one that this removes.
+     *
+     * @param spares the exceptions: they leave only because the others are too few
+     */
+    record SetWitnesses(List<PeerId> witnesses, List<PeerId> spares) implements MemberCommand {
         private static final String NAME = "members-witnesses";
 
         public SetWitnesses {
             witnesses = List.copyOf(witnesses);
+            spares = List.copyOf(spares);
+        }
+
+        public SetWitnesses(List<PeerId> witnesses) {
+            this(witnesses, List.of());
+        }
+
+        /** Spares are followed by one byte with their number. */
+        private static @Nullable SetWitnesses of(byte[] argument) {
+            int rest = argument.length % PeerId.BYTES;
+            List<PeerId> peers = decode(Arrays.copyOf(argument, argument.length - rest));
+            int count = peers.size() - (rest == 0 ? 0 : Byte.toUnsignedInt(argument[argument.length - 1]));
+            return rest > 1 || count < 0
+                    ? null
+                    : new SetWitnesses(peers.subList(0, count), peers.subList(count, peers.size()));
         }
 
         @Override
         public Input.Command toInput() {
-            return new Input.Command(NAME, encode(witnesses));
+            ByteBuffer argument = ByteBuffer.allocate(
+                            (witnesses.size() + spares.size()) * PeerId.BYTES + (spares.isEmpty() ? 0 : 1))
+                    .put(encode(witnesses))
+                    .put(encode(spares));
+            return new Input.Command(NAME, (spares.isEmpty() ? argument : argument.put((byte) spares.size())).array());
         }
     }
 
@@ -149,7 +173,7 @@ public sealed interface MemberCommand {
             case Remove.NAME -> arePeers ? new Remove(decode(argument)) : null;
             case Admit.WITHOUT_GRANT -> arePeers ? new Admit(decode(argument), false) : null;
             case Expel.NAME -> arePeers ? new Expel(decode(argument)) : null;
-            case SetWitnesses.NAME -> arePeers ? new SetWitnesses(decode(argument)) : null;
+            case SetWitnesses.NAME -> SetWitnesses.of(argument);
             case HandOver.NAME -> argument.length == PeerId.BYTES ? new HandOver(PeerId.of(argument)) : null;
             case SetGrant.NAME -> argument.length % PeerId.BYTES == Long.BYTES
                     ? new SetGrant(

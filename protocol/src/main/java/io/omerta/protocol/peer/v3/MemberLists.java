@@ -35,6 +35,9 @@ final class MemberLists {
     /** For how long each member was a neighbour before its present link. */
     private final Map<PeerId, Long> seenMillis;
 
+    /** The witnesses that this node's owner has removed, and not named since. */
+    private final Map<PeerId, Boolean> removed;
+
     private final Map<PeerId, Long> linkedSinceMillis = new LinkedHashMap<>();
     private Membership members = Membership.NONE;
     private Set<PeerId> unsigned = Collections.emptySet();
@@ -47,6 +50,7 @@ final class MemberLists {
         this.network = setup.reader().network();
         this.followed = setup.store().summary("host.list", Codec.TEXT, Codec.of(LedgerList.class));
         this.seenMillis = setup.store().summary("host.seen", Codec.PEER, Codec.LONG);
+        this.removed = setup.store().summary("host.removed_witnesses", Codec.PEER, Codec.FLAG);
     }
 
     Membership members() {
@@ -141,11 +145,14 @@ final class MemberLists {
                 ? proposal.grantMicros()
                 : newest().members().grantMicros();
         try {
-            return new ListProposal.Amended(
-                    grantMicros,
-                    node.office()
-                            .nextList(witnesses, grantMicros, clock.millis())
-                            .extension(network));
+            LedgerList next = node.office().nextList(witnesses, grantMicros, clock.millis());
+            if (proposal.command() instanceof MemberCommand.SetWitnesses set) {
+                newest().members().witnesses().stream()
+                        .filter(witness -> !set.spares().contains(witness))
+                        .forEach(witness -> removed.put(witness, true));
+                witnesses.forEach(removed::remove);
+            }
+            return new ListProposal.Amended(grantMicros, next.extension(network));
         } catch (IllegalStateException | IllegalArgumentException refusal) {
             return new ListProposal.Refused(String.valueOf(refusal.getMessage()));
         }
@@ -168,7 +175,12 @@ final class MemberLists {
                 .distinct()
                 .toList();
         boolean fills = command instanceof MemberCommand.Admit || kept.size() < present.size();
-        return fills ? WitnessChoice.fill(kept, seenMostFirst(proposal.withGrant().stream())) : kept;
+        Stream<PeerId> candidates = proposal.withGrant().stream().filter(member -> !removed.containsKey(member));
+        return fills ? WitnessChoice.fill(kept, seenMostFirst(candidates)) : kept;
+    }
+
+    List<PeerId> removedWitnesses() {
+        return List.copyOf(removed.keySet());
     }
 
     /** Signs the admissions that belong to a command, for those who have less than the list's grant. */

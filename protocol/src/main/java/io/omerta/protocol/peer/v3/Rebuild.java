@@ -28,6 +28,7 @@ public final class Rebuild {
             REQUESTS,
             "host.deals",
             "host.list",
+            "host.removed_witnesses",
             "host.seen",
             "payer.receipts",
             "trust.anchors",

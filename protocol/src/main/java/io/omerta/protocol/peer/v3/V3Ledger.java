@@ -99,6 +99,11 @@ public final class V3Ledger implements PeerLedger {
         return lists.neighbours();
     }
 
+    /** The witnesses that this steward has removed and not named since. No place is filled with them. */
+    public List<PeerId> removedWitnesses() {
+        return lists.removedWitnesses();
+    }
+
     /** Messages of the exchange since the start. */
     public long messagesSent() {
         return messagesSent;
@@ -134,7 +139,7 @@ public final class V3Ledger implements PeerLedger {
         } else if (command instanceof LedgerCommand.Grant grant) {
             node.office().admit(grant.member(), grant.micros(), nowMillis);
         } else if (command instanceof LedgerCommand.Add add) {
-            migrating.add(add, nowMillis);
+            node.office().add(add.member(), add.totalMicros(), nowMillis);
         } else if (command instanceof LedgerCommand.Carry carry) {
             migrating.carry(carry, nowMillis);
         } else if (command instanceof LedgerCommand.ConfirmRestore) {

@@ -283,4 +283,20 @@ class StewardOnV3Test {
                 newcomer.node().history().members());
         assertTrue(Collections.max(unsealed) <= 3 * daily, "at most " + Collections.max(unsealed) + " unsealed slots");
     }
+
+    @Test
+    void admissionLeavesOutAWitnessThatTheStewardHasRemoved() {
+        Town town = Town.empty(7);
+        Resident steward = town.get(0);
+        steward.order(new MemberCommand.SetGrant(BALANCE));
+        steward.order(new MemberCommand.Admit(town.ids(1, 4)));
+        steward.order(new MemberCommand.Admit(town.ids(4, 5)));
+        steward.order(new MemberCommand.SetWitnesses(town.ids(2, 5)));
+
+        steward.order(new MemberCommand.Admit(town.ids(5, 7)));
+
+        assertEquals(
+                town.ids(2, 5),
+                steward.witnesses().subList(1, steward.witnesses().size()));
+    }
 }
