@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import io.omerta.protocol.wire.PeerId;
+import java.util.Map;
 import io.omerta.node.database.DamagedHistoryException;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.OldStore;
@@ -70,6 +72,14 @@ final class NodeHistory {
 
     private V3Ledger ledgerOn(DiskStore store) {
         return self.ledgerOn(store).open(self.identity(), MoneyObserver.none());
+    }
+
+    /** The accounts with a grant, or with money of a base. */
+    List<PeerId> admitted(DiskStore store) {
+        return ledgerOn(store).node().history().ledger().accounts().entrySet().stream()
+                .filter(row -> row.getValue().grantMicros() + row.getValue().carriedMicros() > 0)
+                .map(Map.Entry::getKey)
+                .toList();
     }
 
     /** Builds the store anew from the one that was {@linkplain StoreFolders#setAside set aside}. */

@@ -1,5 +1,8 @@
 package io.omerta.node.service;
 
+import io.omerta.protocol.wire.PeerId;
+import java.util.TreeSet;
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.node.database.DamagedHistoryException;
@@ -32,11 +35,15 @@ final class V3Folder {
 
     /** Each step can be repeated after a crash, since the folder counts as a copy until the last. */
     void open(FileJournal journal, LivePeer.Self self, Consumer<AutoCloseable> opened) throws IOException {
-        DiskStore own = openOrRebuild(new NodeHistory(folder, self));
+        NodeHistory history = new NodeHistory(folder, self);
+        DiskStore own = openOrRebuild(history);
         opened.accept(own);
         store = own;
+        Set<PeerId> known = new TreeSet<>(self.believedMicros().keySet());
         if (JointJournal.isLost(own, journal)) {
             folder.origin().doubt();
+            // The member list is lost with the journal.
+            known.addAll(history.admitted(own));
         }
         boolean isCopy = folder.origin().isCopy();
         JointJournal.complete(own, journal, isCopy);
@@ -44,7 +51,7 @@ final class V3Folder {
             if (repair == null) {
                 start.log().warn("this folder was copied or restored: the node fetches what it has missed");
             }
-            V3Setup.markRestored(own, self.believedMicros().keySet());
+            V3Setup.markRestored(own, known);
             own.commit();
             journal.replace(RestoredJournal.afterGap(self.apart(), start.clock().wallNanos(), journal.readAll()));
         }

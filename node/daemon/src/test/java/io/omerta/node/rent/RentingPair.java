@@ -131,7 +131,7 @@ final class RentingPair implements AutoCloseable {
         this(folder, seconds, first, Devnet.Ledger.V2);
     }
 
-    /** Under protocol v3 the provider is the steward, and the only witness. */
+    /** Under protocol v3 the provider is the steward, and the only witness. Its allowance is next to nothing. */
     RentingPair(Path folder, long seconds, OfferTerms first, Devnet.Ledger ledger) throws Exception {
         long price = first.microsPerHour();
         this.offer = first;
@@ -208,7 +208,7 @@ final class RentingPair implements AutoCloseable {
                             ? PeerLimits.DEFAULT
                             : PeerLimits.DEFAULT.offering(EnumSet.allOf(Feature.class)),
                     new TreeMap<>(Map.of(signers.get(1 - node).peerId(), 100_000_000L)),
-                    PRICE,
+                    ledger == Devnet.Ledger.V3 && node == PROVIDER ? 1 : PRICE,
                     0));
         }
     }
