@@ -1,7 +1,5 @@
 package io.omerta.node.service;
 
-import io.omerta.protocol.wire.PeerId;
-import java.util.Map;
 import io.omerta.node.database.DamagedHistoryException;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.OldStore;
@@ -13,12 +11,14 @@ import io.omerta.protocol.peer.v3.Rebuild;
 import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.v3.exchange.Archive;
 import io.omerta.protocol.v3.store.Codec;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;

@@ -1,8 +1,5 @@
 package io.omerta.node.service;
 
-import io.omerta.protocol.wire.PeerId;
-import java.util.TreeSet;
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import io.omerta.node.database.DamagedHistoryException;
@@ -14,8 +11,11 @@ import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.protocol.peer.RestoredJournal;
 import io.omerta.protocol.peer.v3.V3Setup;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 

@@ -253,7 +253,7 @@ class RenewalIT {
     }
 
     @Test
-    void aRenewalAtATrustLimitNamesTheMissingWitnessAndEndsWhenThatIsReplaced() throws Exception {
+    void aRenewalAtATrustLimitNamesTheMissingWitnessAndGoesOnWithMoreTrust() throws Exception {
         PeerId away = PeerId.of(new byte[PeerId.BYTES]);
         try (RentingPair pair =
                 new RentingPair(folder, HOUR, RentingPair.offer(RentingPair.PRICE, true), Devnet.Ledger.V3)) {
@@ -278,11 +278,8 @@ class RenewalIT {
                     1, pair.warnings.stream().filter(line -> line.contains(why)).count(), pair.warnings::toString);
             assertEquals("", pair.rental.holdUp());
 
-            pair.orderProvider(new MemberCommand.SetWitnesses(List.of()).toInput());
-            pair.lookUntil(() -> {
-                pair.clock.sleep(Duration.ofSeconds(5));
-                return outcome.isDone();
-            });
+            pair.orderProvider(new PeerCommand.Trust(pair.id(CONSUMER), 10_000_000).toInput());
+            pair.lookUntil(outcome::isDone);
             assertEquals("", outcome.get());
             assertEquals(1, pair.made.get());
         }
