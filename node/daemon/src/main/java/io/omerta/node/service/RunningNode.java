@@ -385,10 +385,6 @@ public final class RunningNode implements AutoCloseable {
         return System.nanoTime() - began;
     }
 
-    UdpMesh mesh() {
-        return mesh;
-    }
-
     Connectivity connectivity() {
         return connectivity;
     }
