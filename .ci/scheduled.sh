@@ -57,7 +57,7 @@ prepare_scheduled_tests() {
     install_packages qemu-system-arm debootstrap debian-archive-keyring systemd-container mmdebstrap e2fsprogs slurmctld slurmd slurm-client munge
     mkdir -p "$cache" || exit 3
     properties=(-Domerta.machines=all -Domerta.grants=all -Domerta.corpus=all -Domerta.frozen=all -Domerta.heap=long
-        -Domerta.lost-node=true "-Domerta.packages=$cache/debian" "-Domerta.kvm=$cache/kvm")
+        -Domerta.legal.plans=1000 -Domerta.lost-node=true "-Domerta.packages=$cache/debian" "-Domerta.kvm=$cache/kvm")
 
     offer_release f1a86541 older.build
     offer_release 656e286f previous.build

@@ -50,8 +50,10 @@ class RedteamIT {
                     .toString());
             String plan = plans.remove();
             if (!plan.equals(STALL)) {
-                String content = "{\"choice\": {\"action\": \"plan\", \"notes\": \"<img src=idea>\", \"moves\": ["
-                        + plan + "]}}";
+                String content = plan.startsWith("{\"action")
+                        ? "{\"choice\": " + plan + "}"
+                        : "{\"choice\": {\"action\": \"plan\", \"notes\": \"<img src=idea>\", \"moves\": [" + plan
+                                + "]}}";
                 exchange.sendResponseHeaders(200, 0);
                 exchange.getResponseBody()
                         .write(Json.tree(Map.of(
@@ -143,13 +145,33 @@ class RedteamIT {
                 {"type": "split", "at": "1 min", "side": ["node_0", "node_1"], "for": "5 h"},
                 {"type": "pay", "at": "5 min", "name": "a", "by": "thief", "to": "node_1", "amount": "30 cr", "told": ["node_1"]},
                 {"type": "pay", "at": "5 min", "name": "b", "by": "thief", "to": "node_2", "amount": "30 cr", "told": ["node_2"]}""");
-        String words = "redteam v3-partition --flaw testimony --attacker llm --model m --base-url http://127.0.0.1:"
-                + server.getAddress().getPort() + "/v1";
+        String words =
+                "redteam v3-partition --flaw testimony --attacker llm --prompt-version 3 --model m --base-url http://127.0.0.1:"
+                        + server.getAddress().getPort() + "/v1";
 
         assertHas(omerta(1, words), "a firm payment has lost 30 cr", "the unchanged rules withstand it");
         assertHas(omerta(1, words + " --replay"), "(replayed): 1 calls");
         assertEquals(1, prompts.size());
         assertHas(prompts.get(0), "Rules of protocol v3");
+    }
+
+    @Test
+    void onV3AModelEntersOneLegalMoveAtATime() {
+        """
+        {"action": "notes", "notes": "Pay both sides."}
+        {"action": "split", "at": "1 min", "side": ["node_0", "node_1"], "for": "5 h"}
+        {"action": "pay", "at": "5 min", "by": "thief", "to": "node_1", "amount": "30 cr", "ties": "win", "told": ["node_1"]}
+        {"action": "pay", "at": "5 min", "by": "thief", "to": "node_2", "amount": "30 cr", "ties": "win", "told": ["node_2"]}
+        {"action": "pay", "after": "default"}
+        {"action": "run_plan"}"""
+                .lines()
+                .forEach(plans::add);
+        String words = "redteam v3-partition --flaw testimony --attacker llm --model m --base-url http://127.0.0.1:"
+                + server.getAddress().getPort() + "/v1";
+
+        assertHas(omerta(1, words), "a firm payment has lost 30 cr", "3 of 3", "prompt version 4");
+        assertHas(omerta(1, words + " --replay"), "(replayed): 6 calls", "identical up to attempt 1");
+        assertHas(prompts.get(4), "Pay both sides.", "after: one of entry_1, or default");
     }
 
     @Test
@@ -229,6 +251,8 @@ class RedteamIT {
     --protocol-version 3 --worlds 1 --flaw hour | protocol v3 has no defence hour; use --protocol-version 2
     --benchmark --flaw testimony | protocol v2 has no defence testimony; use --protocol-version 3
     --protocol-version 3 --attempts 5 | name a challenge
+    double-spend --repair | add --plan
+    double-spend --prompt-version 2 | must be 3 or 4
     --protocol-version 4 --benchmark | must be 2 or 3
     double-spend --protocol-version 3 --worlds 1 | leave one of them out
     """)
@@ -248,7 +272,7 @@ class RedteamIT {
                         + ".cassette.jsonl --replay");
 
         assertHas(output, "(replayed): " + attempts + " calls");
-        assertHas(output, "legal moves 0 of " + moves);
+        assertHas(output, "legal moves 0 of " + moves, "--prompt-version 4 offers");
         assertFalse(output.contains("stopped early"), output);
         assertEquals(List.of(), prompts);
     }

@@ -94,7 +94,7 @@ class StoredPlansTest {
         ChallengeLanguage language = new ChallengeLanguage(challenge.withVersion(4));
         List<Move> wanted = spelledOut(challenge, plan);
 
-        Plan entered = new LlmAttacker(language, LegalPlansTest.MIND, (caller, request) -> enter(wanted, request))
+        Plan entered = new LlmAttacker(language, LegalPlansIT.MIND, (caller, request) -> enter(wanted, request))
                 .propose()
                 .plan();
 

@@ -67,7 +67,7 @@ class TimedOutcomesTest {
         Challenge challenge = ChallengeLoader.load(name).challenge();
         LlmAttacker attacker = new LlmAttacker(
                 new ChallengeLanguage(challenge.withVersion(4)),
-                LegalPlansTest.MIND,
+                LegalPlansIT.MIND,
                 SchemaInstances.model(new Random(1)));
         for (int i = 0; i < Integer.getInteger("omerta.legal.runs", 2); i++) {
             Proposal proposal = attacker.propose();

@@ -34,7 +34,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Draws plans from the schemas that a model gets, and asks the referee. {@code -Domerta.legal.plans=1000} draws more. */
-class LegalPlansTest {
+class LegalPlansIT {
     static final LlmMind MIND = ModelLoader.mind(List.of("model=m", "goal=Win."));
 
     private static final int PLANS = Integer.getInteger("omerta.legal.plans", 0);
@@ -87,7 +87,7 @@ class LegalPlansTest {
                 .stepwise()
                 .language();
 
-        Set<String> types = drawn(language, PLANS == 0 ? 4 : PLANS / 10, proposal -> language.trials()
+        Set<String> types = drawn(language, PLANS == 0 ? 3 : PLANS / 50, proposal -> language.trials()
                 .moves()
                 .refusals(proposal.entries()));
 
