@@ -146,9 +146,10 @@ public final class EconomyTarget implements Target {
 
     /** {@code random} or {@code search}. */
     Attacker search(AttackerKind kind, long seed) {
+        boolean hasJobs = ScenarioDraft.of(scenario).has(trials.place + ".buys");
         return kind == AttackerKind.SEARCH
-                ? new StrategySearch(language.days(), seed)
-                : StrategySearch.random(language.days(), seed);
+                ? new StrategySearch(language.days(), hasJobs, seed)
+                : StrategySearch.random(language.days(), hasJobs, seed);
     }
 
     private Trial calm() {
@@ -289,7 +290,7 @@ public final class EconomyTarget implements Target {
                                 "attack",
                                 "{id: R-" + id + ", attacker: " + Resolved.quote("the group " + attackers())
                                         + ", idea: A minimised schedule of strategies., defence: The rules of the nodes.,"
-                                        + " happened: [{metric: run.events, over: every, at_least: 1}], resisted: [{id: jobs-served, metric: "
+                                        + " happened: [{metric: trade.wanted, over: every, at_least: 1}], resisted: [{id: jobs-served, metric: "
                                         + EconomyTrials.SERVED + ", over: every, at_least: " + bound() + "}]}"),
                 "Found in " + scenario.name() + ": " + outcome(trial) + ".",
                 file);

@@ -33,17 +33,17 @@ final class StrategySearch implements Attacker {
     private Schedule proposed = EconomyTrials.NO_ATTACK;
     private int attempts;
 
-    StrategySearch(int days, long seed) {
+    StrategySearch(int days, boolean hasJobs, long seed) {
         this.seed = seed;
         this.spaces = StrategySpace.OPENINGS.stream()
-                .map(opening -> new StrategySpace(days, opening))
+                .map(opening -> new StrategySpace(days, hasJobs, opening))
                 .toList();
         this.random = new RandomStreams(seed).stream("redteam");
     }
 
     /** Independent draws from the same plans: the baseline for the search. */
-    static Attacker random(int days, long seed) {
-        StrategySpace plans = new StrategySpace(days, StrategySpace.OPENINGS.get(0));
+    static Attacker random(int days, boolean hasJobs, long seed) {
+        StrategySpace plans = new StrategySpace(days, hasJobs, StrategySpace.OPENINGS.get(0));
         RandomStream random = new RandomStreams(seed).stream("redteam");
         return () -> proposal(plans.drawn(random));
     }

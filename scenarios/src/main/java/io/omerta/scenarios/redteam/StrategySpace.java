@@ -2,6 +2,8 @@ package io.omerta.scenarios.redteam;
 
 import static io.omerta.sim.economics.nodes.api.Strategy.Setting.EXTRA_RENTALS;
 import static io.omerta.sim.economics.nodes.api.Strategy.Setting.FAILING_PERCENT;
+import static io.omerta.sim.economics.nodes.api.Strategy.Setting.FAIL_RATE_PERCENT;
+import static io.omerta.sim.economics.nodes.api.Strategy.Setting.FALSE_COMPLAINTS;
 import static io.omerta.sim.economics.nodes.api.Strategy.Setting.LYING_PERCENT;
 import static io.omerta.sim.economics.nodes.api.Strategy.Setting.PRICE_BASIS;
 import static io.omerta.sim.economics.nodes.api.Strategy.Setting.PRICE_PERCENT;
@@ -26,25 +28,36 @@ import java.util.stream.Stream;
  */
 final class StrategySpace {
     private static final int YEAR_DAYS = 365;
-    private static final int WAVES = 4;
+    private static final int WAVES = 10;
     private static final List<Setting> PREPARING = List.of(PRICE_BASIS, PRICE_PERCENT);
     private static final Strategy UNDERCUT =
             Strategy.HONEST.with(PRICE_BASIS, Strategy.Basis.LOWEST.ordinal()).with(PRICE_PERCENT, 90);
+    private static final Strategy LYING =
+ UNDERCUT.with(LYING_PERCENT, 100).with(FALSE_COMPLAINTS, 2).with(VICTIMS_PERCENT, 25);
 
-    /** Known attacks: all fail; all fail and lie; half fail while the others lie; the group buys up the honest VMs. */
-    static final List<Strategy> OPENINGS = List.of(
-            UNDERCUT.with(FAILING_PERCENT, 100),
-            UNDERCUT.with(FAILING_PERCENT, 100).with(LYING_PERCENT, 100),
-            UNDERCUT.with(FAILING_PERCENT, 50).with(LYING_PERCENT, 50).with(VICTIMS_PERCENT, 50),
-            UNDERCUT.with(EXTRA_RENTALS, 16).with(RENTAL_HOURS, 24));
+    /** @param waveDays between the waves in which failing members begin; 0 if they begin together */
+    record Opening(Strategy attack, int waveDays) {}
+
+    /** Known attacks: all fail, together or in waves; all lie and fail now and then; half fail while half lie; they buy up the VMs. */
+    static final List<Opening> OPENINGS = List.of(
+            new Opening(UNDERCUT.with(FAILING_PERCENT, 100), 0),
+            new Opening(UNDERCUT.with(FAILING_PERCENT, 100), 30),
+            new Opening(LYING.with(FAILING_PERCENT, 100).with(FAIL_RATE_PERCENT, 30), 0),
+            new Opening(LYING.with(FAILING_PERCENT, 50).with(LYING_PERCENT, 50), 0),
+            new Opening(UNDERCUT.with(EXTRA_RENTALS, 16).with(RENTAL_HOURS, 24), 0));
 
     private final int days;
+    private final boolean hasJobs;
 
     /** The first day of the attack, the days between waves, the preparing settings, and all settings of the attack. */
     private final List<List<Integer>> values = new ArrayList<>();
 
-    /** @param opening the attack of the first point; it begins with the last year, or halfway in a shorter run than two years */
-    StrategySpace(int days, Strategy opening) {
+    /**
+     * @param hasJobs whether the group has jobs of its own
+     * @param opening the first point; it begins with the last year, or halfway in a shorter run than two years
+     */
+    StrategySpace(int days, boolean hasJobs, Opening opening) {
+        this.hasJobs = hasJobs;
         this.days = days;
         add(
                 Math.max(days - YEAR_DAYS, days / 2),
@@ -52,9 +65,9 @@ final class StrategySpace {
                         .filter(day -> day < days)
                         .boxed()
                         .toList());
-        add(0, List.of(30, 90));
+        add(opening.waveDays(), List.of(0, 10, 30, 90));
         Stream.concat(PREPARING.stream(), Stream.of(Setting.values()))
-                .forEach(setting -> add(opening.get(setting), grid(setting)));
+                .forEach(setting -> add(opening.attack().get(setting), grid(setting)));
     }
 
     private void add(int first, List<Integer> others) {
@@ -69,7 +82,8 @@ final class StrategySpace {
             case EXTRA_RENTALS -> List.of(0, 1, 4, 16);
             case RENTAL_HOURS -> List.of(1, 4, 12, 24);
             case FAILING_PERCENT, LYING_PERCENT -> List.of(0, 25, 50, 75, 100);
-            case FAIL_RATE_PERCENT, VICTIMS_PERCENT -> List.of(10, 30, 50, 75, 100);
+            case FAIL_RATE_PERCENT -> List.of(10, 20, 30, 50, 75, 100);
+            case VICTIMS_PERCENT -> List.of(10, 25, 35, 50, 75, 100);
             case FAIL_AFTER_PERCENT -> List.of(0, 50, 99);
             case FALSE_COMPLAINTS -> List.of(1, 2, 3, 5, 8, 16);
         };
@@ -106,7 +120,7 @@ final class StrategySpace {
         return new Schedule(phases);
     }
 
-    private static Strategy strategy(List<Setting> settings, Iterator<Integer> values) {
+    private Strategy strategy(List<Setting> settings, Iterator<Integer> values) {
         Strategy strategy = Strategy.HONEST;
         for (Setting setting : settings) {
             int value = values.next();
@@ -116,8 +130,10 @@ final class StrategySpace {
     }
 
     /** Each of these follows the setting that it refines. */
-    private static boolean hasEffect(Setting setting, Strategy earlier) {
+    private boolean hasEffect(Setting setting, Strategy earlier) {
         return switch (setting) {
+            case BUYING_PERCENT -> hasJobs;
+            case HOARD_PERCENT -> hasJobs || earlier.get(EXTRA_RENTALS) > 0;
             case RENTAL_HOURS -> earlier.get(EXTRA_RENTALS) > 0;
             case FAIL_RATE_PERCENT, FAIL_AFTER_PERCENT -> earlier.get(FAILING_PERCENT) > 0;
             case FALSE_COMPLAINTS, VICTIMS_PERCENT -> earlier.get(LYING_PERCENT) > 0;
