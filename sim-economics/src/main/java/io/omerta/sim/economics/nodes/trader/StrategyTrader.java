@@ -121,6 +121,9 @@ final class StrategyTrader implements Trader {
 
     @Override
     public void ended(Member self, Outcome outcome) {
-        node.ended(self, outcome);
+        // A node would withdraw its complaint after a good session.
+        if (!outcome.isComplete() || !victims.contains(outcome.provider())) {
+            node.ended(self, outcome);
+        }
     }
 }
