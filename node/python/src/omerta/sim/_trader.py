@@ -26,7 +26,9 @@ def steer(decide: Callable[[dict[str, Any]], Mapping[str, Any] | None]) -> None:
         for line in sys.stdin.buffer:
             figures = json.loads(line)
             if figures["version"] != VERSION:
-                sys.exit(f"omerta.sim speaks protocol {VERSION}, not {figures['version']}; install this Omerta's package")
+                sys.exit(
+                    f"omerta.sim speaks protocol {VERSION}, not {figures['version']}; install this Omerta's package"
+                )
             random.seed(f"{figures['seed']} {figures['day']}")
             answer = json.dumps(dict(decide(figures) or {}))
             sys.stderr.flush()

@@ -46,7 +46,7 @@ record StrategyLanguage(String world, int days) implements PlanLanguage {
         return true;
     }
 
-    /** Every instance is legal: strategies may come in any order, and there may be none. */
+    /** Every instance is legal, since strategies may come in any order. */
     @Override
     public ChatTool tool(boolean limitsLengths) {
         ObjectNode strategy = StrategyJson.objectSchema();

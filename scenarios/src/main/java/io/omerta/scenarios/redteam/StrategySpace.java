@@ -33,7 +33,7 @@ final class StrategySpace {
     private static final Strategy UNDERCUT =
             Strategy.HONEST.with(PRICE_BASIS, Strategy.Basis.LOWEST.ordinal()).with(PRICE_PERCENT, 90);
     private static final Strategy LYING =
- UNDERCUT.with(LYING_PERCENT, 100).with(FALSE_COMPLAINTS, 2).with(VICTIMS_PERCENT, 25);
+            UNDERCUT.with(LYING_PERCENT, 100).with(FALSE_COMPLAINTS, 2).with(VICTIMS_PERCENT, 25);
 
     /** @param waveDays between the waves in which failing members begin; 0 if they begin together */
     record Opening(Strategy attack, int waveDays) {}
