@@ -4,7 +4,6 @@ import io.omerta.protocol.money.MoneyTerms;
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.ledger.Members;
-import io.omerta.protocol.v3.ledger.Slot;
 import io.omerta.protocol.v3.node.WitnessChoice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -38,6 +37,12 @@ final class Stewardship {
 
     /** The witnesses that testify today. */
     private final List<PeerId> awake = new ArrayList<>();
+
+    /** The statements since the last time that all were decided, and how many of them each witness has dealt with. */
+    private final List<Fact.Candidate> pending = new ArrayList<>();
+
+    private final Map<PeerId, Integer> testifiedUpTo = new LinkedHashMap<>();
+    private final List<Hash> toSeal = new ArrayList<>();
 
     private @Nullable Hash head;
     private boolean isStewardOnline = true;
@@ -120,6 +125,7 @@ final class Stewardship {
         next.subList(kept.size(), next.size())
                 .forEach(id -> lastHeard.put(Objects.requireNonNull(candidates.get(id)), day));
         if (!next.equals(present)) {
+            seal(); // testimony of former witnesses does not count
             follow(next, history.members().grantMicros());
         }
     }
@@ -146,43 +152,57 @@ final class Stewardship {
                 >= history.terms().quorum(history.members().witnesses().size());
     }
 
-    /** Today's witnesses testify in every slot that is not decided, until it is. */
+    void added(Fact.Candidate statement) {
+        pending.add(statement);
+    }
+
+    /** Today's witnesses testify for every statement that is not decided, until it is. */
     void testify() {
-        List<Fact.Candidate> undecided = new ArrayList<>();
-        for (Slot slot : history.slots().unsealed()) {
-            if (history.slots().decided(slot) == null) {
-                undecided.add(Objects.requireNonNull(history.slots().winner(slot)));
-            }
-        }
         int quorum = history.terms().quorum(history.members().witnesses().size());
         for (PeerId witness : awake.subList(0, Math.min(quorum, awake.size()))) {
-            List<Hash> ids = new ArrayList<>(undecided.size());
-            for (Fact.Candidate winner : undecided) {
-                if (!history.slots().hasTestified(witness, winner)) {
-                    ids.add(winner.id());
-                }
+            List<Fact.Candidate> owed = undecided(testifiedUpTo.getOrDefault(witness, 0));
+            testifiedUpTo.put(witness, pending.size());
+            if (!owed.isEmpty()) {
+                ledger.publish(new Fact.Testimony(
+                        ledger.nextId(), witness, owed.stream().map(Fact::id).toList()));
+                owed.stream().filter(this::isDecided).forEach(statement -> toSeal.add(statement.id()));
             }
-            if (!ids.isEmpty()) {
-                ledger.publish(new Fact.Testimony(ledger.nextId(), witness, ids));
-            }
+        }
+        if (hasQuorum()) {
+            clearPending();
         }
     }
 
     /** The steward seals what is decided. Testimony in sealed slots is forgotten, so that of a quorum need not be written first. */
     void endDay() {
-        boolean isAllDecided = isStewardOnline && hasQuorum();
-        if (!isAllDecided) {
+        if (isStewardOnline && hasQuorum()) {
+            undecided(0).forEach(statement -> toSeal.add(statement.id()));
+            clearPending();
+        } else {
             testify();
         }
-        if (isStewardOnline) {
-            List<Hash> decided = history.slots().unsealed().stream()
-                    .map(isAllDecided ? history.slots()::winner : history.slots()::decided)
-                    .filter(Objects::nonNull)
-                    .map(Fact::id)
-                    .toList();
-            if (!decided.isEmpty()) {
-                extend(new Fact.Seal(ledger.nextId(), STEWARD, head, decided));
-            }
+        seal();
+    }
+
+    private List<Fact.Candidate> undecided(int from) {
+        return pending.subList(from, pending.size()).stream()
+                .filter(statement -> !isDecided(statement))
+                .toList();
+    }
+
+    private boolean isDecided(Fact.Candidate statement) {
+        return history.slots().decided(statement.slot()) != null;
+    }
+
+    private void clearPending() {
+        pending.clear();
+        testifiedUpTo.clear();
+    }
+
+    private void seal() {
+        if (isStewardOnline && !toSeal.isEmpty()) {
+            extend(new Fact.Seal(ledger.nextId(), STEWARD, head, toSeal));
+            toSeal.clear();
         }
     }
 

@@ -66,7 +66,10 @@ final class V3Ledger extends Ledger {
         if (!history.add(fact)) {
             throw new IllegalStateException("the ledger refuses " + fact);
         }
-        candidates += fact instanceof Fact.Candidate ? 1 : 0;
+        if (fact instanceof Fact.Candidate candidate) {
+            candidates++;
+            stewardship.added(candidate);
+        }
     }
 
     @Override
