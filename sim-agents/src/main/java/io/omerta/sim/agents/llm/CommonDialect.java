@@ -15,8 +15,8 @@ public final class CommonDialect {
     /** The first prompt version, of agents and of attackers, whose schemas allow only legal answers. */
     public static final int PROMPT_VERSION = 4;
 
-    /** Ends the system prompt, and so marks the recordings of that version. */
-    private static final String RULE = "\nWrite numbers as strings, such as \"12\".";
+    /** Ends the system prompt, and so marks the recordings of that version. It has no example: small models copy one. */
+    private static final String RULE = "\nWrite numbers as strings.";
 
     private CommonDialect() {}
 
