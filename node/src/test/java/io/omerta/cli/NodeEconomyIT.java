@@ -96,6 +96,7 @@ class NodeEconomyIT {
     @Test
     void thePaperNamesOnlyScenariosAndMetricsThatExist() {
         assertDoesNotThrow(() -> Paper.check(DOCS.resolve("paper.md"), storedOnly()));
+        assertDoesNotThrow(() -> Paper.check(DOCS.resolve("paper-v2.md"), storedOnly()));
     }
 
     private Studies storedOnly() {
