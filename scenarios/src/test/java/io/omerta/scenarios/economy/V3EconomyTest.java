@@ -161,6 +161,26 @@ class V3EconomyTest {
         assertTrue(value(once(CLUB, groups, leave.formatted(50)), "ledger.undecided") > 10);
     }
 
+    /** Too few members are left for the places, so the list shrinks to the steward or to four, who then decide everything. */
+    @ParameterizedTest
+    @CsvSource({"3, 3", "3, 2", "6, 3", "8, 6"})
+    void silentWitnessesOfAClubAreNotChosenAgain(int members, int silent) {
+        String shock = "economy.shocks=[{at: 1 d, witnesses_silent: %d}]".formatted(silent);
+
+        assertEquals(0, value(once(CLUB, "G0.count=" + members, "economy.days=30", shock), "ledger.undecided"));
+    }
+
+    /** Of four witnesses one is removed. Three would need unanimity, so the steward is left alone, as on a live node. */
+    @Test
+    void aShrunkenListOfWitnessesHasADefaultSize() {
+        String groups = "economy.groups=[{name: first, count: 1, sells: {}}, {name: second, count: 1, sells: {}},"
+                + " {name: third, count: 1, buys: {per_day: 1, hours: 1}, sells: {}},"
+                + " {name: unlisted, count: 1, admitted: 0, sells: {}}]";
+        String leave = "economy.shocks=[{at: 1 d, group: first, leave: 1}, {at: 50 d, group: second, leave: 1}]";
+
+        assertEquals(0, value(once(CLUB, groups, leave), "ledger.undecided"));
+    }
+
     @Test
     void aStewardsOwnIdentitiesHandTheirGrantsToItsAccomplice() {
         ReplicationFindings run = once(

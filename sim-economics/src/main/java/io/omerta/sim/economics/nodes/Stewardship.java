@@ -11,9 +11,11 @@ import io.omerta.sim.random.RandomStream;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +36,8 @@ final class Stewardship {
 
     /** The witnesses besides the steward, with the last day on which each could testify. */
     private final Map<Identity, Integer> lastHeard = new LinkedHashMap<>();
+
+    private final Set<PeerId> removed = new LinkedHashSet<>();
 
     /** The witnesses that testify today. */
     private final List<PeerId> awake = new ArrayList<>();
@@ -100,50 +104,47 @@ final class Stewardship {
         }
     }
 
-    /** The owner does what {@code omerta node status} proposes: it replaces a witness that has been silent for 14 days. */
+    /**
+     * The owner does what {@code omerta node status} proposes: it replaces a witness that has been silent for 14 days, and never chooses
+     * it again.
+     */
     private void appoint(int day) {
         List<Identity> silent = lastHeard.keySet().stream()
                 .filter(witness -> day - Objects.requireNonNull(lastHeard.get(witness)) > SILENT_DAYS)
                 .toList();
+        silent.forEach(witness -> removed.add(witness.id));
         List<PeerId> present = history.members().witnesses();
-        if (silent.isEmpty()
-                && WitnessChoice.fill(
-                                        present,
-                                        ledger.listed().stream()
-                                                .limit(Members.WITNESSES_MAX)
-                                                .toList())
-                                .size()
-                        == present.size()) {
+        List<PeerId> some = ledger.listed().stream()
+                .filter(member -> !removed.contains(member))
+                .limit(Members.WITNESSES_MAX)
+                .toList();
+        if (silent.isEmpty() && WitnessChoice.fill(present, some).equals(present)) {
             return;
         }
         silent.forEach(lastHeard::remove);
-        Map<PeerId, Identity> candidates = candidates(silent);
-        List<PeerId> kept = Stream.concat(
-                        Stream.of(STEWARD), lastHeard.keySet().stream().map(Identity::id))
-                .toList();
-        List<PeerId> next = WitnessChoice.fill(kept, List.copyOf(candidates.keySet()));
-        next.subList(kept.size(), next.size())
-                .forEach(id -> lastHeard.put(Objects.requireNonNull(candidates.get(id)), day));
-        if (!next.equals(present)) {
-            seal(); // testimony of former witnesses does not count
-            follow(next, history.members().grantMicros());
-        }
+        Map<PeerId, Identity> fit = new LinkedHashMap<>();
+        Stream.concat(lastHeard.keySet().stream(), candidates()).forEach(member -> fit.put(member.id, member));
+        List<PeerId> next = WitnessChoice.fill(List.of(STEWARD), List.copyOf(fit.keySet()));
+        lastHeard.keySet().removeIf(witness -> !next.contains(witness.id));
+        next.subList(1, next.size()).forEach(id -> lastHeard.putIfAbsent(Objects.requireNonNull(fit.get(id)), day));
+
+        seal(); // testimony of former witnesses does not count
+        List<Fact.Candidate> waiting = undecided(0);
+        follow(next, history.members().grantMicros());
+        sealLater(waiting); // fewer witnesses have a smaller quorum
     }
 
     /** The listed members, those seen most first, and equals in random order. The owner cannot tell who is honest. */
-    private Map<PeerId, Identity> candidates(List<Identity> dismissed) {
+    private Stream<Identity> candidates() {
         List<Holder> accounts = ledger.accounts();
         int[] order = IntStream.range(0, accounts.size())
                 .filter(number -> ledger.listed().contains(accounts.get(number).id))
                 .toArray();
         random.shuffle(order);
-        Map<PeerId, Identity> candidates = new LinkedHashMap<>();
-        IntStream.of(order)
+        return IntStream.of(order)
                 .mapToObj(number -> (Identity) accounts.get(number))
-                .filter(member -> !dismissed.contains(member))
-                .sorted(Comparator.comparingDouble(member -> member.group.isNode ? -member.availability : -1))
-                .forEach(member -> candidates.put(member.id, member));
-        return candidates;
+                .filter(member -> !removed.contains(member.id))
+                .sorted(Comparator.comparingDouble(member -> member.group.isNode ? -member.availability : -1));
     }
 
     /** Whether today's witnesses can decide a slot. */
@@ -165,7 +166,7 @@ final class Stewardship {
             if (!owed.isEmpty()) {
                 ledger.publish(new Fact.Testimony(
                         ledger.nextId(), witness, owed.stream().map(Fact::id).toList()));
-                owed.stream().filter(this::isDecided).forEach(statement -> toSeal.add(statement.id()));
+                sealLater(owed);
             }
         }
         if (hasQuorum()) {
@@ -182,6 +183,11 @@ final class Stewardship {
             testify();
         }
         seal();
+    }
+
+    /** Those that are decided now go into the next seal. */
+    private void sealLater(List<Fact.Candidate> statements) {
+        statements.stream().filter(this::isDecided).forEach(statement -> toSeal.add(statement.id()));
     }
 
     private List<Fact.Candidate> undecided(int from) {
