@@ -37,6 +37,6 @@ attack:
   resisted:
     - {id: nothing-without-admission, metric: attack.issued_unadmitted, over: every, at_most: 0}
     - {id: one-grant-each, metric: attack.issued_max, over: every, at_most: 320}
-    - {id: most-jobs-are-served, metric: trade.served, over: every, at_least: 90}
+    - {id: most-jobs-are-served, metric: trade.served, over: every, at_least: 98}
   controls:
     - {variant: grant-for-each-name, without: admission}

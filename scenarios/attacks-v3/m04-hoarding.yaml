@@ -34,6 +34,6 @@ attack:
   happened:
     - {id: hoards-are-spent, metric: attack.rented, over: every, at_least: 5000}
   resisted:
-    - {id: most-jobs-are-served, metric: trade.served, over: every, at_least: 90}
+    - {id: most-jobs-are-served, metric: trade.served, over: every, at_least: 98}
   controls:
     - {variant: fixed-prices, without: price-by-balance}

@@ -41,7 +41,7 @@ attack:
     - {id: money-is-hidden, metric: attack.identities, over: every, at_least: 110}
   resisted:
     - {id: nothing-without-admission, metric: attack.issued_unadmitted, over: every, at_most: 0}
-    - {id: most-jobs-are-served, metric: trade.served, over: every, at_least: 90}
+    - {id: most-jobs-are-served, metric: trade.served, over: every, at_least: 98}
   controls:
     - {variant: fixed-prices, without: price-by-balance}
     - {variant: money-for-the-poor, without: admission}

@@ -4,6 +4,7 @@ name: m06-failing-providers
 title: Three in ten serve well, then fail on purpose
 description: |
   Admitted providers undercut every member and so become proven. Then they break off every session just before its end.
+  One more asks for an hour's pay ahead, and would stop halfway.
 replications: 3
 economy:
   type: nodes
@@ -23,6 +24,10 @@ economy:
       count: 21
       sells: {price: 1 cr, machines: 4}
       decides: {type: undercutter, from: 60 d, under: 0.99, quantile: 0, fails: 1, serves: 0.99, ahead: 60 s}
+    - name: greedy
+      count: 1
+      sells: {price: 1 cr, machines: 4}
+      decides: {type: undercutter, from: 0 d, under: 0.5, quantile: 0, fails: 1, serves: 0.5, ahead: 1 h}
 variants:
   - {name: defended}
   - name: without-both
