@@ -30,6 +30,22 @@ variants:
     set:
       economy.groups[0].sells.breaks: 0.05
       economy.groups[0].decides: {type: node, risk_budget: false, complaints: false}
+  - name: very-flaky
+    set:
+      economy.groups[0].sells.breaks: 0.15
+  - name: very-flaky-unguarded
+    set:
+      economy.groups[0].sells.breaks: 0.15
+      economy.groups[0].decides: {type: node, risk_budget: false, complaints: false}
+  - name: very-flaky-160
+    set:
+      economy.groups[0].sells.breaks: 0.15
+      economy.groups[0].sells.price: 2 cr
+  - name: very-flaky-160-unguarded
+    set:
+      economy.groups[0].sells.breaks: 0.15
+      economy.groups[0].sells.price: 2 cr
+      economy.groups[0].decides: {type: node, risk_budget: false, complaints: false}
   - name: uneven
     set:
       economy.groups[0].buys.per_day: {law: lognormal, mean: 0.1, cv: 2}

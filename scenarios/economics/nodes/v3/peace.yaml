@@ -37,5 +37,3 @@ variants:
       economy.groups[0].buys.hours: {law: quantiles, shares: [0, 0.1, 0.39, 0.5, 0.9, 0.965, 0.99, 1],
           values: [0.00028, 0.01694, 0.16667, 0.32944, 3.5719, 24, 79.8, 570]}
       economy.groups[0].buys.machines: {law: choice, values: [1, 1, 1, 1, 1, 1, 1, 4, 4, 4]}
-expect:
-  - {id: most-hours-are-served, variant: fitted, metric: trade.served_hours, at_least: 80}

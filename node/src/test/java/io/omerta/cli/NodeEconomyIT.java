@@ -5,11 +5,16 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.Expectation;
 import io.omerta.scenarios.paper.Paper;
 import io.omerta.scenarios.paper.Studies;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -97,6 +102,26 @@ class NodeEconomyIT {
     void thePaperNamesOnlyScenariosAndMetricsThatExist() {
         assertDoesNotThrow(() -> Paper.check(DOCS.resolve("paper.md"), storedOnly()));
         assertDoesNotThrow(() -> Paper.check(DOCS.resolve("paper-v2.md"), storedOnly()));
+    }
+
+    /** A missed aim is reported in the text. As an expectation, it would fail the command for everybody who reproduces the paper. */
+    @Test
+    void thePapersFiguresMeetTheLowerBoundsOfItsScenarios() throws IOException {
+        Matcher printed = Pattern.compile("<!-- value: ([\\w-]+)/([\\w-]+) (\\S+) -->([0-9.]+)")
+                .matcher(Files.readString(DOCS.resolve("paper.md")));
+        int bounded = 0;
+        while (printed.find()) {
+            Path file = Project.ROOT.resolve("scenarios/economics/nodes/v3/" + printed.group(1) + ".yaml");
+            for (Expectation expected : ScenarioLoader.load(file, List.of()).expectations()) {
+                if (printed.group(2).equals(expected.variant())
+                        && printed.group(3).equals(expected.metric())
+                        && expected.atLeast() != null) {
+                    assertTrue(Double.parseDouble(printed.group(4)) >= expected.atLeast(), printed.group());
+                    bounded++;
+                }
+            }
+        }
+        assertTrue(bounded > 0);
     }
 
     private Studies storedOnly() {

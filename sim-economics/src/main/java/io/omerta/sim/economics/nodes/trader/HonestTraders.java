@@ -26,7 +26,8 @@ import org.jspecify.annotations.Nullable;
 public final class HonestTraders implements TraderKinds {
     private static final int REVIEW_DAYS = 90;
 
-    // The defaults are the frequency and median size of overnight changes in on-demand GPU prices; see docs/paper.md.
+    // The defaults are the frequency and median size of overnight changes in on-demand GPU prices; see
+    // docs/paper-v2.md.
     private static final Key<Double> CHANGES = Key.withDefault(
             "changes", ProbabilitySchema.probability(), "0.046", "Probability that it changes its price on a day.");
     private static final Key<Double> STEP = Key.withDefault(
