@@ -1,6 +1,7 @@
 package io.omerta.cli.results;
 
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.reports.answer.Claim;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
 import java.util.ArrayList;
@@ -68,12 +69,8 @@ public final class VerdictLines {
         return verdict.outcome() == Outcome.HELD && verdict.kind().equals("always");
     }
 
-    /** The statement without the variant that it is about; identifiers of a variant's verdicts begin with its name. */
+    /** The statement without the variant that it is about. */
     private static String propertyOf(Verdict verdict) {
-        int slash = verdict.id().indexOf('/');
-        String variant = verdict.id().substring(0, Math.max(0, slash)) + ": ";
-        return slash > 0 && verdict.statement().startsWith(variant)
-                ? verdict.statement().substring(variant.length())
-                : verdict.statement();
+        return Claim.of(List.of(verdict)).get(0).statement();
     }
 }

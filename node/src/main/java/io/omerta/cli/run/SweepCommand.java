@@ -169,7 +169,11 @@ public final class SweepCommand implements Callable<Integer>, SharedCommand {
         return FoundParts.ofPart(file);
     }
 
-    private record Point(RunResult result, Path folder) {}
+    private record Point(RunResult result, Path folder) {
+        Point {
+            result = SweepReport.kept(result);
+        }
+    }
 
     /**
      * Runs the points of which there is no earlier run by the same program.

@@ -1,6 +1,7 @@
 package io.omerta.cli.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -208,6 +209,21 @@ class AttackSuiteTest {
 
         assertNotEquals(before, Files.readString(folder.resolve("out/latest/attacks.json")));
         assertEquals(before, Files.readString(baseline));
+    }
+
+    @Test
+    void thePageAndTheConsoleHaveTheComparisonWithTheBaseline() throws IOException {
+        write("one.yaml", "Silence", 8, "A1");
+        suite("--no-pictures");
+        Path baseline = folder.resolve("out/latest/attacks.json").toRealPath();
+        write("one.yaml", "Silence", 1, "A1");
+
+        suite("--no-pictures", "--baseline", baseline.toString());
+
+        String page = Files.readString(folder.resolve("out/latest/index.html"));
+        assertTrue(page.contains("Significant differences from") && page.contains(">before<"), page);
+        assertFalse(page.contains("<p class=\"changes\">"), page);
+        assertFalse(transcript.out().contains("(file: "), transcript.out());
     }
 
     @Test

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.SmallScenario;
 import io.omerta.reports.answer.Answer;
+import io.omerta.reports.answer.Changes;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.Table;
@@ -88,13 +89,41 @@ class EconomyReportTest {
 
         assertTrue(header().contains("Command line:") && !header().contains("Variant"), header());
         assertTrue(table(Table.GROUPS).rows().get(0).contains("price: 2 cr, machines: 1, breaks: 0.25"));
-        assertTrue(table("changes").rows().contains(List.of("variant short", "economy.days", "5", "20")));
+        assertTrue(table(Changes.TABLE).rows().contains(List.of("variant short", "economy.days", "5", "20")));
         assertTrue(economy.page().contains("What each variant changes"));
         assertEquals(
                 List.of("6: plain, short", "9: nine"),
                 table(Table.GROUPS).rows().stream()
                         .map(row -> row.get(1) + ": " + row.get(row.size() - 1))
                         .toList());
+    }
+
+    @Test
+    void everyRuleOfTheEconomyIsListed() {
+        String out = economy.run(
+                "run",
+                SmallEconomy.TEXT + "  shared_outages: 0.5\n  admission: {after: 3 d}\n  cloud: {price: 0.7}\n",
+                "--no-pictures");
+
+        for (String rule :
+                List.of("shared_outages: 0.5", "admission: (after: 3 d)", "cloud: (price: 0.7", "grace: 14 d")) {
+            assertTrue(out.contains(rule), out);
+        }
+    }
+
+    @Test
+    void everyEventHasNamedFields() throws IOException {
+        economy.run("run", COLLAPSE, "--no-pictures", "--events", "--replications=1", "--set=economy.days=420");
+
+        List<String> events = economy.lines("events.jsonl.gz");
+        assertEquals(
+                List.of(),
+                events.stream().filter(line -> line.contains("\"numbers\"")).toList());
+        List<String> hops = events.stream()
+                .filter(line -> line.contains("complaints cross a link"))
+                .toList();
+        assertFalse(hops.isEmpty());
+        hops.forEach(line -> assertTrue(line.matches(".*\"payload\":\\{\"accusers\":\\[[012](,[012])*]}}"), line));
     }
 
     @Test

@@ -86,6 +86,61 @@ class SweepOutputsTest {
     }
 
     @Test
+    void theBandsOfAGiniCoefficientEndAtOne() throws IOException {
+        String unequal =
+                """
+                schema_version: 3
+                replications: 2
+                confidence: 0.99
+                economy:
+                  type: nodes
+                  days: 20
+                  supply: {type: grant, grant: 40 cr}
+                  groups:
+                    - {name: buyers, count: 3, buys: {per_day: 0.1, hours: 12}}
+                    - {name: seller, count: 1, sells: {price: 2 cr, machines: 3}}
+                    - {name: both, count: 2, buys: {per_day: 0.2, hours: 12}, sells: {price: 2 cr}}
+                sweep: {axes: [{key: economy.days, values: [8, 12, 20]}], metrics: [money.gini]}
+                """;
+        economy.run("sweep", unequal, "--no-pictures");
+        assertEquals(1, highest("money.gini-lines"));
+
+        economy.run("run", unequal, "--no-pictures");
+        assertEquals(1, highest("groups-money-gini"));
+    }
+
+    @Test
+    void anAxisThatIsNamedLikeAColumnGetsAColumnOfItsOwn() throws IOException {
+        economy.run("sweep", SmallEconomy.TEXT + "sweep: {axes: [{key: seed, values: [5, 6]}]}\n", "--no-pictures");
+
+        List<Map<String, String>> members = economy.table("members");
+        assertEquals(
+                List.of("5", "6"),
+                members.stream().map(row -> row.get("sweep.seed")).distinct().toList());
+        assertEquals(4, members.stream().map(row -> row.get("seed")).distinct().count());
+        String header =
+                Files.readAllLines(economy.latest().resolve("metrics.csv")).get(0);
+        assertTrue(header.endsWith(",point,seed,sweep.seed"), header);
+    }
+
+    @Test
+    void aDesignSaysWhatTheCommandLineChanged() throws IOException {
+        String design =
+                """
+                sweep:
+                  method: morris
+                  trajectories: 2
+                  factors: [{key: economy.neighbours, from: 2, to: 5}]
+                  metrics: [trade.served]
+                """;
+
+        String out = economy.run("sweep", SmallEconomy.TEXT + design, "--no-pictures", "--set=economy.days=7");
+
+        assertTrue(out.contains("economy.days = 7 (file: 20)"), out);
+        assertTrue(economy.page().contains("the values of the factors replace these"));
+    }
+
+    @Test
     void picturesOfAPointAreDrawnOnRequest() throws IOException {
         economy.run(
                 "sweep",
@@ -115,6 +170,14 @@ class SweepOutputsTest {
     }
 
     @Test
+    void whatHeldAtAllPointsIsOneLineAlsoWhenTheirValuesHaveSlashes() {
+        String out = economy.run(
+                "sweep", SmallEconomy.TEXT + "sweep: {axes: [{key: title, values: [a/b, c/d]}]}\n", "--no-pictures");
+
+        assertTrue(out.contains("in 2 variants: the ledger holds"), out);
+    }
+
+    @Test
     void aSweepOfVersionTwoKeepsItsFiles() throws IOException {
         economy.run("sweep", SWEEP.replace("schema_version: 3", "schema_version: 2"), "--no-pictures");
 
@@ -124,6 +187,16 @@ class SweepOutputsTest {
         assertFalse(Files.exists(economy.latest().resolve("series.csv.gz")));
         assertTrue(economy.omerta(3, "report", economy.latest().toString(), "--point=0")
                 .contains("schema_version 3"));
+    }
+
+    private double highest(String id) throws IOException {
+        return economy.result().charts().stream()
+                .filter(chart -> chart.id().equals(id))
+                .flatMap(chart -> ((Chart.Lines) chart).series().stream())
+                .flatMapToDouble(series -> Arrays.stream(series.high()))
+                .filter(high -> !Double.isNaN(high))
+                .max()
+                .orElseThrow();
     }
 
     private long foldersOfPictures() throws IOException {

@@ -10,8 +10,8 @@ import java.util.Map;
 
 /** The values in which a run differs from its scenario's file, as a table of its result and as lines for people. */
 public final class Changes {
-    /** Identifier of the table. */
-    public static final String TABLE = "changes";
+    /** Identifier of the table; "changes" is a suite's comparison with its baseline. */
+    public static final String TABLE = "changed-values";
 
     private Changes() {}
 

@@ -26,7 +26,7 @@ public final class JoinedCsv {
      * One of the tables.
      *
      * @param before the fields that begin each of its rows, by column
-     * @param after those that end them; a column of this name in the table itself takes precedence
+     * @param after those that end them; no added column may be among the {@link #columns} of any part
      */
     public record Part(Path file, Map<String, String> before, Map<String, String> after) {}
 
@@ -39,16 +39,21 @@ public final class JoinedCsv {
         }
     }
 
+    /** The names in the header of a table. */
+    public static List<String> columns(Path file) throws IOException {
+        try (Reader reader = new Reader(file)) {
+            return reader.header();
+        } catch (EOFException | ZipException damaged) {
+            throw new DamagedException(file, damaged);
+        }
+    }
+
     /** Creates a file, or replaces it. It has the columns of all parts; those that a part lacks are empty in its rows. */
     public static void write(Path path, List<Part> parts) throws IOException {
         Set<String> all = new LinkedHashSet<>();
         parts.forEach(part -> all.addAll(part.before().keySet()));
         for (Part part : parts) {
-            try (Reader reader = new Reader(part.file())) {
-                all.addAll(reader.header());
-            } catch (EOFException | ZipException damaged) {
-                throw new DamagedException(part.file(), damaged);
-            }
+            all.addAll(columns(part.file()));
         }
         parts.forEach(part -> all.addAll(part.after().keySet()));
         List<String> columns = List.copyOf(all);

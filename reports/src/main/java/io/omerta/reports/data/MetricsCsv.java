@@ -26,7 +26,8 @@ public final class MetricsCsv {
     /** Name of the file in a run directory. */
     public static final String NAME = "metrics.csv";
 
-    private static final List<String> COLUMNS = List.of(
+    /** The first columns. */
+    public static final List<String> COLUMNS = List.of(
             "metric", "label", "unit", "replication", "value", "quantity", "scenario", "variant", "point", "seed");
 
     private MetricsCsv() {}

@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sensitivity;
 import io.omerta.scenarios.model.Sensitivity.Factor;
 import io.omerta.scenarios.model.Sweep;
+import io.omerta.scenarios.run.model.RunSetup;
 import io.omerta.scenarios.run.warning.EarlyEnds;
 import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.scenarios.run.warning.Warnings;
@@ -56,6 +57,8 @@ final class SensitivityReport {
         if (complete) {
             sweep.metrics().forEach(this::add);
         }
+        tables.addAll(RunSetup.settings(
+                scenario, Map.of("", scenario), " At a point, the values of the factors replace these."));
         List<Warning> warnings = warnings(complete);
         return new RunResult(
                 scenario.name() + "-sweep",

@@ -5,6 +5,7 @@ import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
 import io.omerta.sim.record.Metric;
+import io.omerta.sim.record.MetricKind;
 import io.omerta.sim.record.RunResult;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -160,7 +161,7 @@ final class SweepCharts {
         }
     }
 
-    /** Metrics declare no range, and some are changes in per cent: a limit holds unless a replication is beyond it. */
+    /** Amounts declare no range, and some percentages are changes: a limit holds unless a replication is beyond it. */
     private Range range(Metric metric) {
         DoubleSummaryStatistics seen = points.stream()
                 .map(point -> point.get(metric.name()))
@@ -170,9 +171,10 @@ final class SweepCharts {
                 .filter(value -> !Double.isNaN(value))
                 .summaryStatistics();
         double whole = metric.unit().equals("%") ? 100 : 1;
+        boolean isBounded = metric.kind().isShare() || metric.kind() == MetricKind.COEFFICIENT;
         return new Range(
                 seen.getMin() >= 0 ? 0 : Double.NEGATIVE_INFINITY,
-                metric.kind().isShare() && seen.getMax() <= whole ? whole : Double.POSITIVE_INFINITY);
+                isBounded && seen.getMax() <= whole ? whole : Double.POSITIVE_INFINITY);
     }
 
     private String cuts(Metric metric, Range range) {

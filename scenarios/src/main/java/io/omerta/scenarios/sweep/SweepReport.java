@@ -1,5 +1,6 @@
 package io.omerta.scenarios.sweep;
 
+import io.omerta.reports.data.MetricsCsv;
 import io.omerta.reports.data.MetricsCsv.Group;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.data.RunData;
@@ -50,6 +51,24 @@ public final class SweepReport {
         this.main = Outputs.of(scenario.schemaVersion()).isSelective()
                 ? MainMetrics.of(sweep, scenario.report().lead(), points.values())
                 : null;
+    }
+
+    /** What a sweep keeps of a point until its end: not the charts, which grow with the length of the run. */
+    public static RunResult kept(RunResult point) {
+        return new RunResult(
+                point.scenario(),
+                point.title(),
+                point.description(),
+                point.completion(),
+                point.manifest(),
+                point.resolvedScenario(),
+                point.verdicts(),
+                point.metrics(),
+                point.tables(),
+                List.of(),
+                point.notes(),
+                point.highlights(),
+                point.identifiedWarnings());
     }
 
     /** The results of a sweep whose points have no folders. */
@@ -148,13 +167,14 @@ public final class SweepReport {
             shown.addAll(report.main.shown());
         }
         List<Map<String, String>> settings = SettingColumns.ofPoints(sweep.points());
+        boolean isJoined = Outputs.of(scenario.schemaVersion()).joinsPoints();
         List<Group> groups = new ArrayList<>();
         for (int i : points.keySet()) {
             groups.add(new Group(
                     scenario.name(),
                     "",
                     Integer.toString(i),
-                    settings.get(i),
+                    isJoined ? PointTables.apart(settings.get(i), MetricsCsv.COLUMNS) : settings.get(i),
                     at(points, i).manifest().replicationTraces(),
                     at(points, i).metrics().stream()
                             .filter(metric -> shown.contains(metric.name()))

@@ -9,7 +9,9 @@ public enum MetricKind {
     /** A part of a whole: 0 to 1, or 0 to 100 with the unit "%". Gets Student's t interval, or the Clopper-Pearson interval when some replications have all and the others nothing. */
     SHARE,
     /** Whether something happened in a replication: 1 or 0. Always gets the Clopper-Pearson interval. */
-    YES_NO;
+    YES_NO,
+    /** A number from 0 to 1 that is no part of a whole, such as a Gini coefficient. Gets Student's t interval. */
+    COEFFICIENT;
 
     /** The kind of a metric that declares only its unit. */
     public static MetricKind ofUnit(String unit) {

@@ -16,6 +16,7 @@ import java.util.regex.Pattern;
  * @param joinsPoints whether a sweep has the tables of its points in one
  * @param isSelective whether a sweep draws and prints only its main metrics, and leaves the pictures of points to {@code omerta report}
  * @param auditIsNoVerdict whether the console says "done" in place of "held" when only the audit of money was checked
+ * @param namesCoefficients whether an economy's Gini coefficients have the kind "coefficient" in place of "amount"
  */
 public record Outputs(
         boolean listsSettings,
@@ -24,9 +25,10 @@ public record Outputs(
         boolean namesPayloads,
         boolean joinsPoints,
         boolean isSelective,
-        boolean auditIsNoVerdict) {
-    public static final Outputs UP_TO_VERSION_2 = new Outputs(false, false, false, false, false, false, false);
-    public static final Outputs FROM_VERSION_3 = new Outputs(true, true, true, true, true, true, true);
+        boolean auditIsNoVerdict,
+        boolean namesCoefficients) {
+    public static final Outputs UP_TO_VERSION_2 = new Outputs(false, false, false, false, false, false, false, false);
+    public static final Outputs FROM_VERSION_3 = new Outputs(true, true, true, true, true, true, true, true);
 
     private static final Pattern VERSION = Pattern.compile("^schema_version: (\\d{1,3})$", Pattern.MULTILINE);
 

@@ -12,6 +12,7 @@ import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.policy.RecordedDecision;
 import io.omerta.sim.record.RunResult;
 import io.omerta.sim.record.RunResult.Completion;
+import io.omerta.sim.study.Outputs;
 import java.io.IOException;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.FileAlreadyExistsException;
@@ -41,6 +42,8 @@ public final class RunDirectory {
     public static final String INPUTS = RunInputs.FOLDER;
 
     private static final String LATEST = LatestRun.NAME;
+    private static final int NAME_DIGITS = 8;
+    private static final int LONG_NAME_DIGITS = 14;
     private static final int MOST_ATTEMPTS = 20;
     private static final String OTHER_FOLDER = ", or choose another folder with --out DIR";
 
@@ -75,7 +78,7 @@ public final class RunDirectory {
      * @throws InvalidInputException if the folder cannot be written, or a cassette has changed meanwhile
      */
     public static RunDirectory prepare(Path out, Scenario scenario, String label) {
-        return prepare(out, scenario.name(), seed(scenario), identity(scenario) + label, scenario);
+        return prepareAs(out, scenario.name(), name(scenario, label), scenario);
     }
 
     /**
@@ -88,12 +91,11 @@ public final class RunDirectory {
         if (ProgramSpec.mayReadUnlistedFiles(scenario)) {
             return null;
         }
-        String name = name(seed(scenario), identity(scenario) + label);
-        Path place = out.resolve(scenario.name()).resolve(name);
+        Path place = out.resolve(scenario.name()).resolve(name(scenario, label));
         return Files.isRegularFile(place.resolve("index.html")) && isOf(place, scenario) ? place : null;
     }
 
-    /** Names are short: of ten thousand points of a sweep, two have the same once in a hundred times. */
+    /** Up to version 2, names are short: of ten thousand points of a sweep, two have the same once in a hundred times. */
     private static boolean isOf(Path run, Scenario scenario) {
         try {
             Map<String, String> kept = ScenarioDraft.of(Files.readString(run.resolve("scenario.resolved.yaml")), run)
@@ -109,8 +111,10 @@ public final class RunDirectory {
         }
     }
 
-    private static String seed(Scenario scenario) {
-        return "seed-" + scenario.seed() + "-";
+    /** A sweep that joins tables reads them from the folders of its points, so no two of these may have the same name. */
+    private static String name(Scenario scenario, String label) {
+        int digits = Outputs.of(scenario.schemaVersion()).joinsPoints() ? LONG_NAME_DIGITS : NAME_DIGITS;
+        return name("seed-" + scenario.seed() + "-", identity(scenario) + label, digits);
     }
 
     /**
@@ -121,8 +125,8 @@ public final class RunDirectory {
         return scenario.resolvedYaml() + RunInputs.identity(scenario);
     }
 
-    private static String name(String prefix, String identity) {
-        return prefix + TraceHash.sha256(identity).substring(0, 8);
+    private static String name(String prefix, String identity, int digits) {
+        return prefix + TraceHash.sha256(identity).substring(0, digits);
     }
 
     /**
@@ -132,7 +136,8 @@ public final class RunDirectory {
      * @throws InvalidInputException if the folder cannot be written
      */
     public static RunDirectory prepareSweep(Path out, Scenario scenario, String program) {
-        return prepare(out, scenario.name() + "-sweep", "sweep-", identity(scenario) + program, scenario);
+        return prepareAs(
+                out, scenario.name() + "-sweep", name("sweep-", identity(scenario) + program, NAME_DIGITS), scenario);
     }
 
     /**
@@ -142,12 +147,10 @@ public final class RunDirectory {
      * @throws InvalidInputException if the folder cannot be written
      */
     public static RunDirectory prepare(Path out, Suite suite, String label) {
-        return prepare(out, suite.name(), "suite-", suite.resolvedYaml() + label, null);
+        return prepareAs(out, suite.name(), name("suite-", suite.resolvedYaml() + label, NAME_DIGITS), null);
     }
 
-    private static RunDirectory prepare(
-            Path out, String folder, String prefix, String identity, @Nullable Scenario scenario) {
-        String name = name(prefix, identity);
+    private static RunDirectory prepareAs(Path out, String folder, String name, @Nullable Scenario scenario) {
         Path parent = out.resolve(folder);
         Path latest = out.resolve(LATEST);
         if (folder.equals(LATEST)) {

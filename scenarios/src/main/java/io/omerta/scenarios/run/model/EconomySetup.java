@@ -15,7 +15,9 @@ import java.util.Map;
 final class EconomySetup {
     private static final List<String> COLUMNS =
             List.of("group", "members", "leaves per year", "admitted", "balance", "buys", "sells", "decides");
-    private static final List<String> RULES = List.of("neighbours", "session", "witnesses", "prepaid", "details");
+
+    /** Keys that have a line or table of their own. All others are rules. */
+    private static final List<String> APART = List.of("type", "days", "supply", "groups", "shocks", "jobs");
 
     /** Settings of demand and offers that say nothing worth a place in the table. */
     private static final List<String> PLAIN = List.of(
@@ -40,14 +42,15 @@ final class EconomySetup {
         }
         lines.put("Days", economy.path("days").asText());
         lines.put("Money", text(economy.path("supply")));
-        lines.put(
-                "Rules",
-                String.join(
-                        "; ",
-                        RULES.stream()
-                                .filter(key -> !text(economy.path(key)).isEmpty())
-                                .map(key -> key + ": " + text(economy.path(key)))
-                                .toList()));
+        List<String> rules = new ArrayList<>();
+        economy.properties().stream()
+                .filter(field -> !APART.contains(field.getKey())
+                        && !text(field.getValue()).isEmpty())
+                .forEach(field -> rules.add(field.getKey() + ": " + nested(field.getValue())));
+        lines.put("Rules", String.join("; ", rules));
+        if (!economy.path("jobs").isEmpty()) {
+            lines.put("Recorded jobs", Integer.toString(economy.path("jobs").size()));
+        }
         if (!economy.path("shocks").isEmpty()) {
             lines.put("Shocks", text(economy.path("shocks")));
         }

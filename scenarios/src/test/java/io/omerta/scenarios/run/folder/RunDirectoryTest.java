@@ -18,7 +18,9 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
@@ -40,6 +42,23 @@ class RunDirectoryTest {
     @BeforeAll
     static void runOnce() {
         outcome = withoutCharts(Runs.run(SCENARIO));
+    }
+
+    @Test
+    void runsOfVersionThreeWhoseHashesBeginAlikeHaveFoldersOfTheirOwn() {
+        Scenario scenario = Runs.scenario(Runs.GOSSIP, "schema_version=3");
+        String identity = RunDirectory.identity(scenario);
+        Map<String, String> labels = new HashMap<>();
+        String one = "";
+        String other = null;
+        for (int i = 0; other == null; i++) {
+            one = Integer.toString(i);
+            other = labels.put(TraceHash.sha256(identity + one).substring(0, 8), one);
+        }
+
+        assertNotEquals(
+                RunDirectory.prepare(folder, scenario, one).lasting(""),
+                RunDirectory.prepare(folder, scenario, other).lasting(""));
     }
 
     /** Drawing them takes a second, and says nothing of folders. */

@@ -13,6 +13,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 
 /**
  * Carries complaints between the {@link Complaints} of each member, one link at a time, at the pace of a {@link ComplaintExchange}.
@@ -96,6 +97,11 @@ final class ComplaintGossip {
                     .filter(spread -> !missing(spread, connected).isEmpty())
                     .forEach(this::start);
         }
+    }
+
+    /** Those whose complaints the next hop carries. */
+    Stream<Identity> accusersUnderWay() {
+        return underWay.keySet().stream();
     }
 
     private void start(Spread spread) {

@@ -1,15 +1,16 @@
 package io.omerta.sim.economics.nodes;
 
 import io.omerta.protocol.money.MoneyTerms;
+import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.study.Outputs;
-import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Reporting;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -31,10 +32,12 @@ final class EconomyReporting implements Reporting {
     private final NodesStudy study;
     private final List<Group> groups;
     private final History history;
+    private final @Nullable ComplaintGossip complaints;
     private Outputs outputs = Outputs.UP_TO_VERSION_2;
     private @Nullable Consumer<List<String>> rentals;
 
-    EconomyReporting(NodesStudy study, List<Group> groups, History history) {
+    EconomyReporting(NodesStudy study, List<Group> groups, History history, @Nullable ComplaintGossip complaints) {
+        this.complaints = complaints;
         this.study = study;
         this.groups = groups;
         this.history = history;
@@ -52,8 +55,8 @@ final class EconomyReporting implements Reporting {
         }
     }
 
-    List<Panel> panels() {
-        return new Findings(groups, history).panels(outputs.stacksDemand());
+    Findings findings() {
+        return new Findings(groups, history, outputs);
     }
 
     Highlights highlights() {
@@ -130,7 +133,14 @@ final class EconomyReporting implements Reporting {
                 fields.put("hours", Double.longBitsToDouble(b));
                 fields.put("size", c + 1);
             }
+            case EventKernel.CONTROL_TYPE -> {} // the run's own steps; their number is only the hash of a label
             case "economy: listed job arrives" -> fields.put("job", a);
+            case "economy: complaints cross a link" -> fields.put(
+                    "accusers",
+                    Objects.requireNonNull(complaints)
+                            .accusersUnderWay()
+                            .map(accuser -> MemberTable.number(groups, accuser.number))
+                            .toList());
             case "economy: session ends", "economy: lock is firm" -> member(fields, "provider", target);
             case "economy: renewal is due",
                     "economy: waiting job asks again",

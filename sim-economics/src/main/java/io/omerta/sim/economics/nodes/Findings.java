@@ -6,8 +6,10 @@ import io.omerta.sim.economics.nodes.History.Period;
 import io.omerta.sim.economics.nodes.History.Track;
 import io.omerta.sim.economics.nodes.api.Metric;
 import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.MetricKind;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.CurvePanel;
+import io.omerta.sim.study.Outputs;
 import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.StackPanel;
 import java.util.ArrayList;
@@ -67,6 +69,13 @@ final class Findings {
                     .medianCredits());
     private static final Measure ISSUED = new Measure(
             "money.issued", "money issued", "cr", Drawn.TOTAL, group -> true, period -> period.of(Flow.ISSUED));
+    private static final Measure GINI = new Measure(
+            "money.gini",
+            "Gini coefficient of money",
+            "",
+            Drawn.LEVEL,
+            group -> !group.isAttacker(),
+            period -> period.stocks().gini());
     private static final Measure WAIT = new Measure(
             "newcomer.wait",
             "newcomer's wait from first job to first VM",
@@ -105,13 +114,7 @@ final class Findings {
                     period -> 100
                             * period.stocks().idleCredits()
                             / period.stocks().credits()),
-            new Measure(
-                    "money.gini",
-                    "Gini coefficient of money",
-                    "",
-                    Drawn.LEVEL,
-                    group -> !group.isAttacker(),
-                    period -> period.stocks().gini()),
+            GINI,
             new Measure("members", "members", "", Drawn.LEVEL, group -> !group.isAttacker(), period -> period.stocks()
                     .members()),
             WAIT,
@@ -133,11 +136,13 @@ final class Findings {
 
     private final List<Group> groups;
     private final History history;
+    private final Outputs outputs;
     private final Track honest;
     private final Track attackers;
     private final List<Observation> seen = new ArrayList<>();
 
-    Findings(List<Group> groups, History history) {
+    Findings(List<Group> groups, History history, Outputs outputs) {
+        this.outputs = outputs;
         this.groups = groups;
         this.history = history;
         this.honest = history.side(false);
@@ -309,14 +314,17 @@ final class Findings {
     private void add(Measure measure, String name, String label, Period period) {
         Observation one =
                 new Observation(name, label, measure.unit(), measure.value().applyAsDouble(period));
+        if (measure.equals(GINI) && outputs.namesCoefficients()) {
+            one = one.as(MetricKind.COEFFICIENT);
+        }
         seen.add(
                 measure.equals(WAIT)
                         ? one.ofFinished((long) period.of(Flow.NEWCOMERS_SERVED), (long) period.of(Flow.NEWCOMERS))
                         : one);
     }
 
-    /** @param isStacked whether one chart has all that became of demand, in place of a chart for each cause */
-    List<Panel> panels(boolean isStacked) {
+    List<Panel> panels() {
+        boolean isStacked = outputs.stacksDemand();
         List<Panel> panels = new ArrayList<>();
         if (honest.chartDays().length == 0) {
             return panels;
@@ -398,7 +406,7 @@ final class Findings {
                 honest.chartDays(),
                 curves,
                 measure.drawn() == Drawn.TOTAL ? Double.NEGATIVE_INFINITY : 0,
-                measure.unit().equals("%") ? 100 : Double.POSITIVE_INFINITY,
+                measure.unit().equals("%") ? 100 : measure.equals(GINI) ? 1 : Double.POSITIVE_INFINITY,
                 false);
     }
 }

@@ -87,7 +87,7 @@ final class NodeEconomy implements ReplicationModel {
                 ? null
                 : new CreditExchange(study.exchange(), ledger, rentals, streams.stream("economy.exchange"));
         this.history = new History(groups, study.days());
-        this.reporting = new EconomyReporting(study, groups, history);
+        this.reporting = new EconomyReporting(study, groups, history, complaints);
         rentals.reportTo(reporting);
         this.outages = streams.stream("economy.outages");
         this.departures = streams.stream("economy.departures");
@@ -326,14 +326,14 @@ final class NodeEconomy implements ReplicationModel {
 
     @Override
     public List<Observation> observations() {
-        List<Observation> all = new ArrayList<>(new Findings(groups, history).observations(ledger.nowSeconds()));
+        List<Observation> all = new ArrayList<>(reporting.findings().observations(ledger.nowSeconds()));
         all.addAll(ledger.observations());
         return all;
     }
 
     @Override
     public List<Panel> panels() {
-        return reporting.panels();
+        return reporting.findings().panels();
     }
 
     @Override
