@@ -9,6 +9,7 @@ import io.omerta.cli.Transcript;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.risk.ComplaintList;
@@ -16,6 +17,8 @@ import io.omerta.protocol.risk.ComplaintMessage;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -26,6 +29,7 @@ import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
+import java.util.zip.GZIPOutputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -116,14 +120,29 @@ class ComplaintsIT {
         return node;
     }
 
-    /** No guest is needed: QEMU refuses this kernel. Under the name of the small image, a node takes it for one that boots. */
+    /** No guest is needed: QEMU refuses this kernel. With these scripts, a provider takes the image for a current small one. */
+    private void addBrokenImage(RunningNode node, String name) throws IOException {
+        Path initramfs = root.resolve("initramfs");
+        try (OutputStream packed = new GZIPOutputStream(Files.newOutputStream(initramfs))) {
+            for (String script : List.of("init", "nohup", "enter")) {
+                try (InputStream text = SmallImage.class.getResourceAsStream(script)) {
+                    text.transferTo(packed);
+                }
+            }
+        }
+        ImageStore images = new ImageStore(node.folder().images());
+        images.name(
+                name,
+                new Image(List.of(
+                        images.add(Image.Role.KERNEL, Files.writeString(root.resolve("kernel"), "no kernel")),
+                        images.add(Image.Role.INITRAMFS, initramfs))));
+        assertTrue(SmallImage.isCurrent(images, images.find(name).orElseThrow()));
+    }
+
+    /** The consumer's broken image is not the lab's fault, but the lab's own is. */
     private void failAtLab(RunningNode consumer) throws Exception {
-        ImageStore images = new ImageStore(consumer.folder().images());
-        Image image = new Image(List.of(
-                images.add(Image.Role.KERNEL, Files.writeString(root.resolve("kernel"), "no kernel")),
-                images.add(Image.Role.INITRAMFS, Files.writeString(root.resolve("initramfs"), "nothing"))));
-        images.name("untried", image);
-        images.name("small", image);
+        addBrokenImage(consumer, "untried");
+        addBrokenImage(lab, "small");
         assertEquals(lab.peerId(), order(consumer).get(0));
         String from = "--from=" + lab.peerId().toHex();
 

@@ -103,6 +103,11 @@ public interface Fleet {
         /** Why the machine cannot be used any more, or an empty text. */
         String trouble();
 
+        /** How far it counts against its provider if the job loses it now. */
+        default Blame blame() {
+            return Blame.PUBLIC;
+        }
+
         /** The trust limit at which its provider has paused it, or an empty text. */
         default String holdUp() {
             return "";

@@ -22,6 +22,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -30,6 +31,8 @@ import java.util.stream.Stream;
  * network has a thread of its own. For use by several threads.
  */
 public final class Job implements AutoCloseable {
+    private record Pending(JobAction action, Function<String, Blame> blames) {}
+
     /** How a job stands, for its owner. */
     public enum State {
         RUNNING,
@@ -101,7 +104,7 @@ public final class Job implements AutoCloseable {
     private final Set<String> cannotUnpack = new HashSet<>();
 
     /** Actions that wait because the disk has refused an earlier one. */
-    private final Deque<JobAction> pending = new ArrayDeque<>();
+    private final Deque<Pending> pending = new ArrayDeque<>();
 
     /** A job that is opened after its end only completes its results, and rates no provider again. */
     private final boolean wasOver;
@@ -222,7 +225,13 @@ public final class Job implements AutoCloseable {
         }
     }
 
+    /** Tasks that fail at one provider only may need what it never promised, so that is no reason to complain. */
     synchronized void report(JobEvent event) {
+        report(event, provider -> Blame.PRIVATE);
+    }
+
+    /** @param blames for the failures that the scheduler enters after this event, by provider */
+    private void report(JobEvent event, Function<String, Blame> blames) {
         if (closed) {
             return;
         }
@@ -233,7 +242,7 @@ public final class Job implements AutoCloseable {
             if (action instanceof JobAction.Save save) {
                 store.book().save(save.state()); // all before the first other action, so that one sync serves them
             } else if (!wasOver || action instanceof JobAction.Finish) {
-                pending.add(action);
+                pending.add(new Pending(action, blames));
             }
         }
         drain();
@@ -250,7 +259,8 @@ public final class Job implements AutoCloseable {
                 try {
                     perform(pending.getFirst());
                 } catch (RuntimeException e) {
-                    tell(pending.getFirst() + " has failed: " + e); // later actions must still release their VMs
+                    tell(pending.getFirst().action() + " has failed: "
+                            + e); // later actions must still release their VMs
                 }
                 pending.removeFirst();
             }
@@ -260,7 +270,8 @@ public final class Job implements AutoCloseable {
         }
     }
 
-    private void perform(JobAction action) throws IOException {
+    private void perform(Pending next) throws IOException {
+        JobAction action = next.action();
         if (action instanceof JobAction.AskOffers) {
             threads.execute(market::askOffers);
         } else if (action instanceof JobAction.Rent rent) {
@@ -289,7 +300,7 @@ public final class Job implements AutoCloseable {
             }
             store.finish(finish.task(), finish.result());
         } else if (action instanceof JobAction.Rate rate) {
-            records.add(rate.provider(), rate.change());
+            records.add(rate.provider(), rate.change(), next.blames().apply(rate.provider()), order.sinceMillis());
             if (rate.change().wrongResults() > 0) {
                 store.book()
                         .count(ProviderTally.Entry.outvoted(
@@ -337,7 +348,10 @@ public final class Job implements AutoCloseable {
         if (worker.isBusy() && scheduler.isLoss(worker.machine().id())) {
             store.book().count(ProviderTally.Entry.lost(worker.provider()));
         }
-        report(new JobEvent.Lost(worker.machine().id(), why));
+        Blame blame = worker.machine().blame();
+        report(
+                new JobEvent.Lost(worker.machine().id(), why),
+                provider -> provider.equals(worker.provider()) ? blame : Blame.PRIVATE);
     }
 
     /** Inputs that no provider can unpack are bad input, which ends the job. */

@@ -158,30 +158,46 @@ public final class ProviderRecords {
         return preference.get();
     }
 
-    /** Adds to a provider's record. On protocol v3, a failure or a completed session also counts for its risk. */
-    public void add(PeerId provider, ProviderRecord change) {
+    /**
+     * Adds to a provider's record. On protocol v3, a completed session or a failure also counts for its risk.
+     *
+     * @param blame for a failure, unless this node {@link #wasAbsent}
+     * @param sinceMillis when the rental or job began
+     */
+    public void add(PeerId provider, ProviderRecord change, Blame blame, long sinceMillis) {
         store(id(provider), change);
         ProviderRisks risks = preference().risks();
-        if (risks != null && (change.failures() > 0 || change.completed() > 0)) {
-            risks.ended(provider, change.failures() == 0);
+        if (risks == null) {
+            return;
+        }
+        if (change.failures() > 0) {
+            risks.failed(provider, risks.wasAbsent(sinceMillis) ? Blame.NONE : blame);
+        } else if (change.completed() > 0) {
+            risks.completed(provider);
         }
     }
 
-    /** Adds to the record alone, for a failure that may be this node's fault. */
-    public void addWithoutBlame(PeerId provider, ProviderRecord change) {
-        store(id(provider), change);
+    /** Whether this node has just been stopped, suspended or cut off, after that time. Known only on protocol v3. */
+    public boolean wasAbsent(long sinceMillis) {
+        ProviderRisks risks = preference().risks();
+        return risks != null && risks.wasAbsent(sinceMillis);
     }
 
-    /** Counts such a failure for the provider's risk after all. */
+    /** Makes a recorded failure {@link Blame#PUBLIC}, now that it is known to be the provider's. */
     public void blame(PeerId provider) {
         ProviderRisks risks = preference().risks();
         if (risks != null) {
-            risks.ended(provider, false);
+            risks.failed(provider, Blame.PUBLIC);
         }
     }
 
-    /** Like {@link #add(PeerId, ProviderRecord)} for a job, which knows short ids only. One that has resumed may rate a provider before it has seen any offer. */
+    /** Adds to the record, and blames nobody. */
     public void add(String provider, ProviderRecord change) {
+        add(provider, change, Blame.NONE, 0);
+    }
+
+    /** For a job, which knows short ids only. One that has resumed may rate a provider before it has seen any offer. */
+    void add(String provider, ProviderRecord change, Blame blame, long sinceMillis) {
         PeerId key;
         synchronized (this) {
             key = offering.get(provider);
@@ -193,7 +209,7 @@ public final class ProviderRecords {
         if (key == null) {
             store(provider, change);
         } else {
-            add(key, change);
+            add(key, change, blame, sinceMillis);
         }
     }
 

@@ -18,6 +18,7 @@ import java.util.Optional;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -32,18 +33,21 @@ public final class ProviderRisks {
     private final RiskBudget budget;
     private final Complaints complaints;
     private final ComplaintExchange exchange;
+    private final Absences absences;
     private Membership members = Membership.NONE;
 
     /** Guards the files, so that the network's thread never waits for the disk. Taken before this object's lock. */
     private final Object saving = new Object();
 
     private long savedVersion;
+    private boolean isBudgetSaved = true;
 
     /** @param warn is told if a file cannot be read or written; renting goes on without it */
     public ProviderRisks(
             Path folder, PeerId self, ComplaintList.Keys keys, LongSupplier nowMillis, Consumer<String> warn) {
         this.self = self;
         this.nowMillis = nowMillis;
+        this.absences = new Absences(nowMillis.getAsLong());
         this.files = new RiskFiles(folder, warn);
         this.budget = files.readBudget();
         this.complaints = new Complaints(self, keys, peer -> members.isListed(peer));
@@ -72,23 +76,39 @@ public final class ProviderRisks {
                 .findFirst();
     }
 
-    /** A session has been completed, or has broken off without notice. This node's own VMs are no risk. */
-    void ended(PeerId provider, boolean isCompleted) {
+    /** See {@link Absences#explains}. */
+    synchronized boolean wasAbsent(long sinceMillis) {
+        return absences.explains(sinceMillis, nowMillis.getAsLong());
+    }
+
+    void completed(PeerId provider) {
+        count(provider, now -> {
+            if (budget.completed(provider, now)) {
+                complaints.withdraw(provider, now);
+            }
+        });
+    }
+
+    void failed(PeerId provider, Blame blame) {
+        if (blame != Blame.NONE) {
+            count(provider, now -> {
+                if (budget.failed(provider, now) && blame == Blame.PUBLIC) {
+                    complaints.complain(provider, now);
+                }
+            });
+        }
+    }
+
+    /** This node's own VMs are no risk. */
+    private void count(PeerId provider, LongConsumer atSeconds) {
         if (provider.equals(self)) {
             return;
         }
         synchronized (saving) {
-            RiskBudget copy;
             synchronized (this) {
-                long now = nowSeconds();
-                if (isCompleted && budget.completed(provider, now)) {
-                    complaints.withdraw(provider, now);
-                } else if (!isCompleted && budget.failed(provider, now)) {
-                    complaints.complain(provider, now);
-                }
-                copy = new RiskBudget(budget.leftPermille(), budget.providers());
+                atSeconds.accept(nowSeconds());
             }
-            files.write(copy);
+            isBudgetSaved = false;
             save();
         }
     }
@@ -124,6 +144,7 @@ public final class ProviderRisks {
 
     /** See {@link ComplaintExchange#round}. */
     public synchronized List<ComplaintExchange.Request> round(Collection<PeerId> neighbours) {
+        absences.look(nowMillis.getAsLong(), !neighbours.isEmpty());
         return exchange.round(neighbours);
     }
 
@@ -137,9 +158,11 @@ public final class ProviderRisks {
         exchange.answered(request, answer);
     }
 
-    /** Writes the complaints if they have changed. */
+    /** Writes what has changed, or could not be written before. */
     public void save() {
         synchronized (saving) {
+            // The budget changes only under this lock.
+            isBudgetSaved = isBudgetSaved || files.write(budget);
             List<ComplaintList> lists;
             long version;
             synchronized (this) {

@@ -52,15 +52,21 @@ final class RiskFiles {
                 throw new IllegalArgumentException("it is not of version " + VERSION);
             }
             Map<PeerId, RiskBudget.Experience> providers = new LinkedHashMap<>();
-            json.path("providers")
+            field(json, "providers", "an object", JsonNode::isObject)
                     .forEachEntry((key, each) -> providers.put(
                             PeerId.ofHex(key),
                             new RiskBudget.Experience(
-                                    each.path("failures_permille").asInt(),
-                                    each.path("failures_in_a_row").asInt(),
-                                    each.path("failed_at_seconds").asLong(),
-                                    each.path("proven").asBoolean())));
-            return new RiskBudget(json.path("left_permille").asInt(), providers);
+                                    integer(each, "failures_permille"),
+                                    integer(each, "failures_in_a_row"),
+                                    field(
+                                                    each,
+                                                    "failed_at_seconds",
+                                                    "an integer",
+                                                    time -> time.isInt() || time.isLong())
+                                            .asLong(),
+                                    field(each, "proven", "true or false", JsonNode::isBoolean)
+                                            .asBoolean())));
+            return new RiskBudget(integer(json, "left_permille"), providers);
         } catch (IOException e) {
             why = FileTrouble.reason(e);
         } catch (IllegalArgumentException e) {
@@ -68,6 +74,18 @@ final class RiskFiles {
         }
         warn.accept(budgetFile + " cannot be read, so the node starts with a full budget for risk: " + why);
         return new RiskBudget();
+    }
+
+    private static int integer(JsonNode json, String name) {
+        return field(json, name, "an integer", JsonNode::isInt).asInt();
+    }
+
+    /** A missing number must not read as 0, which would be a spent budget or a forgiven failure. */
+    private static JsonNode field(JsonNode json, String name, String kind, Predicate<JsonNode> isOfKind) {
+        if (!isOfKind.test(json.path(name))) {
+            throw new IllegalArgumentException("\"" + name + "\" must be " + kind);
+        }
+        return json.path(name);
     }
 
     /** @param restore says whether a list is genuine */
@@ -97,7 +115,8 @@ final class RiskFiles {
                 && restore.test(read.record());
     }
 
-    void write(RiskBudget budget) {
+    /** Says whether it is on disk. */
+    boolean write(RiskBudget budget) {
         ObjectNode json = JSON.createObjectNode().put("version", VERSION).put("left_permille", budget.leftPermille());
         ObjectNode providers = json.putObject("providers");
         budget.providers().forEach((provider, each) -> providers
@@ -106,7 +125,7 @@ final class RiskFiles {
                 .put("failures_in_a_row", each.failuresInARow())
                 .put("failed_at_seconds", each.failedAtSeconds())
                 .put("proven", each.isProven()));
-        write(budgetFile, json.toPrettyString());
+        return write(budgetFile, json.toPrettyString());
     }
 
     /** Says whether they are on disk. */

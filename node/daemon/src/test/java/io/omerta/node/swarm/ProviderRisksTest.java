@@ -3,19 +3,10 @@ package io.omerta.node.swarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.SimulatedIdentities;
-import io.omerta.protocol.job.ProviderOrder;
 import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.job.Waste;
-import io.omerta.protocol.members.Appointment;
-import io.omerta.protocol.members.Membership;
-import io.omerta.protocol.rental.BalancePrice;
-import io.omerta.protocol.risk.ComplaintList;
 import io.omerta.protocol.risk.Risk;
-import io.omerta.protocol.session.NodeIdentity;
-import io.omerta.protocol.wire.ByteString;
-import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -40,16 +31,10 @@ class ProviderRisksTest {
         return identities.signer(member).peerId();
     }
 
-    /** This node is member 0 and the steward, so it is listed. */
     private void start() {
-        byte[] zeros = new byte[Hash.BYTES];
-        NodeIdentity self =
-                new NodeIdentity(identities.signer(0), new Sha256Hasher(), identities.verifier(), ByteString.of(zeros));
-        risks = new ProviderRisks(
-                folder, id(0), ComplaintList.Keys.of(self, Hash.of(zeros)), () -> NOW_MILLIS, warnings::add);
-        risks.follow(Membership.under(new Appointment(id(0), "key")));
+        risks = TestRisks.open(folder, () -> NOW_MILLIS, warnings::add);
         records = new ProviderRecords(folder.resolve("providers"), warnings::add);
-        records.follow(() -> new Preference(ProviderOrder.BY_RISK, any -> true, BalancePrice.START, risks));
+        records.follow(() -> TestRisks.preference(risks));
     }
 
     private Risk risk(int provider) {
@@ -59,7 +44,7 @@ class ProviderRisksTest {
     /** As a job does, after it has seen an offer. */
     private void rate(int provider, ProviderRecord change) {
         risk(provider);
-        records.add(ProviderRecords.id(id(provider)), change);
+        records.add(ProviderRecords.id(id(provider)), change, Blame.PUBLIC, NOW_MILLIS);
     }
 
     @Test
@@ -96,13 +81,48 @@ class ProviderRisksTest {
     }
 
     @Test
+    void aRestartedNodeBlamesNobodyForWhatBeganBefore() {
+        start();
+        records.add(id(1), ProviderRecord.failure(NOW_MILLIS), Blame.PUBLIC, NOW_MILLIS - 1);
+
+        assertEquals(Blame.NONE, TestRisks.blame(risks, id(1)));
+    }
+
+    @Test
+    void whatCannotBeWrittenIsReportedOnceAndWrittenAsSoonAsItCan() throws IOException {
+        start();
+        for (String name : List.of("risk", "complaints")) {
+            Files.createDirectories(folder.resolve(name).resolve("in the way"));
+        }
+        rate(1, ProviderRecord.failure(NOW_MILLIS));
+        risks.save();
+        assertEquals(2, warnings.size(), warnings::toString);
+
+        for (String name : List.of("risk", "complaints")) {
+            JobFolder.delete(folder.resolve(name));
+        }
+        risks.save();
+        start();
+
+        assertEquals(1_000, risk(1).failuresPermille());
+        assertEquals(1, risks.about(id(1)).size());
+    }
+
+    @Test
     void damagedFilesAreNamedAndWhatIsSoundIsKept() throws IOException {
         start();
         rate(1, ProviderRecord.failure(NOW_MILLIS));
         Path complaints = folder.resolve("complaints");
         Files.writeString(complaints, "é\r\n00\r\n" + Files.readString(complaints));
 
-        for (String damaged : List.of("", "{", "{\"version\": 2}", "{\"version\": 1, \"providers\": {\"x\": {}}}")) {
+        for (String damaged : List.of(
+                "",
+                "{",
+                "{\"version\": 2}",
+                "{\"version\": 1, \"providers\": {\"x\": {}}}",
+                "{\"version\": 1, \"providers\": {}}",
+                "{\"version\": 1, \"left_permille\": \"full\", \"providers\": {}}",
+                "{\"version\": 1, \"left_permille\": 0, \"providers\": []}")) {
             Files.writeString(folder.resolve("risk"), damaged);
             warnings.clear();
             start();

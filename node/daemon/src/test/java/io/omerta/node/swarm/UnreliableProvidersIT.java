@@ -34,6 +34,7 @@ class UnreliableProvidersIT {
 
     private ShellFleet fleet;
     private JobOrder order;
+    private ProviderRisks risks;
     private Job job;
     private Path results;
     private boolean detached;
@@ -43,7 +44,11 @@ class UnreliableProvidersIT {
     }
 
     private ProviderRecords records() {
-        return new ProviderRecords(folder.resolve("providers"), System.err::println);
+        ProviderRecords records = new ProviderRecords(folder.resolve("providers"), System.err::println);
+        if (risks != null) {
+            records.follow(() -> TestRisks.preference(risks));
+        }
+        return records;
     }
 
     /** @param options the fields of the plan and of the policy */
@@ -176,6 +181,25 @@ class UnreliableProvidersIT {
         Files.createFile(folder.resolve("go2"));
         assertAllSucceed();
         assertEquals(List.of(1L, 2), List.of(summary(1).failures(), summary(2).tasks()));
+    }
+
+    @Test
+    void aJobComplainsOfALostVmButNotOfASetupThatFailsAtOneProvider() throws Exception {
+        risks = TestRisks.open(folder, () -> 0, System.err::println);
+        start(
+                3,
+                3,
+                "touch ~/at$PROVIDER; until [ -f ~/go ] || [ ! -d ~ ]; do sleep 0.2; done",
+                "{'setup':'[ $PROVIDER != 2 ]'}");
+        await(() -> Files.exists(folder.resolve("at1")) && Files.exists(folder.resolve("at3")));
+        await(() -> job.view(0, 0).lines().stream().anyMatch(line -> line.contains("setup")));
+        fleet.kill(1);
+        await(() -> TestRisks.blame(risks, ShellFleet.peer(1)) == Blame.PUBLIC);
+        Files.createFile(folder.resolve("go"));
+        assertAllSucceed();
+
+        await(() -> TestRisks.blame(risks, ShellFleet.peer(2)) != Blame.NONE);
+        assertEquals(Blame.PRIVATE, TestRisks.blame(risks, ShellFleet.peer(2)));
     }
 
     @Test

@@ -32,6 +32,9 @@ final class FreeRental implements Rental {
     /** The end of the lease is stored when it has moved by so much. */
     private static final long STORED_MILLIS = 60_000;
 
+    static final String OVER =
+            "the lease is over: the VM has halted, its time has run out, or its provider's node has stopped";
+
     private static final String NOT_RENEWED =
             "the provider does not extend this free lease; copy your data with \"omerta machine copy\" and rent another VM";
 
@@ -171,7 +174,7 @@ final class FreeRental implements Rental {
 
     private void take(Note said) {
         if (isEnding || !said.refusal().isEmpty()) {
-            end("the lease is over: the VM has halted, its time has run out, or its provider's node has stopped");
+            end(OVER);
             return;
         }
         byte[] key = said.bytes("key").toByteArray();

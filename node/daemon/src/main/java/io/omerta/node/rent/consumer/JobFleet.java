@@ -9,6 +9,7 @@ import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.offer.QueuePlace;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.shell.MachineLine;
+import io.omerta.node.swarm.Blame;
 import io.omerta.node.swarm.Downloading;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.JobOrder;
@@ -282,6 +283,11 @@ public final class JobFleet implements Fleet {
                 return standing.problem().isEmpty() ? "its time is over" : standing.problem();
             }
             return "";
+        }
+
+        @Override
+        public Blame blame() {
+            return RentalRatings.ofJob(tenant.rentals().rental(rented), isSilent(), tenant.nowMillis());
         }
 
         @Override

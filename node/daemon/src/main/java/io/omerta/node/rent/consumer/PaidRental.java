@@ -64,6 +64,7 @@ final class PaidRental implements Rental {
     private boolean isContinued;
     private boolean isDeleted;
     private volatile String holdUp = "";
+    private volatile boolean wasHeldUp;
 
     /** The trust limit at which the next session waits while the current one runs, or an empty text. */
     private String renewalHoldUp = "";
@@ -313,6 +314,12 @@ final class PaidRental implements Rental {
             ports.warn().accept("the VM " + rented.id() + " waits: " + why.get().text());
         }
         holdUp = why.map(Payment.HoldUp::text).orElse("");
+        wasHeldUp = why.isPresent() || (wasHeldUp && stage(state.current).compareTo(Stage.RUNNING) > 0);
+    }
+
+    @Override
+    public boolean wasHeldUp() {
+        return wasHeldUp;
     }
 
     private void noteRenewalHoldUp(Term next) {

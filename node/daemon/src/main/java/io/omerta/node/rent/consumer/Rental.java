@@ -92,6 +92,11 @@ public sealed interface Rental permits PaidRental, FreeRental {
         return "";
     }
 
+    /** Whether it has a {@link #holdUp}, or had one when it ended. */
+    default boolean wasHeldUp() {
+        return false;
+    }
+
     /** Lets later renewals cost up to this. */
     default void acceptPrice(long microsPerHour) {}
 }

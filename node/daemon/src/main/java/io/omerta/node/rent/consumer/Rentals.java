@@ -330,11 +330,7 @@ public final class Rentals {
                     notices.ended(tenancy.rented);
                     // A failed boot is recorded already, and a job rates its VMs itself.
                     if (tenancy.hasBooted && notices.cause(tenancy.rented).isEmpty() && !isRemembered(tenancy.rented)) {
-                        ratings.ended(
-                                tenancy,
-                                rental(tenancy.rented).current(),
-                                standing(tenancy.rented).problem(),
-                                nowMillis);
+                        ratings.ended(tenancy, rental(tenancy.rented), nowMillis);
                     }
                 }
                 holders.dismiss(tenancy.rented.session());

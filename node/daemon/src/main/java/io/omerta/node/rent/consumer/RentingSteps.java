@@ -2,7 +2,6 @@ package io.omerta.node.rent.consumer;
 
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Image;
-import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.ProgressListener;
 import io.omerta.node.rent.RentException;
@@ -13,6 +12,7 @@ import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.MeteredPayment;
 import io.omerta.node.rent.payment.Payment;
+import io.omerta.node.swarm.Blame;
 import io.omerta.node.swarm.ProviderRecords;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.crypto.Sha256Hasher;
@@ -47,6 +47,9 @@ public final class RentingSteps {
     private final Wish wish;
     private final Optional<Image> stored;
     private final ProgressListener say;
+
+    /** Whether this node has done its part, and the provider has to boot the VM. */
+    private boolean isProvidersTurn;
 
     RentingSteps(
             ConsumerService tenant,
@@ -164,13 +167,15 @@ public final class RentingSteps {
                 if (last.isEmpty()) {
                     use(rented, image, salt, offer.firstSeconds(wish), tenant.renewalLimitMicros(bounded, rented));
                     up = true;
-                    tenant.failedStarts().booted(image).forEach(tenant.providerRecords()::blame);
+                    tenant.failedStarts()
+                            .booted(FailedStarts.Vm.of(stored, wish))
+                            .forEach(tenant.providerRecords()::blame);
                     return rented;
                 }
             } catch (RentException e) {
                 // Money may be locked by now, so nobody else is tried unasked.
                 if (!e.lacksMoney() && tenant.rentals().notices().cause(rented).isEmpty()) {
-                    failed(offer.provider(), image);
+                    failed(rented, e);
                 }
                 throw suiting.size() == 1
                         ? e
@@ -278,14 +283,24 @@ public final class RentingSteps {
         }
     }
 
-    /** The small image needs no proof that it boots. */
-    private void failed(PeerId provider, Image image) {
+    /** A lock needs this node's witnesses too, so its failure counts only if the provider has not answered at all. */
+    private void failed(Rented rented, RentException why) {
         ProviderRecords records = tenant.providerRecords();
-        records.addWithoutBlame(provider, ProviderRecord.failure(tenant.nowMillis()));
-        (wish.image().equals(SmallImage.NAME)
-                        ? List.of(provider)
-                        : tenant.failedStarts().failed(image, provider))
-                .forEach(records::blame);
+        boolean isUnanswered =
+                !isProvidersTurn && String.valueOf(why.getMessage()).endsWith(ConsumerService.SILENT);
+        records.add(
+                rented.provider(),
+                ProviderRecord.failure(tenant.nowMillis()),
+                isUnanswered ? Blame.PRIVATE : Blame.NONE,
+                rented.sinceMillis());
+        if (isProvidersTurn
+                && !Thread.currentThread().isInterrupted()
+                && !tenant.rentals().rental(rented).wasHeldUp()
+                && !records.wasAbsent(rented.sinceMillis())) {
+            tenant.failedStarts()
+                    .failed(FailedStarts.Vm.of(stored, wish), rented.provider())
+                    .forEach(records::blame);
+        }
     }
 
     private void use(Rented rented, Image image, ByteString salt, long firstSeconds, long renewalMicrosMax)
@@ -298,6 +313,7 @@ public final class RentingSteps {
             } else {
                 lock(rented, salt, firstSeconds);
             }
+            isProvidersTurn = true;
             await(rented, Payment.Stage.RUNNING);
             if (tenant.rentals()
                     .rental(rented)
@@ -380,6 +396,7 @@ public final class RentingSteps {
             }
             Optional<Payment.HoldUp> held = ports.payment().holdUp(rented.session());
             if (held.isPresent() && (!held.get().isBrief() || System.nanoTime() - firmAt > 0)) {
+                isProvidersTurn = false;
                 throw new RentException(
                         "the rental did not start: " + held.get().text());
             } else if (held.isPresent()) {
