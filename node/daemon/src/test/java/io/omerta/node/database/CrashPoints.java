@@ -34,6 +34,9 @@ public final class CrashPoints {
         void run(List<String> said) throws Exception;
     }
 
+    /** {@code -Domerta.faults.files=REGEX} repeats the faults on some files only. Tests then miss their count of runs. */
+    private static final String FILES = System.getProperty("omerta.faults.files", ".*");
+
     public enum Fault {
         KILL("signal=KILL"),
         FULL_DISK("error=ENOSPC");
@@ -274,6 +277,9 @@ public final class CrashPoints {
         List<String> failures = new ArrayList<>();
         for (int i = 0; i < steps.size(); i += stride) {
             Step step = steps.get(i);
+            if (!step.file().getFileName().toString().matches(FILES)) {
+                continue;
+            }
             ModelDisk.put(before, folder);
             Process run = start(
                     // The filter spares all other system calls a stop, but strace injects no signal under it.

@@ -79,7 +79,7 @@ public final class CrashScript {
         void run() throws Exception;
     }
 
-    /** If the work fails or the node ends, this throws what ends the node. */
+    /** If the work fails or the node ends, this throws what ends the node, or has refused a command for now. */
     static void whileRunning(RunningNode node, Work work) throws InterruptedException {
         CompletableFuture<Void> over = new CompletableFuture<>();
         inBackground(node::awaitEnd, over::completeExceptionally);
@@ -88,9 +88,14 @@ public final class CrashScript {
                     work.run();
                     over.complete(null);
                 },
-                // The node's own reason comes a moment later, if there is one.
-                failure -> CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS)
-                        .execute(() -> over.completeExceptionally(new IllegalStateException(failure))));
+                failure -> {
+                    if (failure instanceof NodeRefusedException refused && refused.isPassing()) {
+                        over.completeExceptionally(refused);
+                    }
+                    // The node's own reason comes a moment later, if there is one.
+                    CompletableFuture.delayedExecutor(30, TimeUnit.SECONDS)
+                            .execute(() -> over.completeExceptionally(new IllegalStateException(failure)));
+                });
         try {
             over.get();
         } catch (ExecutionException e) {
