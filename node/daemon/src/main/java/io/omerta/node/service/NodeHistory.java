@@ -10,6 +10,8 @@ import io.omerta.protocol.money.MoneyObserver;
 import io.omerta.protocol.peer.v3.Rebuild;
 import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.v3.exchange.Archive;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -17,8 +19,8 @@ import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -74,12 +76,21 @@ final class NodeHistory {
         return self.ledgerOn(store).open(self.identity(), MoneyObserver.none());
     }
 
-    /** The accounts with a grant, or with money of a base. */
+    /** Those with an admission, or with money of a base. It reads the whole history, since without a member list no grant counts. */
     List<PeerId> admitted(DiskStore store) {
-        return ledgerOn(store).node().history().ledger().accounts().entrySet().stream()
-                .filter(row -> row.getValue().grantMicros() + row.getValue().carriedMicros() > 0)
-                .map(Map.Entry::getKey)
-                .toList();
+        History history = ledgerOn(store).node().history();
+        List<PeerId> members = new ArrayList<>();
+        history.ledger().accounts().forEach((id, account) -> {
+            if (account.carriedMicros() > 0) {
+                members.add(id);
+            }
+        });
+        history.forEach(fact -> {
+            if (fact instanceof Fact.Admission admission) {
+                members.add(admission.member());
+            }
+        });
+        return members;
     }
 
     /** Builds the store anew from the one that was {@linkplain StoreFolders#setAside set aside}. */

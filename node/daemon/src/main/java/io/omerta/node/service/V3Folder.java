@@ -6,6 +6,8 @@ import io.omerta.node.database.DamagedHistoryException;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.JointJournal;
 import io.omerta.node.database.StoreFolders;
+import io.omerta.node.identity.BootstrapPeer;
+import io.omerta.node.mesh.MeshCore;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ShrinkingJournal;
@@ -13,6 +15,9 @@ import io.omerta.protocol.peer.RestoredJournal;
 import io.omerta.protocol.peer.v3.V3Setup;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -39,13 +44,16 @@ final class V3Folder {
         DiskStore own = openOrRebuild(history);
         opened.accept(own);
         store = own;
-        Set<PeerId> known = new TreeSet<>(self.believedMicros().keySet());
         if (JointJournal.isLost(own, journal)) {
             folder.origin().doubt();
-            // The member list is lost with the journal.
-            known.addAll(history.admitted(own));
         }
         boolean isCopy = folder.origin().isCopy();
+        Set<PeerId> known = new TreeSet<>(self.believedMicros().keySet());
+        if (isCopy && journal.isEmpty()) {
+            // The member list is lost with the journal. A rebuilt store cannot tell that it has fed one.
+            known.addAll(history.admitted(own));
+            known.addAll(neighbours());
+        }
         JointJournal.complete(own, journal, isCopy);
         if (isCopy) {
             if (repair == null) {
@@ -56,6 +64,20 @@ final class V3Folder {
             journal.replace(RestoredJournal.afterGap(self.apart(), start.clock().wallNanos(), journal.readAll()));
         }
         folder.origin().settleWithHistory();
+    }
+
+    /** Those of its last run and of its invite, which are all that a node without journal and history knows. */
+    private List<PeerId> neighbours() throws IOException {
+        List<PeerId> peers = new ArrayList<>();
+        if (Files.exists(folder.peers())) {
+            peers.addAll(MeshCore.peersIn(Files.readAllBytes(folder.peers())));
+        }
+        for (BootstrapPeer asked : NodeSettings.bootstrap(start.config(), folder)) {
+            if (asked.peer().length() == 2 * PeerId.BYTES) {
+                peers.add(PeerId.ofHex(asked.peer()));
+            }
+        }
+        return peers;
     }
 
     private DiskStore openOrRebuild(NodeHistory history) throws IOException {

@@ -101,6 +101,8 @@ final class V3Restore {
             answer.put("confirmed", unheard.isPresent());
             if (unheard.isPresent()) {
                 node.v3().ledger().order(new LedgerCommand.ConfirmRestore());
+                // A founder that has heard nobody still lacks its first list.
+                new V3Admissions(node).found();
                 answer.put("not_heard_from", unheard.get());
             } else {
                 answer.put("note", "this node waits for no peer's answer, so there is nothing to confirm");

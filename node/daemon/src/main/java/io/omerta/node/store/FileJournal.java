@@ -393,11 +393,11 @@ public final class FileJournal implements Journal, Closeable {
         }
     }
 
-    /** Releases the file. What was not synced may be lost with the next crash. */
     public boolean isEmpty() {
         return bytes() <= JournalFormat.MARK_BYTES;
     }
 
+    /** Releases the file. What was not synced may be lost with the next crash. */
     @Override
     public void close() throws IOException {
         channel.close();

@@ -272,7 +272,13 @@ class DamagedHistoryIT {
 
     @ParameterizedTest
     @ValueSource(
-            strings = {"journal.history history/*.log", "journal journal.synced", "origin history journal.history"})
+            strings = {
+                "journal.history history/*.log",
+                "journal journal.synced",
+                "journal journal.synced peers history/CURRENT",
+                "journal journal.synced history journal.history",
+                "origin history journal.history"
+            })
     void aStewardThatHasLostAFileWithItsMarkCountsAsRestored(String lost) throws Exception {
         ann.admissions().admit(List.of(CrashScript.PAYEE), false, false);
         payAndStop();
@@ -284,7 +290,7 @@ class DamagedHistoryIT {
 
         ann = net.start("ann");
 
-        assertEquals(1, warnings("this steward was restored").size());
+        assertEquals(1, warnings("this steward was restored").size(), NodeWarnings.of(ann)::toString);
     }
 
     @Test

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.StoreDump;
@@ -118,6 +119,47 @@ class RestoreOnV3IT {
 
         net.awaitBalance(ann, annId, GRANT_MICROS + 90 * CREDIT);
         assertRuns(bob);
+    }
+
+    /** Starts the steward from its key and an invite, while its only member is off. */
+    private RunningNode stewardFromItsKey() throws Exception {
+        Path keys = Files.createDirectory(root.resolve("keys"));
+        Files.copy(net.folder("ann").root().resolve("identity.key"), keys.resolve("identity.key"));
+        pay(ann, bobId, 30);
+        net.awaitBalance(bob, bobId, GRANT_MICROS + 30 * CREDIT);
+        String invite = net.invite(bob);
+        net.stop(ann);
+        net.stop(bob);
+        NodeFolder folder = net.folder("ann again");
+        NodeBackup.restore(keys, folder, List.of(), InviteLink.parse(invite, Instant.now()), null, null);
+        TestNodes.configure(folder, "100 ms");
+
+        RunningNode alone = net.start("ann again");
+
+        assertEquals(1, warnings(alone, "this steward was restored").size());
+        assertThrows(
+                NodeRefusedException.class, () -> alone.admissions().admit(List.of(CrashScript.PAYEE), false, true));
+        return alone;
+    }
+
+    @Test
+    void aStewardThatHasOnlyItsKeyFoundsAgainOnItsOwnersWord() throws Exception {
+        RunningNode alone = stewardFromItsKey();
+
+        new V3Restore(alone).answer(JsonNodeFactory.instance.objectNode().put("confirm", true));
+
+        net.awaitBalance(alone, annId, GRANT_MICROS);
+    }
+
+    @Test
+    void aStewardThatHasOnlyItsKeySignsNoListUntilItsInviterHasAnswered() throws Exception {
+        RunningNode alone = stewardFromItsKey();
+
+        bob = net.start("bob");
+        net.awaitBalance(alone, bobId, GRANT_MICROS + 30 * CREDIT);
+        TestNodes.await(() -> warnings(alone, "restored").isEmpty());
+        alone.admissions().admit(List.of(CrashScript.PAYEE), false, true);
+        net.awaitBalance(bob, CrashScript.PAYEE, GRANT_MICROS);
     }
 
     @Test
