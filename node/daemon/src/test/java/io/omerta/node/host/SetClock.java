@@ -8,6 +8,7 @@ public final class SetClock implements HostClock {
     private final HostClock system = HostClock.system();
     private final AtomicLong errorNanos = new AtomicLong();
     private final AtomicLong sleptNanos = new AtomicLong();
+    private final AtomicLong skippedNanos = new AtomicLong();
 
     /** Sets it forward, or back. */
     public SetClock move(Duration by) {
@@ -21,6 +22,11 @@ public final class SetClock implements HostClock {
         move(time);
     }
 
+    /** As if the time had passed. Unlike {@link #move}, this brings timers closer too. */
+    public void skip(Duration time) {
+        skippedNanos.addAndGet(time.toNanos());
+    }
+
     /** By how much a time is ahead of the system's, to the nearest half minute. */
     public static Duration ahead(long nanos) {
         return Duration.ofSeconds(30 * Math.round((nanos - HostClock.system().wallNanos()) / 30e9));
@@ -28,12 +34,12 @@ public final class SetClock implements HostClock {
 
     @Override
     public long wallNanos() {
-        return system.wallNanos() + errorNanos.get();
+        return system.wallNanos() + errorNanos.get() + skippedNanos.get();
     }
 
     @Override
     public long elapsedNanos() {
-        return system.elapsedNanos();
+        return system.elapsedNanos() + skippedNanos.get();
     }
 
     @Override

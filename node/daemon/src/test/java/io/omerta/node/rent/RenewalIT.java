@@ -3,6 +3,7 @@ package io.omerta.node.rent;
 import static io.omerta.node.rent.RentingPair.CONSUMER;
 import static io.omerta.node.rent.RentingPair.PRICE;
 import static io.omerta.node.rent.RentingPair.PROVIDER;
+import static io.omerta.node.rent.RentingPair.WITNESS;
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -19,6 +20,7 @@ import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.payment.Payment.Stage;
 import io.omerta.protocol.members.MemberCommand;
+import io.omerta.protocol.money.Allowance;
 import io.omerta.protocol.peer.PeerCommand;
 import io.omerta.protocol.rental.BalancePrice;
 import io.omerta.protocol.wire.Hash;
@@ -252,34 +254,72 @@ class RenewalIT {
         }
     }
 
+    /** Asks for a renewal that the provider serves only once a witness has testified, which is away. */
+    private static CompletableFuture<String> extendAtATrustLimit(RentingPair pair) throws Exception {
+        pair.orderProvider(new MemberCommand.Admit(List.of(pair.id(WITNESS))).toInput());
+        pair.orderProvider(new MemberCommand.SetWitnesses(List.of(pair.id(WITNESS))).toInput());
+        pair.orderProvider(new PeerCommand.Trust(pair.id(CONSUMER), 0).toInput());
+        CompletableFuture<String> outcome = pair.rental.extend(HOUR, 0);
+        pair.lookUntil(pair.rental::waitsLong);
+        pair.rental.look(true);
+        return outcome;
+    }
+
+    private static String whyItWaits(RentingPair pair) {
+        return pair.rental
+                .describe(JsonNodeFactory.instance.objectNode())
+                .path("renewal_waits_because")
+                .asText();
+    }
+
+    @Test
+    void aRenewalAtATrustLimitGoesOnWhenTheWitnessIsBack() throws Exception {
+        try (RentingPair pair = new RentingPair(folder, HOUR, RentingPair.offer(PRICE, true), Devnet.Ledger.V3)) {
+            CompletableFuture<String> outcome = extendAtATrustLimit(pair);
+            Hash next = Objects.requireNonNull(pair.stored().next).session();
+            // Longer than the steward's own testimony takes, and than a consumer waits for a provider within its
+            // limits.
+            long backNanos = pair.clock.wallNanos() + Duration.ofMinutes(12).toNanos();
+            pair.passUntil(() -> pair.clock.wallNanos() > backNanos);
+            assertFalse(outcome.isDone() || pair.rentals.hasBegun(next), pair.warnings::toString);
+            assertTrue(whyItWaits(pair).contains("not connected"), whyItWaits(pair));
+
+            pair.start(WITNESS);
+            pair.passUntil(outcome::isDone);
+
+            assertEquals("", outcome.get());
+            assertTrue(
+                    pair.clock.wallNanos() - backNanos < Duration.ofMinutes(12).toNanos());
+            assertEquals(next, pair.rental.current().session());
+            assertEquals(Stage.RUNNING, pair.rental.standing().stage());
+            assertEquals("", whyItWaits(pair));
+            assertEquals(1, pair.warnings.size(), pair.warnings::toString);
+            long paidMicros = release(pair);
+            // Without trust the new session is paid ahead, and an early release does not return that.
+            long mostMillis =
+                    pair.clock.wallNanos() / 1_000_000 - pair.madeMillis + 1_000 * Allowance.AHEAD_MAX_SECONDS;
+            assertTrue(paidMicros > 700_000 && paidMicros <= mostMillis, paidMicros + " ms paid of " + mostMillis);
+        }
+    }
+
     @Test
     void aRenewalAtATrustLimitNamesTheMissingWitnessAndGoesOnWithMoreTrust() throws Exception {
-        PeerId away = PeerId.of(new byte[PeerId.BYTES]);
         try (RentingPair pair =
                 new RentingPair(folder, HOUR, RentingPair.offer(RentingPair.PRICE, true), Devnet.Ledger.V3)) {
-            pair.orderProvider(new MemberCommand.Admit(List.of(away)).toInput());
-            pair.orderProvider(new MemberCommand.SetWitnesses(List.of(away)).toInput());
-            pair.orderProvider(new PeerCommand.Trust(pair.id(CONSUMER), 0).toInput());
+            CompletableFuture<String> outcome = extendAtATrustLimit(pair);
 
-            CompletableFuture<String> outcome = pair.rental.extend(HOUR, 0);
-            pair.lookUntil(pair.rental::waitsLong);
-            pair.rental.look(true);
-
-            String why = pair.rental
-                    .describe(JsonNodeFactory.instance.objectNode())
-                    .path("renewal_waits_because")
-                    .asText();
+            String why = whyItWaits(pair);
             assertTrue(
                     why.contains("trust limit")
-                            && why.contains(
-                                    "not connected: " + ShortPeerId.of(away).hex()),
+                            && why.contains("not connected: "
+                                    + ShortPeerId.of(pair.id(WITNESS)).hex()),
                     why);
             assertEquals(
                     1, pair.warnings.stream().filter(line -> line.contains(why)).count(), pair.warnings::toString);
             assertEquals("", pair.rental.holdUp());
 
             pair.orderProvider(new PeerCommand.Trust(pair.id(CONSUMER), 10_000_000).toInput());
-            pair.lookUntil(outcome::isDone);
+            pair.passUntil(outcome::isDone);
             assertEquals("", outcome.get());
             assertEquals(1, pair.made.get());
         }

@@ -62,6 +62,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Proxy;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.EnumSet;
@@ -87,8 +88,14 @@ final class RentingPair implements AutoCloseable {
     static final int CONSUMER = 0;
     static final int PROVIDER = 1;
 
+    /** A third node for protocol v3. It is away until the test starts it. */
+    static final int WITNESS = 2;
+
     /** A second costs a thousand micro-credits. */
     static final long PRICE = 3_600_000;
+
+    /** Less than the time between two receipts, so that no VM pauses. */
+    private static final Duration STEP = Duration.ofSeconds(5);
 
     private static final MachineSize SIZE = new MachineSize(1, 128L << 20);
 
@@ -109,8 +116,8 @@ final class RentingPair implements AutoCloseable {
 
     private final Path folder;
     private final List<LivePeer.Self> selves = new ArrayList<>();
-    private final LivePeer[] peers = new LivePeer[2];
-    private final FileJournal[] journals = new FileJournal[2];
+    private final LivePeer[] peers = new LivePeer[3];
+    private final FileJournal[] journals = new FileJournal[3];
     private final Map<Integer, LinkListener> listeners = new ConcurrentHashMap<>();
     private final ExecutorService wire = Executors.newSingleThreadExecutor();
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
@@ -146,10 +153,8 @@ final class RentingPair implements AutoCloseable {
         start(PROVIDER);
         start(CONSUMER);
         if (ledger == Devnet.Ledger.V3) {
-            for (LivePeer peer : peers) {
-                peer.command(new MemberCommand.Follow(appointment(id(PROVIDER))).toInput());
-                peer.look(followed -> true).join();
-            }
+            follow(CONSUMER);
+            follow(PROVIDER);
             orderProvider(new MemberCommand.SetGrant(50_000_000, List.of()).toInput());
             orderProvider(new MemberCommand.Admit(List.of(id(CONSUMER))).toInput());
             await(() -> new LiveLedger(peers[CONSUMER]).read(own -> own.node().spendableMicros() > 0));
@@ -189,7 +194,7 @@ final class RentingPair implements AutoCloseable {
         }
         Map<String, Value> hurried = Map.of("RECEIPT_EVERY", new Value.Int(1_000), "SLOW_RETRY", new Value.Int(2_000));
         Founding founding = Founding.of(signers, 50_000_000, hurried, new Sha256Hasher(), System.currentTimeMillis());
-        for (int node = 0; node < 2; node++) {
+        for (int node = 0; node < peers.length; node++) {
             Signer signer = signers.get(node);
             selves.add(new LivePeer.Self(
                     new NodeIdentity(
@@ -207,7 +212,8 @@ final class RentingPair implements AutoCloseable {
                     ledger == Devnet.Ledger.V2
                             ? PeerLimits.DEFAULT
                             : PeerLimits.DEFAULT.offering(EnumSet.allOf(Feature.class)),
-                    new TreeMap<>(Map.of(signers.get(1 - node).peerId(), 100_000_000L)),
+                    new TreeMap<>(Map.of(
+                            signers.get(node == PROVIDER ? CONSUMER : PROVIDER).peerId(), 100_000_000L)),
                     ledger == Devnet.Ledger.V3 && node == PROVIDER ? 1 : PRICE,
                     0));
         }
@@ -217,12 +223,22 @@ final class RentingPair implements AutoCloseable {
         return new Appointment(steward, new NetworkKey(new byte[NetworkKey.BYTES]).networkId());
     }
 
+    private void follow(int node) {
+        peers[node].command(new MemberCommand.Follow(appointment(id(PROVIDER))).toInput());
+        peers[node].look(followed -> true).join();
+    }
+
     void orderProvider(Input.Command command) {
         assertTrue(peers[PROVIDER].command(command));
     }
 
     PeerId id(int node) {
         return selves.get(node).identity().peerId();
+    }
+
+    /** -1 for a stranger. */
+    private int node(PeerId peer) {
+        return selves.stream().map(self -> self.identity().peerId()).toList().indexOf(peer);
     }
 
     Note ask(PeerId from, Note question) {
@@ -274,12 +290,17 @@ final class RentingPair implements AutoCloseable {
                         listener),
                 book);
         peers[node] = peer;
+        if (node == WITNESS) {
+            follow(node);
+        }
         peer.connect(mine -> link(node, mine));
         if (node == PROVIDER) {
             rentals.serve(peer::command);
+        }
+        if (node != CONSUMER) {
             return;
         }
-        payment = Payments.of(peer, id(PROVIDER)::equals);
+        payment = Payments.of(peer, other -> id(PROVIDER).equals(other) || listeners.containsKey(node(other)));
         Asking asking = (to, question, patience) -> listeners.containsKey(PROVIDER)
                 ? CompletableFuture.completedFuture(ask(id(CONSUMER), Objects.requireNonNull(Note.read(question)))
                         .encode())
@@ -312,14 +333,19 @@ final class RentingPair implements AutoCloseable {
 
     private Link link(int node, LinkListener mine) {
         listeners.put(node, mine);
-        if (listeners.size() == 2) {
-            wire.execute(() -> listeners.forEach((each, listener) -> listener.joined(id(1 - each))));
-        }
+        listeners.forEach((other, listener) -> {
+            if (other != node) {
+                wire.execute(() -> {
+                    mine.joined(id(other));
+                    listener.joined(id(node));
+                });
+            }
+        });
         return new Link() {
             @Override
             public void send(PeerId to, byte[] message) {
-                LinkListener other = listeners.get(1 - node);
-                if (other != null && !isCut && to.equals(id(1 - node))) {
+                LinkListener other = listeners.get(node(to));
+                if (other != null && !isCut) {
                     wire.execute(() -> other.received(id(node), message));
                 }
             }
@@ -365,6 +391,7 @@ final class RentingPair implements AutoCloseable {
                     System.nanoTime() - until < 0,
                     () -> rental.standing() + " " + warnings
                             + Arrays.stream(peers)
+                                    .filter(Objects::nonNull)
                                     .map(peer -> peer.book().machines().values().stream()
                                             .map(machine -> machine.state().name())
                                             .toList())
@@ -380,8 +407,28 @@ final class RentingPair implements AutoCloseable {
         });
     }
 
+    /** The same on a fast clock. After each step the nodes get the time to answer each other, however slow the computer is. */
+    void passUntil(Callable<Boolean> condition) throws Exception {
+        lookUntil(() -> {
+            for (int step = 0; step < 6 && !condition.call(); step++) {
+                clock.skip(STEP);
+                for (int round = 0; round < 4; round++) {
+                    listeners.keySet().forEach(node -> peers[node]
+                            .lookWhenSynced(peer -> true)
+                            .join());
+                    wire.submit(() -> {}).get();
+                }
+                rental.look(true);
+            }
+            return condition.call();
+        });
+    }
+
     @Override
     public void close() throws IOException {
+        if (peers[WITNESS] != null) {
+            crash(WITNESS);
+        }
         crash(CONSUMER);
         crash(PROVIDER);
         wire.shutdown();
