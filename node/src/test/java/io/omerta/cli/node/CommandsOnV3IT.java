@@ -105,6 +105,46 @@ class CommandsOnV3IT {
         run("old", "pay", "old-member", "1", "--id", "x").refused("protocol v2");
     }
 
+    @Test
+    void aPaymentThatWaitsForMoneyIsNotCalledPaid() throws Exception {
+        String backup = temporary.resolve("bob.backup").toString();
+        network.create("ann", "create", "--grant", "100");
+        network.start("ann");
+        network.join("bob", "ann");
+        run("ann", "admit", network.key("bob")).succeeded();
+        network.await("the grant", () -> network.credits("bob", "free").equals("100"));
+        run("bob", "backup", backup).succeeded();
+        run("bob", "pay", network.key("ann"), "80").succeeded();
+        network.await("a firm payment", () -> network.credits("ann", "firm").equals("180"));
+        network.close();
+        Files.move(network.folder("bob").root(), temporary.resolve("lost"));
+        run("bob", "restore", backup).succeeded();
+        network.configure("bob", "{kind: process}");
+        network.start("bob");
+        String[] pay = {"pay", network.key("ann"), "50", "--id", "rent"};
+        run("bob", pay).succeeded();
+        network.start("ann");
+        network.await("the debt", () -> network.warnings("bob").contains("in debt"));
+
+        LocalNetwork.Result waiting = run("bob", pay);
+
+        assertEquals(
+                new LocalNetwork.Result(
+                        2,
+                        "not paid yet: this payment is signed, but this node lacks the money for it, and it counts as"
+                                + " soon as enough has come in; do not pay again\n",
+                        ""),
+                waiting);
+        LocalNetwork.Result asJson = run("bob", "pay", network.key("ann"), "50", "--id", "rent", "--json");
+        JsonNode answer = JSON.readTree(asJson.out());
+        assertEquals("2 waiting", asJson.status() + " " + answer.path("state").asText());
+        assertTrue(run("bob", "tx", answer.path("session").asText()).succeeded().contains("WAITING"));
+
+        run("ann", "pay", network.key("bob"), "40").succeeded();
+        network.await("the debt is paid", () -> run("bob", pay).status() == 0);
+        assertEquals("9.998", network.credits("bob", "free"));
+    }
+
     private List<JsonNode> answers(String founder, String... founding) throws Exception {
         String member = founder + "-member";
         network.create(founder, founding);
@@ -310,11 +350,13 @@ class CommandsOnV3IT {
         String metrics = get("metrics");
         assertTrue(missing.containsAll(metricsIn(metrics)), metrics);
         missing.removeAll(metricsIn(metrics));
-        // Counters without a count are not served, and there is no reserve.
-        missing.removeIf(name -> name.matches("omerta_(reserve_.*|.*(refusals|rejections|dropped)_total)"));
+        // Most counters without a count are not served, and there is no reserve.
+        missing.removeIf(
+                name -> name.matches("omerta_(reserve_.*|(?!statement_).*(refusals|rejections|dropped)_total)"));
         assertEquals(Set.of(), missing);
         assertFalse(
                 Pattern.compile("invariant_broken\\{\\S* 1").matcher(metrics).find(), metrics);
+        assertTrue(metrics.contains("omerta_statement_refusals_total{reason=\"foreign\"} 0.0"), metrics);
         assertEquals("ok\nok\n", get("healthz") + get("readyz").replace("ready", "ok"));
         String page = get("");
         assertTrue(
