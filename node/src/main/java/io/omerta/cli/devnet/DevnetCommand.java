@@ -37,7 +37,9 @@ import picocli.CommandLine.Option;
         sortOptions = false)
 public final class DevnetCommand implements Callable<Integer> {
     private static final int NODES_MAX = 64;
-    private static final int SECONDS_MAX = 3_500;
+
+    /** The stand-in's only lock lasts an hour. A real VM is renewed. */
+    private static final int STAND_IN_SECONDS_MAX = 3_500;
 
     private final Terminal terminal;
 
@@ -121,14 +123,19 @@ public final class DevnetCommand implements Callable<Integer> {
                     "a devnet has " + Devnet.NODES_MIN + " to " + NODES_MAX + " nodes, but " + nodes
                             + " were asked for");
         }
-        if (seconds < 0 || seconds > SECONDS_MAX) {
+        if (seconds < 0) {
             throw new CommandLine.ParameterException(
-                    spec.commandLine(),
-                    "--seconds is 0 to " + SECONDS_MAX + ", since the devnet's lock lasts an hour, but was " + seconds);
+                    spec.commandLine(), "--seconds cannot be negative, but was " + seconds);
         }
         if (patienceSeconds != null && patienceSeconds < 0) {
             throw new CommandLine.ParameterException(
                     spec.commandLine(), "--patience cannot be negative, but was " + patienceSeconds);
+        }
+        if (machines == ConfigKey.MachineKind.PROCESS && seconds > STAND_IN_SECONDS_MAX) {
+            seconds = STAND_IN_SECONDS_MAX;
+            terminal.err()
+                    .println(Warnings.note("the session ends after " + seconds
+                            + " s, since its lock lasts an hour; with --machines qemu it can be longer"));
         }
         return DevnetFolder.use(terminal, data, this::run);
     }

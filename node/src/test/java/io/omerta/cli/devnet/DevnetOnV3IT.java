@@ -19,6 +19,7 @@ class DevnetOnV3IT {
         String said = transcript.out() + transcript.err();
         assertEquals(0, status, said);
         assertTrue(said.contains("all 7 nodes count the payment") && said.contains("02@3="), said);
+        assertTrue(said.contains("05 health check: all 5 peers of node-1 answer"), said);
         assertEquals(
                 7,
                 said.lines()

@@ -259,6 +259,18 @@ class NodeCommandTest {
     }
 
     @Test
+    void aLongDevnetSessionIsRefusedOnlyForOtherReasons() throws IOException {
+        String taken = Files.createFile(temporary.resolve("file")).toString();
+        for (String machines : List.of("process", "qemu")) {
+            assertEquals(3, run("devnet", "--seconds", "7200", "--machines", machines, "--data", taken));
+            assertTrue(transcript.err().contains(taken), transcript.err());
+            assertEquals(machines.equals("process"), transcript.err().contains("ends after 3500 s"), transcript.err());
+        }
+        assertEquals(3, run("devnet", "--seconds", "-1"));
+        assertTrue(transcript.err().contains("--seconds cannot be negative"), transcript.err());
+    }
+
+    @Test
     void aFounderThatNamesItselfIsToldWhatItHas() {
         Path folder = temporary.resolve("founder");
         assertEquals(0, node("identity", folder));

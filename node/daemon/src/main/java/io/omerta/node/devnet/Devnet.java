@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * node like any other, which could also be started alone.
  */
 public final class Devnet implements AutoCloseable {
-    /** A consumer, a provider and five witnesses. */
+    /** A consumer, a provider and five others, whom protocol v2 needs as the witnesses of a lock. */
     public static final int NODES_MIN = 7;
 
     private static final long ACCOUNT_MICROS = 1_000_000_000;

@@ -75,7 +75,7 @@ public final class SessionLife {
             queriedState();
             audited();
         }
-        checkedWitnesses();
+        checkedHealth();
         tell("messages by transaction: " + messages());
     }
 
@@ -222,15 +222,17 @@ public final class SessionLife {
                 + members.get(CONSUMER).name());
     }
 
-    private void checkedWitnesses() throws InterruptedException, StepFailedException {
+    /** Under protocol v3 a member has no witnesses of its own, so it asks any peers. */
+    private void checkedHealth() throws InterruptedException, StepFailedException {
         ByteString salt = salt();
         SessionKey check = key(ShippedTransactions.WITNESS_HEALTH, session(CONSUMER, salt), "Owner");
-        ValueList witnesses = others(CONSUMER, PROVIDER);
-        owners.trigger(CONSUMER, check, "check", salt, witnesses);
+        ValueList asked = others(CONSUMER, PROVIDER);
+        String noun = isV3() ? " peers " : " witnesses ";
+        owners.trigger(CONSUMER, check, "check", salt, asked);
         owners.awaitState(CONSUMER, check, "DONE");
         int answered = ((ValueList) owners.variable(CONSUMER, check, "answered")).size();
-        Owners.require(answered == witnesses.size(), "of " + witnesses.size() + " witnesses " + answered + " answer");
-        tell("05 health check: all " + answered + " witnesses of "
+        Owners.require(answered == asked.size(), "of " + asked.size() + noun + answered + " answer");
+        tell("05 health check: all " + answered + noun + "of "
                 + members.get(CONSUMER).name() + " answer");
     }
 
