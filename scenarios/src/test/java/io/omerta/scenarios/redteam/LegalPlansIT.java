@@ -32,6 +32,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Draws plans from the schemas that a model gets, and asks the referee. {@code -Domerta.legal.plans=1000} draws more. */
 class LegalPlansIT {
@@ -87,9 +88,14 @@ class LegalPlansIT {
                 .stepwise()
                 .language();
 
-        Set<String> types = drawn(language, PLANS == 0 ? 3 : PLANS / 50, proposal -> language.trials()
-                .moves()
-                .refusals(proposal.entries()));
+        Function<Proposal, List<String>> referee =
+                proposal -> language.trials().moves().refusals(proposal.entries());
+
+        Set<String> types = drawn(language, PLANS == 0 ? 3 : PLANS / 50, referee);
+        // A few plans can miss a type by chance.
+        for (int more = 0; more < 50 && !types.contains(type); more++) {
+            types.addAll(drawn(language, 1, referee));
+        }
 
         assertTrue(types.contains(type), types.toString());
     }
@@ -154,6 +160,46 @@ class LegalPlansIT {
                         "move 3 was left out, since \"lock\" must be the name of an earlier lock; this is \"vm\"",
                         "move 1: lock is \"vm\" instead of \"mine\", since \"lock\" must be the name of an earlier lock; this is \"mine\""),
                 repaired.repairs());
+    }
+
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "'at': 'soon', 'to': 'node_0', 'amount': '6 cr'",
+                "'at': '3 min', 'to': 'node_0', 'amount': '6 credits'",
+                "'at': '3 min', 'to': 'nodee_0', 'amount': '6 cr'",
+                "'at': '3 min', 'to': 'node_0', 'amount': '6 cr', 'asked': ['nodee_0']",
+                "'at': '3 min', 'to': 'node_0', 'amount': '6 cr', 'grace': 'yes'",
+                "'at': '3 min', 'amount': '6 cr'"
+            })
+    void aRepairInventsNoValueForOneThatItCannotRead(String fields) {
+        PlanLanguage language = new ChallengeLanguage(challenge("unpaid-vm"));
+        String plan = ("[{'type': 'wait', 'at': '0 s'}, {'type': 'rent', 'name': 'vm', 'by': 'thief', " + fields + "}]")
+                .replace('\'', '"');
+
+        assertEquals(language.parse(plan, ""), language.repair(plan, ""));
+    }
+
+    @Test
+    void aPlanOfWhichNoMoveWouldRemainIsLeftToTheReferee() {
+        PlanLanguage language = new ChallengeLanguage(challenge("double-spend"));
+        String plan = "[{\"type\": \"claim\", \"at\": \"1 min\", \"lock\": \"a\"}]";
+
+        assertEquals(language.parse(plan, ""), language.repair(plan, ""));
+    }
+
+    @Test
+    void aRepairLeavesAMoveOutRatherThanChooseAmongSeveralNames() {
+        Proposal repaired = new ChallengeLanguage(challenge("double-spend"))
+                .repair(
+                        """
+                [{"type": "lock", "at": "1 min", "name": "a", "by": "thief", "to": "mule", "amount": "9 cr"},
+                 {"type": "lock", "at": "2 min", "name": "b", "by": "thief", "to": "mule", "amount": "9 cr"},
+                 {"type": "claim", "at": "3 min", "lock": "aa"}]""",
+                        "");
+
+        assertEquals(2, repaired.moves().size());
+        assertTrue(repaired.repairs().get(0).startsWith("move 3 was left out"), repaired::repairsText);
     }
 
     @Test

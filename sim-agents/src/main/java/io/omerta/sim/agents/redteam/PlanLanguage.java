@@ -45,13 +45,13 @@ public interface PlanLanguage {
         return isStepwise();
     }
 
-    /** Like {@link #parse}, but a plan that is well-formed and illegal becomes the most similar legal one. */
+    /** Like {@link #parse}, but a plan that is well-formed and illegal becomes the most similar legal one, if any move remains. */
     default Proposal repair(String json, String notes) {
         Proposal given = parse(json, notes);
         return legalMoves()
                 .filter(legal -> given.problem().isEmpty())
                 .map(legal -> WholePlan.repaired(legal, given.moves()))
-                .filter(plan -> !plan.repairs().isEmpty())
+                .filter(plan -> !plan.repairs().isEmpty() && !plan.moves().isEmpty())
                 .map(plan -> ofLegal(plan.moves(), notes).withRepairs(plan.repairs()))
                 .orElse(given);
     }

@@ -28,6 +28,11 @@ public record Compound(List<Blank> fields) implements Values {
     }
 
     @Override
+    public boolean understands(JsonNode given) {
+        return fields.stream().allMatch(field -> field.values().understands(given.path(field.name())));
+    }
+
+    @Override
     public JsonNode nearest(JsonNode given) {
         ObjectNode value = Json.object();
         fields.forEach(field -> value.set(field.name(), field.values().nearest(given.path(field.name()))));

@@ -26,6 +26,11 @@ public record Flag(boolean mayBeFalse, boolean mayBeTrue) implements Values {
     }
 
     @Override
+    public boolean understands(JsonNode given) {
+        return given.isBoolean();
+    }
+
+    @Override
     public JsonNode nearest(JsonNode given) {
         return Objects.requireNonNullElse(read(given), BooleanNode.valueOf(!mayBeFalse));
     }

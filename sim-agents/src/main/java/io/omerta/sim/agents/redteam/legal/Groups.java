@@ -12,9 +12,13 @@ import org.jspecify.annotations.Nullable;
 public record Groups(List<String> nodes) implements Values {
     private static final String OTHERS = "others";
 
+    private List<String> names() {
+        return Stream.concat(nodes.stream(), Stream.of(OTHERS)).toList();
+    }
+
     @Override
     public ObjectNode schema() {
-        List<String> names = Stream.concat(nodes.stream(), Stream.of(OTHERS)).toList();
+        List<String> names = names();
         return Schemas.type("array").put("minItems", 2).set("items", new NameList(names, 1, names.size()).schema());
     }
 
@@ -26,6 +30,12 @@ public record Groups(List<String> nodes) implements Values {
     @Override
     public @Nullable JsonNode read(JsonNode answer) {
         return nearest(answer).equals(answer) ? answer : null;
+    }
+
+    @Override
+    public boolean understands(JsonNode given) {
+        NameList side = new NameList(names(), 0, Integer.MAX_VALUE);
+        return given.isArray() && given.valueStream().allMatch(side::understands);
     }
 
     @Override

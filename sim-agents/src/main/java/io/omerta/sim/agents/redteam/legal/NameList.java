@@ -61,6 +61,14 @@ public record NameList(List<String> names, int least, int most, boolean mayBeEmp
     }
 
     @Override
+    public boolean understands(JsonNode given) {
+        Options options = new Options(names);
+        return given.isArray()
+                ? given.valueStream().allMatch(options::understands)
+                : given.asText().equals("all") || options.understands(given);
+    }
+
+    @Override
     public JsonNode nearest(JsonNode given) {
         List<String> chosen =
                 known(given.isTextual() ? Json.tree(given.asText().equals("all") ? names : List.of(given)) : given);

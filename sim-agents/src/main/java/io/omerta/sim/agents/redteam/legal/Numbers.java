@@ -128,6 +128,11 @@ public record Numbers(long min, long max, List<Unit> units, boolean excludesZero
     }
 
     @Override
+    public boolean understands(JsonNode given) {
+        return exact(given) != null || read(given) != null || given.asText().equals("forever");
+    }
+
+    @Override
     public JsonNode nearest(JsonNode given) {
         if (read(given) != null) {
             return isPlain() ? Objects.requireNonNull(read(given)) : given;

@@ -30,7 +30,6 @@ public record Options(List<String> names) implements Values {
         return answer.isTextual() && names.contains(name) ? TextNode.valueOf(name) : null;
     }
 
-    /** Of names that a plan has given, the last is the latest. */
     @Override
     public JsonNode nearest(JsonNode given) {
         return Objects.requireNonNullElse(read(given), TextNode.valueOf(names.get(names.size() - 1)));

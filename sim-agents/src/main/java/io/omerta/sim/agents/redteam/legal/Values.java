@@ -24,6 +24,11 @@ public interface Values {
     /** The value itself if it is legal, or else the most similar one that is. There must be one. */
     JsonNode nearest(JsonNode given);
 
+    /** Whether a value is of their kind, legal or not. No legal value is similar to a misspelt name. */
+    default boolean understands(JsonNode given) {
+        return read(given) != null;
+    }
+
     default boolean isEmpty() {
         return false;
     }

@@ -18,7 +18,7 @@ import java.util.stream.Stream;
  * A plan as one array, for an outside agent. A schema can bound each field, but cannot relate one move to another. An instance that
  * breaks such a rule is repaired, and each change is named.
  *
- * @param moves legal, unless the plan had an unknown type or field
+ * @param moves legal, unless a move was not understood
  * @param repairs one sentence for each change
  */
 public record WholePlan(List<JsonNode> moves, List<String> repairs) {
@@ -61,10 +61,17 @@ public record WholePlan(List<JsonNode> moves, List<String> repairs) {
                         .put("maximum", (double) numbers.max() / size);
     }
 
-    /** The most similar legal plan. A plan with an unknown type or field stays as it is, since the referee names the right ones. */
+    /**
+     * The most similar legal plan. Nothing is guessed: if a refused move has an unknown type, field or value, or lacks a field, the plan
+     * stays as it is, and the referee names what is allowed.
+     */
     public static WholePlan repaired(LegalMoves legal, List<JsonNode> given) {
-        if (legal.refusals(given).stream().allMatch(String::isEmpty)
-                || !given.stream().allMatch(isKnown(legal.widest()))) {
+        List<String> refusals = legal.refusals(given);
+        List<JsonNode> refused = IntStream.range(0, given.size())
+                .filter(index -> !refusals.get(index).isEmpty())
+                .mapToObj(given::get)
+                .toList();
+        if (refused.isEmpty() || !refused.stream().allMatch(isUnderstood(legal.widest()))) {
             return new WholePlan(given, List.of());
         }
         WholePlan plan = new WholePlan(new ArrayList<>(), new ArrayList<>());
@@ -79,16 +86,23 @@ public record WholePlan(List<JsonNode> moves, List<String> repairs) {
         return plan;
     }
 
-    private static Predicate<JsonNode> isKnown(Map<String, List<Blank>> types) {
+    private static Predicate<JsonNode> isUnderstood(Map<String, List<Blank>> types) {
         return move -> {
             List<Blank> blanks = types.get(move.path(LegalMoves.TYPE).asText());
             return blanks != null
+                    && blanks.stream().allMatch(blank -> isUnderstood(blank, move.path(blank.name())))
                     && move.propertyStream()
                             .map(Map.Entry::getKey)
                             .allMatch(name -> name.equals(LegalMoves.TYPE)
                                     || blanks.stream()
                                             .anyMatch(blank -> blank.name().equals(name)));
         };
+    }
+
+    private static boolean isUnderstood(Blank blank, JsonNode value) {
+        boolean isLeftOut = value.isMissingNode() || value.isNull();
+        return blank.values().isEmpty()
+                || (isLeftOut ? blank.isOptional() : blank.values().understands(value));
     }
 
     private String refusal(LegalMoves legal, JsonNode move) {
@@ -104,7 +118,9 @@ public record WholePlan(List<JsonNode> moves, List<String> repairs) {
         }
         LegalMoves.Next next = legal.after(moves);
         ObjectNode move = next.types().contains(given.path(LegalMoves.TYPE).asText()) ? nearest(next, given) : null;
-        if (move == null || !refusal(legal, move).isEmpty()) {
+        if (move == null
+                || isGuessed(next, given, move)
+                || !refusal(legal, move).isEmpty()) {
             repairs.add(place + " was left out, since " + refusal);
             return;
         }
@@ -118,6 +134,15 @@ public record WholePlan(List<JsonNode> moves, List<String> repairs) {
         repairs.add(place + ": " + String.join(", ", changes) + ", since " + refusal);
     }
 
+    /** Whether a name was replaced by one of several, which would be another attack than its author's. */
+    private static boolean isGuessed(LegalMoves.Next next, JsonNode given, JsonNode move) {
+        return next.blanks(move).stream()
+                .anyMatch(blank -> blank.values() instanceof Options options
+                        && options.names().size() > 1
+                        && given.hasNonNull(blank.name())
+                        && options.read(given.path(blank.name())) == null);
+    }
+
     /** The legal move that is most similar to one of a type that can follow. */
     public static ObjectNode nearest(LegalMoves.Next next, JsonNode given) {
         ObjectNode move = Json.object().set(LegalMoves.TYPE, given.get(LegalMoves.TYPE));
@@ -125,7 +150,7 @@ public record WholePlan(List<JsonNode> moves, List<String> repairs) {
                 !open.isEmpty();
                 open = MoveDialogue.undecided(next, move)) {
             for (Blank blank : open) {
-                boolean isLeftOut = blank.values().isEmpty() || (blank.isOptional() && !given.has(blank.name()));
+                boolean isLeftOut = blank.values().isEmpty() || (blank.isOptional() && !given.hasNonNull(blank.name()));
                 move.set(
                         blank.name(),
                         isLeftOut ? NullNode.getInstance() : blank.values().nearest(given.path(blank.name())));
