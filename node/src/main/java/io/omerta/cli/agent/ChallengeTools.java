@@ -23,7 +23,7 @@ import java.util.stream.Stream;
 /** Offers the challenges of {@code omerta redteam} to an outside agent. Its plans act on simulated nodes only. */
 final class ChallengeTools {
     static final String PLAN =
-            "A list of moves, as challenge_describe explains them. An illegal move is repaired or left out, and the answer says how. A list inside a string is run as it is, or refused.";
+            "A list of moves, as challenge_describe explains them. An illegal move is repaired or left out, and the answer says how; one that cannot be read is refused. A list inside a string is run as it is, or refused.";
 
     /** The fields of a move depend on the challenge, which is an argument here. */
     private static final JsonNode ANY_MOVES = Json.tree(Map.of(

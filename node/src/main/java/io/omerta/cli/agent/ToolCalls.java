@@ -54,7 +54,9 @@ final class ToolCalls implements McpAsyncToolRepository {
 
     @Override
     public Mono<ToolsPage> list(McpRequestContext context, @Nullable String cursor) {
-        return Mono.just(ToolsPage.of(tools.stream().map(ToolCalls::declaration).toList()));
+        return Mono.just(ToolsPage.of(tools.stream()
+                .map(tool -> declaration(tool, tool.input().schema()))
+                .toList()));
     }
 
     @Override
@@ -62,17 +64,17 @@ final class ToolCalls implements McpAsyncToolRepository {
         return Mono.justOrEmpty(
                         tools.stream().filter(tool -> tool.name().equals(name)).findFirst())
                 .map(tool -> McpAsyncTool.of(
-                        declaration(tool),
+                        declaration(tool, tool.input().enforcedSchema()),
                         (caller, request) ->
                                 Mono.just(McpAsyncResponse.streaming(host -> begin(tool, request, host)))));
     }
 
-    private static Tool declaration(AgentTool tool) {
+    private static Tool declaration(AgentTool tool, Map<String, Object> input) {
         ToolAnnotations.Builder hints = ToolAnnotations.builder().readOnlyHint(tool.readOnly());
         if (tool.contained()) { // both are true by default, and some hosts then refuse a call that nobody approves
             hints.destructiveHint(false).openWorldHint(false);
         }
-        return Tool.builder(tool.name(), tool.input().schema())
+        return Tool.builder(tool.name(), input)
                 .description(tool.description())
                 .annotations(hints.build())
                 .build();

@@ -12,6 +12,7 @@ import java.util.Objects;
 public final class ToolInput {
     private final Map<String, Object> properties = new LinkedHashMap<>();
     private final List<String> required = new ArrayList<>();
+    private final List<String> checkedByTool = new ArrayList<>();
 
     /** Text that must be given. */
     public ToolInput text(String name, String description) {
@@ -27,8 +28,9 @@ public final class ToolInput {
         return add(name, description, Map.of("type", "array", "items", Map.of("type", "string")));
     }
 
-    /** A list of a schema that must be given, or a text that holds it in JSON. */
+    /** A list of a schema that must be given, or a text that holds it in JSON. The tool itself checks what is in it. */
     ToolInput listOrText(String name, JsonNode list, String description) {
+        checkedByTool.add(name);
         required.add(name);
         return add(
                 name,
@@ -58,6 +60,17 @@ public final class ToolInput {
     }
 
     Map<String, Object> schema() {
+        return schema(properties);
+    }
+
+    /** What a call is held to. For one wrong item of a list, a validator would name every alternative that it does not match. */
+    Map<String, Object> enforcedSchema() {
+        Map<String, Object> enforced = new LinkedHashMap<>(properties);
+        checkedByTool.forEach(name -> enforced.put(name, Map.of("type", List.of("array", "string"))));
+        return schema(enforced);
+    }
+
+    private Map<String, Object> schema(Map<String, Object> properties) {
         return Map.of("type", "object", "properties", properties, "required", required, "additionalProperties", false);
     }
 }

@@ -46,6 +46,16 @@ class AgentServerTest {
         OutputStream out = Channels.newOutputStream(toHost.sink());
         List<AgentTool> tools = List.of(
                 new AgentTool("wait", "Waits.", true, new ToolInput(), this::await),
+                new AgentTool(
+                        "try",
+                        "Tries.",
+                        true,
+                        new ToolInput()
+                                .listOrText(
+                                        "plan",
+                                        new JsonMapper().readTree("{\"type\": \"array\", \"maxItems\": 1}"),
+                                        "Moves."),
+                        (arguments, say) -> arguments.json("plan")),
                 new AgentTool("greet", "Greets.", true, new ToolInput(), (arguments, say) -> {
                     List.of("waiting", "waiting", "boots", "waiting").forEach(say);
                     return "hello";
@@ -105,6 +115,19 @@ class AgentServerTest {
         assertEquals("hello", answer().at("/result/content/0/text").asText());
         send(2, "tools/call", meta.formatted("2031-01-01"));
         assertEquals("2026-07-28", answer().at("/error/data/supported/0").asText());
+    }
+
+    @Test
+    void aListBeyondItsSchemaReachesTheToolThatCanRepairIt() throws IOException {
+        String meta = "\"_meta\": {\"io.modelcontextprotocol/protocolVersion\": \"2026-07-28\","
+                + " \"io.modelcontextprotocol/clientCapabilities\": {}}";
+
+        send(1, "tools/list", meta);
+        assertEquals(1, answer().findPath("maxItems").asInt());
+        send(2, "tools/call", meta + ", \"name\": \"try\", \"arguments\": {\"plan\": [1, null]}");
+        assertEquals("[1,null]", answer().at("/result/content/0/text").asText());
+        send(3, "tools/call", meta + ", \"name\": \"try\", \"arguments\": {\"plan\": 1}");
+        assertTrue(answer().at("/result/isError").asBoolean());
     }
 
     @Test
