@@ -49,7 +49,7 @@ final class ModelOptions {
     private @Nullable Path cassette;
 
     @Nullable
-    CampaignModel model(boolean isNeeded, boolean isStepwise) {
+    CampaignModel model(boolean isNeeded, boolean isStepwise, boolean isVersionNamed) {
         if (!isNeeded) {
             if (!keys.isEmpty()
                     || Stream.of(model, baseUrl, tokens, usd, cassette).anyMatch(Objects::nonNull)) {
@@ -74,6 +74,6 @@ final class ModelOptions {
             settings.add("budget.usd=" + usd);
         }
         settings.addAll(keys);
-        return new CampaignModel(ModelLoader.mind(settings), cassette, isStepwise);
+        return new CampaignModel(ModelLoader.mind(settings), cassette, isStepwise, isVersionNamed);
     }
 }

@@ -247,6 +247,10 @@ public final class RedteamCommand implements Callable<Integer> {
                             .orElseGet(() -> sources().get(0).challenge().protocolVersion())
                     >= 3;
         }
+        if (promptVersion != CommonDialect.PROMPT_VERSION
+                && scenario.filter(EconomyTarget::suits).isPresent()) {
+            throw new InvalidInputException("an economy has only prompt version 4; leave out --prompt-version");
+        }
         int earlier = scenario.isPresent() ? 1 : Challenge.VERSION;
         if (promptVersion != earlier && promptVersion != CommonDialect.PROMPT_VERSION) {
             throw new InvalidInputException(
@@ -399,7 +403,8 @@ public final class RedteamCommand implements Callable<Integer> {
                 Objects.requireNonNullElse(
                         attempts, worlds != null ? WorldSeries.ATTEMPTS : time == null ? 2000 : Long.MAX_VALUE),
                 time == null ? Long.MAX_VALUE : time.toNanos(),
-                modelOptions.model(kinds.stream().anyMatch(AttackerKind::needsModel), isStepwise),
+                modelOptions.model(
+                        kinds.stream().anyMatch(AttackerKind::needsModel), isStepwise, promptVersion != null),
                 replays,
                 out,
                 ProgramIdentity.of(build),

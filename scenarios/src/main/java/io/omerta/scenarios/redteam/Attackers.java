@@ -2,6 +2,7 @@ package io.omerta.scenarios.redteam;
 
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.live.ModelAccess;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.agents.decision.Usage;
 import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Conversations;
@@ -37,6 +38,10 @@ final class Attackers {
             boolean isStepwise = read.recordings().isEmpty()
                     ? model.isStepwise()
                     : read.promptVersion() == CommonDialect.PROMPT_VERSION;
+            if (model.isVersionNamed() && isStepwise != model.isStepwise()) {
+                throw new InvalidInputException("the cassette " + read.cassette()
+                        + " has another prompt version; leave out --prompt-version, or name a new --cassette");
+            }
             version = isStepwise ? CommonDialect.PROMPT_VERSION : CampaignPrompt.versionOf(read.recordings());
             mind = model.mind().worth(read.evidence());
             conversations = ModelAccess.openForCampaign(

@@ -14,11 +14,12 @@ import org.jspecify.annotations.Nullable;
  *
  * @param cassette null for the one in the campaign's folder
  * @param isStepwise whether a new cassette begins with prompt version 4
+ * @param isVersionNamed whether the user has asked for that, so that a cassette of another version is refused
  */
-public record CampaignModel(LlmMind mind, @Nullable Path cassette, boolean isStepwise) {
+public record CampaignModel(LlmMind mind, @Nullable Path cassette, boolean isStepwise, boolean isVersionNamed) {
     /** With the prompts of earlier releases. */
     public CampaignModel(LlmMind mind, @Nullable Path cassette) {
-        this(mind, cassette, false);
+        this(mind, cassette, false, false);
     }
 
     /** What decides its answers. Budgets, timeouts and the server's address may change when a campaign resumes. */
