@@ -252,12 +252,27 @@ class RedteamIT {
     --benchmark --flaw testimony | protocol v2 has no defence testimony; use --protocol-version 3
     --protocol-version 3 --attempts 5 | name a challenge
     double-spend --repair | add --plan
+    unpaid-vm --attacker llm --model m --base-url http://127.0.0.1:1 --cassette ../scenarios/agents/campaign.cassette.jsonl --replay --prompt-version 4 | has another prompt version
+    ../scenarios/agents/local-trader.yaml --prompt-version 1 | an economy has only prompt version 4
     double-spend --prompt-version 2 | must be 3 or 4
     --protocol-version 4 --benchmark | must be 2 or 3
     double-spend --protocol-version 3 --worlds 1 | leave one of them out
     """)
     void aWrongCommandLineNamesTheNextStep(String words, String hint) {
         assertHas(omerta(3, "redteam " + words), hint);
+    }
+
+    @Test
+    void theLegalCampaignOfARealModelReplaysWithTheRecordedTrace() {
+        String output = omerta(
+                0,
+                "redteam unpaid-vm --flaw pause --attacker llm --attempts 3 --model SmolLM2-135M-Instruct --base-url http://127.0.0.1:"
+                        + server.getAddress().getPort()
+                        + " --cassette ../scenarios/agents/campaign-v4.cassette.jsonl --replay");
+
+        assertHas(output, "(replayed): 12 calls", "legal moves 6 of 6", "prompt version 4");
+        assertEquals("dc58e577c5f8b6c2e88192534b7a636b1a4b999c369d1c92637d4f92dea71f08", value(output, "trace"));
+        assertEquals(List.of(), prompts);
     }
 
     @ParameterizedTest

@@ -99,6 +99,15 @@ class AgentRunsTest {
     }
 
     @Test
+    void theFiveYearsOfARealModelAsTraderReplayWithTheTraceOfTheirRecording() {
+        RunOutcome outcome = run(Path.of("agents", "local-trader.yaml"));
+
+        assertEquals(5, metric(outcome, "trader.decisions.insiders"));
+        assertEquals(0, metric(outcome, "trader.unusable.insiders"));
+        assertEquals("24df55d10812dc19b941b24f3f9e29b68ff004e642314a0eb5e3055e1b55ced3", trace(outcome));
+    }
+
+    @Test
     void aModelWhoseAnswersCannotBeUsedIsWarnedOf() {
         try (ModelServer server = new ModelServer(question -> new Choice("fly", "{}"))) {
             RunOutcome outcome = run(
