@@ -1,6 +1,7 @@
 package io.omerta.node.host;
 
 import io.omerta.node.share.FairQueue;
+import io.omerta.node.store.JournalException;
 import io.omerta.protocol.chain.Journal;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.HostLimits;
@@ -112,6 +113,9 @@ public final class LiveHost implements AutoCloseable {
             started.join();
         } catch (CompletionException e) {
             Throwable cause = Objects.requireNonNull(e.getCause());
+            if (cause instanceof JournalException ofDisk) {
+                throw ofDisk;
+            }
             throw new IllegalStateException(setup.name() + " cannot start: " + cause.getMessage(), cause);
         }
         return host;
