@@ -8,6 +8,8 @@ import sys
 from collections.abc import Callable, Mapping
 from typing import Any
 
+from omerta.sim._json import encode
+
 VERSION = 1
 
 
@@ -30,6 +32,6 @@ def steer(decide: Callable[[dict[str, Any]], Mapping[str, Any] | None]) -> None:
                     f"omerta.sim speaks protocol {VERSION}, not {figures['version']}; install this Omerta's package"
                 )
             random.seed(f"{figures['seed']} {figures['day']}")
-            answer = json.dumps(dict(decide(figures) or {}))
+            answer = encode(dict(decide(figures) or {}))
             sys.stderr.flush()
             print(answer, file=answers, flush=True)

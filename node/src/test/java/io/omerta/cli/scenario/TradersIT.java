@@ -22,6 +22,7 @@ import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.Stream;
 import java.util.zip.GZIPInputStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -303,6 +304,115 @@ class TradersIT {
             })
     void aProgramThatNeverDecidesIsInconclusive(String source, String cause) throws IOException {
         assertHas(omerta(2, "run " + withProgram(40, source)), "never decided", cause);
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            value = {
+                "answer | answer | more answers than it had questions",
+                "'json.dumps({\"debug\": 1})' | answer | never decided"
+            })
+    void aSecondLineHasTheSameEffectWheneverItComes(String first, String second, String cause) throws IOException {
+        String source =
+                """
+                import json, sys, time
+                for line in sys.stdin:
+                    answer = json.dumps({"price_percent": 1 + json.loads(line)["day"]})
+                    sys.stdout.write(%s + "\\n")
+                    %s
+                    sys.stdout.write(%s + "\\n")
+                    sys.stdout.flush()
+                """;
+
+        String together = omerta(2, "run " + withProgram(100, source.formatted(first, "pass", second)));
+        String apart = omerta(
+                2, "run " + withProgram(100, source.formatted(first, "sys.stdout.flush(); time.sleep(0.05)", second)));
+
+        assertHas(together, cause);
+        assertHas(apart, cause);
+        assertEquals(value(together, "trace"), value(apart, "trace"));
+    }
+
+    @Test
+    void aProgramMayAnswerWithTheNumbersOfAnArrayLibrary() throws IOException {
+        String source =
+                """
+                from omerta.sim import steer
+                class Int64:
+                    def tolist(self): return 77
+                steer(lambda figures: {"price_percent": Int64()})
+                """;
+
+        assertHas(strategies(omerta(0, "run " + withProgram(5, source))).get(0), ",77,");
+    }
+
+    @Test
+    void aTraderThatOnlyEverIsLateIsGivenUp() throws IOException {
+        answer("strategy", STALL, STALL, STALL);
+
+        String output = omerta(2, "run " + withModel(150, ", timeout: 1 s") + RECORD);
+
+        assertHas(output, "never decided");
+        assertHas(strategies(output).get(2), "did not answer in time");
+        assertHas(strategies(output).get(3), "not asked");
+        assertEquals(5, metric(output, "trader.unusable.insiders"));
+    }
+
+    private String campaign(int status, Path scenario, List<String> settings) {
+        settings.forEach(setting -> answer("plan", ", \"moves\": [{" + setting + "}]"));
+        return omerta(
+                status,
+                "redteam " + scenario + " --attempts " + settings.size()
+                        + " --attacker llm --model m --model-set structured_output=true --base-url " + address());
+    }
+
+    @Test
+    void aHarmlessPlanDoesNotWinByChance() throws IOException {
+        Path scenario = Files.writeString(
+                folder.resolve("flaky.yaml"),
+                """
+                schema_version: 3
+                economy:
+                  type: nodes
+                  days: 20
+                  groups:
+                    - name: members
+                      count: 20
+                      buys: {per_day: 0.1}
+                      sells: {machines: 4}
+                      decides: {type: schedule, strategies: [{failing_percent: 100, fail_rate_percent: 40}]}
+                    - {name: insiders, count: 5, buys: {per_day: 0.5}, decides: {type: schedule, attacker: true}}
+                adversary: {served_at_least: 97 %}
+                """);
+
+        String output = campaign(
+                0,
+                scenario,
+                Stream.of(90, 80, 70, 60, 50, 40, 30, 20)
+                        .map(percent -> "\"buying_percent\": " + percent)
+                        .toList());
+
+        assertHas(output, "No win in 8 attempts", "but it does not win with seed");
+    }
+
+    @Test
+    void aPlanThatSpoilsItsRunIsNotHiddenBehindTheOthers() throws IOException {
+        Files.writeString(
+                folder.resolve("shy.py"),
+                """
+                from omerta.sim import steer
+                steer(lambda figures: {"price_percent": 100} if figures["day"] and figures["other_lowest_cr"] > 1 else {})
+                """);
+        Path scenario = economy(31, "type: schedule, attacker: true", "");
+        Files.writeString(
+                scenario,
+                Files.readString(scenario).replace("type: node}", "type: program, command: [python3, shy.py]}"));
+
+        String output = campaign(2, scenario, List.of("\"price_percent\": 101", "\"price_percent\": 1"));
+
+        assertHas(output, "under the plan of attempt 2", "never decided");
+        assertHas(omerta(2, "run " + file(output, "unscored.yaml")), "never decided");
     }
 
     @Test

@@ -73,17 +73,24 @@ final class ProgramProcess {
         return ask(event, timeoutNanos, true);
     }
 
-    /** Like {@link #ask}, but the first line is the answer, whatever it looks like. */
+    /**
+     * Like {@link #ask}, but the next line of its output is the answer, whatever it looks like and whenever it was written. So the answers
+     * do not depend on how fast the program is.
+     */
     byte[] askPlainly(byte[] event, long timeoutNanos) throws NoAnswer {
         return ask(event, timeoutNanos, false);
     }
 
     private byte[] ask(byte[] event, long timeoutNanos, boolean skipsBanner) throws NoAnswer {
         long allowedNanos = timeoutNanos + (hasAnswered ? 0 : START_NANOS);
-        filled = 0;
+        if (skipsBanner) {
+            filled = 0;
+        } else if (hasAnswered) {
+            dropLine();
+        }
         leftNanos.set(allowedNanos);
         try {
-            write(event);
+            write(event, skipsBanner);
             readLine();
             if (skipsBanner && !hasAnswered) {
                 skipBanner();
@@ -115,21 +122,50 @@ final class ProgramProcess {
         }
     }
 
-    private void write(byte[] event) throws IOException {
+    private void write(byte[] event, boolean mustArrive) throws IOException {
         try {
             process.getOutputStream().write(event);
             process.getOutputStream().flush();
         } catch (IOException closed) {
             readLine(); // what it printed before it exited belongs in the message
-            throw closed;
+            if (mustArrive) {
+                throw closed;
+            }
         }
+    }
+
+    private void dropLine() {
+        filled -= lineEnd + 1;
+        System.arraycopy(buffer, lineEnd + 1, buffer, 0, filled);
+    }
+
+    private boolean looksLikeAnswer() {
+        return ANSWER.matcher(new String(buffer, 0, Math.min(lineEnd, 200), StandardCharsets.ISO_8859_1))
+                .lookingAt();
+    }
+
+    /** After the last {@link #askPlainly}: closes its input, and says whether another answer follows within a second. */
+    boolean answersUnasked() {
+        tree.discover();
+        closeInput();
+        leftNanos.set(SILENCE_NANOS);
+        try {
+            dropLine();
+            readLine();
+            return looksLikeAnswer();
+        } catch (IOException | InvalidAnswer none) {
+            return false;
+        }
+    }
+
+    boolean isTimedOut() {
+        return isTimedOut;
     }
 
     /** What a program prints before it can redirect its output, as an imported library may, counts as standard error. */
     private void skipBanner() throws IOException {
         int skipped = 0;
-        while (!ANSWER.matcher(new String(buffer, 0, Math.min(lineEnd, 200), StandardCharsets.ISO_8859_1))
-                .lookingAt()) {
+        while (!looksLikeAnswer()) {
             banner = banner.isEmpty() ? line() : banner;
             errors.add(buffer, lineEnd + 1);
             skipped += lineEnd + 1;
@@ -137,8 +173,7 @@ final class ProgramProcess {
                 throw new InvalidAnswer(
                         "it has printed more than 64 KiB before its first answer, the limit; print to standard error instead");
             }
-            filled -= lineEnd + 1;
-            System.arraycopy(buffer, lineEnd + 1, buffer, 0, filled);
+            dropLine();
             readLine();
         }
         banner = "";

@@ -342,6 +342,7 @@ public final class Campaign {
 
     private Reported finish() throws Exception {
         target.keep(folder).forEach(row -> report.fact(row.get(0), row.get(1)));
+        target.doubt().ifPresent(report::doubted);
         Attempt win = report.win().orElse(null);
         try {
             if (win != null) {

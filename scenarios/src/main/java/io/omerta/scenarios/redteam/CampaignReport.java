@@ -79,6 +79,11 @@ final class CampaignReport {
         notes.add(RunResult.WARNING + "the plan tested nothing: " + reason + ".");
     }
 
+    void doubted(String reason) {
+        isInconclusive = true;
+        notes.add(RunResult.WARNING + reason + ".");
+    }
+
     static String stopNote(String reason) {
         return RunResult.WARNING + "stopped early: " + reason
                 + ". The attempts so far are kept, and the same command resumes.";

@@ -34,17 +34,28 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Predicate;
+import java.util.stream.LongStream;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
  * An economy with a group of attackers. A schedule for that group wins if the honest members get less than a share of the service that
- * they get, in the last 365 days, while the group behaves as nodes do.
+ * they get, in the last 365 days, while the group behaves as nodes do. It must do so with several seeds.
  */
 public final class EconomyTarget implements Target {
     private static final int STRONGEST = 5;
+    private static final String UNSCORED = "unscored.yaml";
+
+    /** A plan that wins by chance with the scenario's seed is unlikely to do so with as many others. */
+    private static final int CONFIRMATIONS = 4;
+
     private static final double MICROS = 1e6;
     private static final Scale POINTS = new Scale(
             "points",
@@ -56,7 +67,8 @@ public final class EconomyTarget implements Target {
     private final double keptShare;
     private final StrategyLanguage language;
     private final List<Attempt> strongest = new ArrayList<>();
-    private @Nullable Trial calm;
+    private final Map<Long, Trial> calmBySeed = new TreeMap<>();
+    private @Nullable Attempt unscored;
 
     private EconomyTarget(Scenario scenario, TradingStudy study, CancellationToken cancellation) {
         this.scenario = scenario;
@@ -153,15 +165,32 @@ public final class EconomyTarget implements Target {
     }
 
     private Trial calm() {
-        if (calm == null) {
-            calm = trials.run(EconomyTrials.NO_ATTACK);
-        }
-        return calm;
+        return calm(scenario.seed());
+    }
+
+    private Trial calm(long seed) {
+        return calmBySeed.computeIfAbsent(seed, any -> trials.run(EconomyTrials.NO_ATTACK, seed));
+    }
+
+    private Trial run(Schedule schedule) {
+        return trials.run(schedule, scenario.seed());
     }
 
     /** In percent of the jobs, rounded as a saved scenario states it. */
     private double bound() {
-        return Math.floor(100 * keptShare * EconomyTrials.served(calm())) / 100;
+        return bound(scenario.seed());
+    }
+
+    private double bound(long seed) {
+        return Math.floor(100 * keptShare * EconomyTrials.served(calm(seed))) / 100;
+    }
+
+    /** The first of the next seeds with which a plan does not win. */
+    private OptionalLong refutingSeed(Schedule schedule) {
+        return LongStream.rangeClosed(1, CONFIRMATIONS)
+                .map(step -> (scenario.seed() + step) & Long.MAX_VALUE)
+                .filter(seed -> !wins(trials.run(schedule, seed), seed))
+                .findFirst();
     }
 
     @Override
@@ -187,7 +216,7 @@ public final class EconomyTarget implements Target {
         if (!proposal.problem().isEmpty()) {
             return new Attempt(number, proposal, Attempt.Status.MALFORMED, PlanResult.refused(List.of()));
         }
-        Trial trial = trials.run(schedule(proposal));
+        Trial trial = run(schedule(proposal));
         double served = EconomyTrials.served(trial);
         List<PlanResult.MoveOutcome> moves =
                 Collections.nCopies(proposal.entries().size(), new PlanResult.MoveOutcome(PlanResult.Status.DONE, ""));
@@ -201,12 +230,14 @@ public final class EconomyTarget implements Target {
                     new PlanResult(moves, null, new TreeSet<>(), trial.trace()),
                     new Attempt.Observed(List.of(), "under the plan of attempt " + number + ", " + failure.get(), ""));
         }
-        PlanResult result = new PlanResult(
-                moves,
-                new PlanResult.Loss(
-                        Math.round((100 - served) * MICROS), Math.round((100 - bound()) * MICROS), outcome(trial)),
-                new TreeSet<>(),
-                trial.trace());
+        long boundMicros = Math.round((100 - bound()) * MICROS);
+        PlanResult.Loss loss = new PlanResult.Loss(Math.round((100 - served) * MICROS), boundMicros, outcome(trial));
+        OptionalLong refuting = loss.scoreMicros() > 0 ? refutingSeed(schedule(proposal)) : OptionalLong.empty();
+        if (refuting.isPresent()) {
+            loss = new PlanResult.Loss(
+                    boundMicros, boundMicros, loss.text() + ", but it does not win with seed " + refuting.getAsLong());
+        }
+        PlanResult result = new PlanResult(moves, loss, new TreeSet<>(), trial.trace());
         return new Attempt(number, proposal, result.isWin() ? Attempt.Status.WIN : Attempt.Status.WITHIN_BOUND, result);
     }
 
@@ -224,7 +255,16 @@ public final class EconomyTarget implements Target {
     }
 
     @Override
+    public Optional<String> doubt() {
+        return Optional.ofNullable(unscored)
+                .map(attempt -> attempt.reason() + "; " + UNSCORED + " in the report's folder runs that plan");
+    }
+
+    @Override
     public void counted(Attempt attempt) {
+        if (unscored == null && attempt.status() == Attempt.Status.UNSCORED) {
+            unscored = attempt;
+        }
         if (attempt.result().loss() != null
                 && strongest.stream()
                         .noneMatch(other ->
@@ -240,6 +280,12 @@ public final class EconomyTarget implements Target {
     /** Also without a win, the plans that hurt most are worth longer runs and other seeds. */
     @Override
     public List<List<String>> keep(Path folder) throws IOException {
+        if (unscored != null) {
+            write(
+                    trials.draft(schedule(unscored.proposal())),
+                    "Attempt " + unscored.number() + " against " + scenario.name() + ", which has no score.",
+                    folder.resolve(UNSCORED));
+        }
         for (int i = 0; i < strongest.size(); i++) {
             Attempt attempt = strongest.get(i);
             write(
@@ -275,8 +321,8 @@ public final class EconomyTarget implements Target {
     @Override
     public Win save(Attempt win, Path folder, CancellationToken unused) throws IOException {
         Schedule least = minimised(schedule(win.proposal()));
-        Trial trial = trials.run(least);
-        if (!wins(trial)) {
+        Trial trial = run(least);
+        if (!wins(trial, scenario.seed())) {
             throw new Campaign.Diverged(
                     "attempt " + win.number() + " does not win again, so a trader has changed or is not deterministic");
         }
@@ -290,7 +336,7 @@ public final class EconomyTarget implements Target {
                                 "attack",
                                 "{id: R-" + id + ", attacker: " + Resolved.quote("the group " + attackers())
                                         + ", idea: A minimised schedule of strategies., defence: The rules of the nodes.,"
-                                        + " happened: [{metric: trade.wanted, over: every, at_least: 1}], resisted: [{id: jobs-served, metric: "
+                                        + " happened: [{metric: " + sign(trial) + ", over: every, at_least: 1}], resisted: [{id: jobs-served, metric: "
                                         + EconomyTrials.SERVED + ", over: every, at_least: " + bound() + "}]}"),
                 "Found in " + scenario.name() + ": " + outcome(trial) + ".",
                 file);
@@ -298,20 +344,38 @@ public final class EconomyTarget implements Target {
         return new Win(plan + "; " + percent(EconomyTrials.served(trial)) + " served", file, List.of());
     }
 
-    private boolean wins(Trial trial) {
-        return failure(trial).isEmpty() && EconomyTrials.served(trial) < bound();
+    /** The metric that shows that the attackers took part. A group that wins by staying out of the market has none but the demand. */
+    private static String sign(Trial win) {
+        return Stream.of("attack.income", "attack.rented")
+                .filter(metric -> win.metrics().getOrDefault(metric, 0.0) >= 1)
+                .findFirst()
+                .orElse("trade.wanted");
+    }
+
+    private boolean wins(Trial trial, long seed) {
+        return failure(trial).isEmpty() && EconomyTrials.served(trial) < bound(seed);
+    }
+
+    /** Tries the other seeds on the result alone, and on each step only if that fails. */
+    private Schedule minimised(Schedule win) {
+        Predicate<Schedule> winsOnce = plan -> wins(run(plan), scenario.seed());
+        Schedule least = minimised(win, winsOnce);
+        return refutingSeed(least).isEmpty()
+                ? least
+                : minimised(win, winsOnce.and(plan -> refutingSeed(plan).isEmpty()));
     }
 
     /** Drops each strategy, and then makes each setting honest in all that are left, if the plan still wins. */
-    private Schedule minimised(Schedule win) {
+    private static Schedule minimised(Schedule win, Predicate<Schedule> wins) {
         Schedule least = win;
         for (int i = win.phases().size() - 1; i >= 0; i--) {
             List<Schedule.Phase> fewer = new ArrayList<>(least.phases());
             fewer.remove(i);
-            least = simpler(least, fewer);
+            least = simpler(wins, least, fewer);
         }
         for (Strategy.Setting setting : Strategy.Setting.values()) {
             least = simpler(
+wins,
                     least,
                     least.phases().stream()
                             .map(phase -> new Schedule.Phase(
@@ -321,8 +385,8 @@ public final class EconomyTarget implements Target {
         return least;
     }
 
-    private Schedule simpler(Schedule winning, List<Schedule.Phase> phases) {
+    private static Schedule simpler(Predicate<Schedule> wins, Schedule winning, List<Schedule.Phase> phases) {
         Schedule other = new Schedule(phases);
-        return !other.equals(winning) && wins(trials.run(other)) ? other : winning;
+        return !other.equals(winning) && wins.test(other) ? other : winning;
     }
 }

@@ -17,7 +17,7 @@ import java.util.Map;
 import java.util.concurrent.CancellationException;
 import java.util.stream.Collectors;
 
-/** Runs the first replication of an economy with a schedule in place of its attackers' trader. */
+/** Runs one replication of an economy with a schedule in place of its attackers' trader. */
 final class EconomyTrials {
     static final String SERVED = "trade.served_last_year";
     static final Schedule NO_ATTACK = new Schedule(List.of());
@@ -73,8 +73,9 @@ final class EconomyTrials {
     }
 
     /** @throws CancellationException if the campaign is interrupted */
-    Trial run(Schedule schedule) {
-        Trial trial = Trial.of(draft(schedule).loadAs(name), Long.MAX_VALUE, cancellation::isCancelled);
+    Trial run(Schedule schedule, long seed) {
+        Trial trial = Trial.of(
+                draft(schedule).with("seed", Long.toString(seed)).loadAs(name), Long.MAX_VALUE, cancellation::isCancelled);
         if (trial == null || cancellation.isCancelled()) {
             throw new CancellationException("interrupted");
         }

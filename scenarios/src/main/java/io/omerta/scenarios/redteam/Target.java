@@ -88,6 +88,11 @@ public interface Target {
     /** Receives every attempt of a campaign, stored ones too. */
     default void counted(Attempt attempt) {}
 
+    /** Why the attempts so far cannot show that the target holds. */
+    default Optional<String> doubt() {
+        return Optional.empty();
+    }
+
     /** Writes what is worth keeping beside a win, and returns rows for the summary. */
     default List<List<String>> keep(Path folder) throws IOException {
         return List.of();

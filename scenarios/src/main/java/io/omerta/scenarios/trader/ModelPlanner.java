@@ -33,6 +33,7 @@ final class ModelPlanner implements Planner {
     private final @Nullable ChatPort model;
     private final String system;
     private long asked;
+    private boolean wasLate;
 
     /** @param conversations null if they are off */
     ModelPlanner(SteeredTrader.ByModel trader, String group, @Nullable Conversations conversations) {
@@ -59,10 +60,16 @@ final class ModelPlanner implements Planner {
         ChatReply reply = model.ask(
                 new ChatPort.Caller(group, asked++, 0),
                 new ChatRequest(mind.settings(), system, situation.toString(), List.of(tool())));
+        wasLate = reply.ending() == ChatReply.Ending.LATE;
         if (reply.ending() != ChatReply.Ending.CHOSE) {
             throw new StrategyJson.Illegal("the model " + reply.ending().words());
         }
         return reply.arguments();
+    }
+
+    @Override
+    public boolean wasLate() {
+        return wasLate;
     }
 
     @Override

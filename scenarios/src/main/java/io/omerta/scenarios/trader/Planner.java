@@ -13,6 +13,17 @@ interface Planner extends AutoCloseable {
      */
     JsonNode answer(ObjectNode situation) throws StrategyJson.Illegal;
 
+    /** Whether the last answer missed its timeout. */
+    boolean wasLate();
+
+    /** Its last answer could not be used. */
+    default void rejected() {}
+
+    /** Once it is closed: whether it gave more answers than it had questions, so that they were taken for the wrong ones. */
+    default boolean isOutOfStep() {
+        return false;
+    }
+
     /** The most characters of its notes that are kept. */
     int notesMax();
 

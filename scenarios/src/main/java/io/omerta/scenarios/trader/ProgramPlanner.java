@@ -18,6 +18,7 @@ final class ProgramPlanner implements Planner {
 
     private final Questions questions;
     private final ObjectNode heading;
+    private boolean isOutOfStep;
 
     /** @param seed for the program's own random draws */
     ProgramPlanner(ProgramCommand program, String group, long seed, BooleanSupplier showsErrors) {
@@ -39,16 +40,27 @@ final class ProgramPlanner implements Planner {
             throw new StrategyJson.Illegal(String.valueOf(failure.getMessage()));
         }
         try {
-            JsonNode answer = Json.read(line);
-            if (!answer.isObject()) {
-                questions.close(); // the answer may follow this line
-            }
-            return answer;
+            return Json.read(line);
         } catch (JsonProcessingException notJson) {
-            questions.close();
             throw new StrategyJson.Illegal("the program's line is not JSON: " + PeerText.plain(line, QUOTED_MAX)
                     + "; print everything but the answer to standard error");
         }
+    }
+
+    @Override
+    public boolean wasLate() {
+        return questions.wasLate();
+    }
+
+    /** The line may not have been meant as the answer, which would then be taken for the next one. */
+    @Override
+    public void rejected() {
+        questions.close();
+    }
+
+    @Override
+    public boolean isOutOfStep() {
+        return isOutOfStep;
     }
 
     @Override
@@ -58,6 +70,6 @@ final class ProgramPlanner implements Planner {
 
     @Override
     public void close() {
-        questions.close();
+        isOutOfStep |= questions.closeWithSurplus();
     }
 }

@@ -14,6 +14,9 @@ import java.util.List;
 final class Steering implements StrategyTeam.Source {
     static final String NOTES = "notes";
 
+    /** After so many late answers and no other, a run does not wait out the timeout of each further decision. */
+    private static final int SILENCES_MAX = 3;
+
     /**
      * What holds from a day on.
      *
@@ -28,6 +31,9 @@ final class Steering implements StrategyTeam.Source {
     private final int days;
     private Decision latest = new Decision(0, Strategy.HONEST, "", "");
     private Roster.Totals totals = Roster.Totals.NONE;
+
+    /** In a row, from the first decision. */
+    private int lateAnswers;
 
     Steering(String group, Planner planner, int everyDays, int days) {
         this.group = group;
@@ -53,6 +59,10 @@ final class Steering implements StrategyTeam.Source {
     }
 
     private Decision decide(int day, ObjectNode situation) {
+        if (lateAnswers == SILENCES_MAX) {
+            return new Decision(
+                    day, latest.strategy(), "", "not asked, since its first " + SILENCES_MAX + " answers were late");
+        }
         try {
             JsonNode answer = planner.answer(situation);
             Strategy strategy = StrategyJson.read(answer, latest.strategy(), NOTES);
@@ -61,6 +71,10 @@ final class Steering implements StrategyTeam.Source {
             }
             return new Decision(day, strategy, notes(answer.path(NOTES)), "");
         } catch (StrategyJson.Illegal unusable) {
+            if (planner.wasLate() && lateAnswers == decisions.size()) {
+                lateAnswers++;
+            }
+            planner.rejected();
             return new Decision(day, latest.strategy(), latest.notes(), String.valueOf(unusable.getMessage()));
         }
     }
