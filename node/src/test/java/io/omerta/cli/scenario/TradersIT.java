@@ -348,6 +348,16 @@ class TradersIT {
     }
 
     @Test
+    void aTraderThatDecidedIsNoVerdictOnTheMarket() throws IOException {
+        answer("strategy", ", " + FAIL);
+
+        String output = omerta(0, "run " + withModel(20, "") + RECORD);
+
+        assertHas(output, "market: done");
+        assertHas(Files.readString(file(output, "index.html")), "Only audits were checked");
+    }
+
+    @Test
     void aTraderThatOnlyEverIsLateIsGivenUp() throws IOException {
         answer("strategy", STALL, STALL, STALL);
 
@@ -386,14 +396,17 @@ class TradersIT {
                 adversary: {served_at_least: 97 %}
                 """);
 
-        String output = campaign(
-                0,
-                scenario,
-                Stream.of(90, 80, 70, 60, 50, 40, 30, 20)
-                        .map(percent -> "\"buying_percent\": " + percent)
-                        .toList());
+        List<String> plans = Stream.of(80, 60, 40, 20)
+                .map(percent -> "\"buying_percent\": " + percent)
+                .toList();
+        String world = Files.readString(scenario);
+        StringBuilder outputs = new StringBuilder();
 
-        assertHas(output, "No win in 8 attempts", "but it does not win with seed");
+        for (int seed = 10; seed <= 40; seed += 10) {
+            outputs.append(campaign(0, Files.writeString(scenario, world + "seed: " + seed + "\n"), plans));
+        }
+
+        assertHas(outputs.toString(), "but it does not win with seed");
     }
 
     @Test

@@ -18,6 +18,9 @@ public record Claim(String id, String statement, List<Check> checks) {
     /** The checks of an economy's own bookkeeping. They hold in a market that has collapsed, too. */
     private static final List<String> AUDITS = List.of("money-adds-up", "coins-are-conserved");
 
+    /** So do those that a model or program has set a strategy. */
+    private static final String TRADER_AUDITS = "trader-decides-";
+
     public Claim {
         checks = List.copyOf(checks);
     }
@@ -44,11 +47,12 @@ public record Claim(String id, String statement, List<Check> checks) {
                 .toList();
     }
 
-    /** Whether a run checked nothing but an audit of money, which held: that is no verdict on what was studied. */
+    /** Whether a run checked nothing but audits of money and of traders, which held: that is no verdict on what was studied. */
     public static boolean areOnlyAudits(List<Verdict> verdicts) {
         return !verdicts.isEmpty()
                 && of(verdicts).stream()
-                        .allMatch(claim -> AUDITS.contains(claim.id) && claim.outcome() == Outcome.HELD);
+                        .allMatch(claim -> (AUDITS.contains(claim.id) || claim.id.startsWith(TRADER_AUDITS))
+                                && claim.outcome() == Outcome.HELD);
     }
 
     /** Runs with variants write {@code variant/id} and {@code variant: statement}. */

@@ -219,7 +219,9 @@ public final class ReportPage {
                 ? ""
                 : (checked == 1 ? "1 property" : checked + " properties") + ": " + String.join(", ", parts) + ". ";
         if (Claim.areOnlyAudits(result.verdicts())) {
-            properties = "Only the audit of money was checked, and it held. ";
+            properties = Claim.of(result.verdicts()).size() == 1
+                    ? "Only the audit of money was checked, and it held. "
+                    : "Only audits were checked, and they held. ";
         }
         if (result.completion() == RunResult.Completion.COMPLETE) {
             return properties.strip();

@@ -336,7 +336,8 @@ public final class EconomyTarget implements Target {
                                 "attack",
                                 "{id: R-" + id + ", attacker: " + Resolved.quote("the group " + attackers())
                                         + ", idea: A minimised schedule of strategies., defence: The rules of the nodes.,"
-                                        + " happened: [{metric: " + sign(trial) + ", over: every, at_least: 1}], resisted: [{id: jobs-served, metric: "
+                                        + " happened: [{metric: " + sign(trial)
+                                        + ", over: every, at_least: 1}], resisted: [{id: jobs-served, metric: "
                                         + EconomyTrials.SERVED + ", over: every, at_least: " + bound() + "}]}"),
                 "Found in " + scenario.name() + ": " + outcome(trial) + ".",
                 file);
@@ -375,7 +376,7 @@ public final class EconomyTarget implements Target {
         }
         for (Strategy.Setting setting : Strategy.Setting.values()) {
             least = simpler(
-wins,
+                    wins,
                     least,
                     least.phases().stream()
                             .map(phase -> new Schedule.Phase(

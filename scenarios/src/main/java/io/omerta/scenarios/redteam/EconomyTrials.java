@@ -75,7 +75,9 @@ final class EconomyTrials {
     /** @throws CancellationException if the campaign is interrupted */
     Trial run(Schedule schedule, long seed) {
         Trial trial = Trial.of(
-                draft(schedule).with("seed", Long.toString(seed)).loadAs(name), Long.MAX_VALUE, cancellation::isCancelled);
+                draft(schedule).with("seed", Long.toString(seed)).loadAs(name),
+                Long.MAX_VALUE,
+                cancellation::isCancelled);
         if (trial == null || cancellation.isCancelled()) {
             throw new CancellationException("interrupted");
         }

@@ -99,8 +99,9 @@ public final class SteeredGroups implements AutoCloseable {
                     true,
                     usable + " of " + steering.decisions.size() + " answers were used");
             if (steering.planner.isOutOfStep()) {
-                check = check.undecided("the program wrote more answers than it had questions, so they were used on the wrong days;"
-                        + " write one line for each, and print everything else to standard error");
+                check = check.undecided(
+                        "the program wrote more answers than it had questions, so they were used on the wrong days;"
+                                + " write one line for each, and print everything else to standard error");
             }
             checks.add(
                     usable > 0
