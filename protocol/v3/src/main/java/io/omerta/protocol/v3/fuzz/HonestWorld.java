@@ -7,6 +7,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Stream;
 
 /** Everybody is honest, and anybody may be restored from any earlier backup. The steward changes the witnesses and hands over. */
@@ -63,6 +64,11 @@ final class HonestWorld extends World {
                 && members.steward().equals(steward.id)
                 && steward.node().office().unheardPeers().isEmpty()) {
             Member next = draws.oneIn(2) ? steward : draws.any(present);
+            Optional<String> refusal = steward.node().office().listRefusal(next.id);
+            if (refusal.isPresent()) {
+                log.note(steward + " cannot hand over: " + refusal.get());
+                return;
+            }
             signList(next);
             // A copy of the list and of what it names must survive.
             club.setLossRate(0);

@@ -42,6 +42,15 @@ class FuzzTest {
     }
 
     @ParameterizedTest
+    @ValueSource(longs = {20_270_506_774L, 20_270_506_828L})
+    void aHandoverIsRefusedOnceRestoresHaveTakenTheListsHead(long seed) {
+        Fuzzer.Result result = Fuzzer.run(seed, List.of());
+
+        assertNull(result.violation());
+        assertTrue(result.events().toString().contains("cannot hand over: this node lacks admissions or seals"));
+    }
+
+    @ParameterizedTest
     @ValueSource(longs = {9_100_118, 20_270_307_565L, 20_270_308_488L})
     void aSlotOfWhichRestoresHaveTakenEveryCopyIsCountedApart(long seed) {
         Fuzzer.Result result = Fuzzer.run(seed, List.of());
