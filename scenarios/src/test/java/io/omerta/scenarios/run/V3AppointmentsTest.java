@@ -95,6 +95,14 @@ class V3AppointmentsTest {
         assertTrue(result.toString().contains("the steward was dishonest"), result::toString);
     }
 
+    @Test
+    void aLockIsNotGuaranteedIfItsProviderLeavesWithTheLastCopyOfATestimony() throws IOException {
+        PlanResult result =
+                run(Files.readString(Path.of("src/test/resources/io/omerta/scenarios/run/lost-testimony.yaml")));
+
+        assertTrue(result.toString().contains("no copy of a statement has survived"), result::toString);
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"lost-head.yaml", "lost-head-at-handover.yaml", "lost-first-list.yaml"})
     void ledgersAgreeAgainOnceTheStewardHasReplacedAListThatARestoreHasSpoiled(String file) throws IOException {

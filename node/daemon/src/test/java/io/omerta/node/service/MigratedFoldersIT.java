@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.wire.PeerId;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -101,9 +102,12 @@ class MigratedFoldersIT {
 
             net.skip(Duration.ofDays(30));
             net.start(STEWARD);
+            // Without its testimony, which may have to wait ten minutes, the provider's closing would win and need no
+            // top-up.
             net.await(
-                    "it releases the lock",
-                    () -> net.balanceMicros(STEWARD, STEWARD) > Amount.micros(consumer) - 61 * CREDIT);
+                    "its release of the lock is firm",
+                    Duration.ofMinutes(1),
+                    () -> firmMicros(net, STEWARD) > Amount.micros(consumer) - 61 * CREDIT);
             net.start("dave", "carol", AWAY);
             if (needsSteward) {
                 net.ask(AWAY, "rekey", "key", net.invite(STEWARD));
@@ -142,6 +146,14 @@ class MigratedFoldersIT {
             net.ask("dave", "pay", "peer", net.id("erin").toHex(), "amount", "1");
             net.await("trade goes on", () -> net.balanceMicros(STEWARD, "erin") == CREDIT);
         }
+    }
+
+    private static long firmMicros(MovingNetwork net, String name) {
+        PeerId id = net.id(name);
+        return net.node(name)
+                .v3()
+                .ledger()
+                .read(own -> own.node().history().firm().balanceMicros(id));
     }
 
     private static String refusal(MovingNetwork net, String name) {

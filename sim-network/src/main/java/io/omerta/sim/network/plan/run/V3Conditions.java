@@ -1,6 +1,8 @@
 package io.omerta.sim.network.plan.run;
 
 import io.omerta.protocol.money.MoneyLock;
+import io.omerta.protocol.v3.ledger.Fact;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.plan.Challenge;
@@ -119,6 +121,7 @@ final class V3Conditions {
             return ofWitnesses
                     .or(() -> reason(!wasFirm && entry.forgotten.containsKey(provider), LOST_DISK))
                     .or(() -> reason(wasFirm && !stays && hasLostClaim(provider, lock, began), LEFT))
+                    .or(() -> reason(wasFirm && !stays && hasLastTestimony(provider, entry), NO_COPY))
                     .map(reason -> new Excuse(unpaid, reason));
         }
         if (hasLostClaim(provider, lock, began)) {
@@ -134,6 +137,15 @@ final class V3Conditions {
                         "the provider's closing did not reach the witnesses within the grace period"))
                 .filter(reason -> beaten > 0)
                 .map(reason -> new Excuse(beaten, reason));
+    }
+
+    /** Whether an entry was firm only at nodes that have left, by a testimony that none of the others has. */
+    private boolean hasLastTestimony(int node, V3Watch.Watched entry) {
+        History history = arena.history(node);
+        return arena.staying().noneMatch(entry.firm::containsKey)
+                && history.fact(entry.id) instanceof Fact.Candidate candidate
+                && history.slots().testimonyIds(candidate).stream().anyMatch(id -> arena.staying()
+                        .noneMatch(other -> arena.ledger(other).archive().holds(id)));
     }
 
     private static Optional<String> reason(boolean applies, String reason) {
