@@ -3,6 +3,7 @@ package io.omerta.cli.devnet;
 import io.omerta.cli.process.Interruption;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -29,7 +30,7 @@ final class DevnetFolder {
      */
     static int use(Terminal terminal, @Nullable Path kept, Devnets devnets) throws IOException {
         try (Interruption interruption = new Interruption(terminal, Thread.currentThread())) {
-            Path folder = kept == null ? Files.createTempDirectory("omerta-devnet-") : Files.createDirectories(kept);
+            Path folder = kept == null ? Files.createTempDirectory("omerta-devnet-") : create(kept);
             try {
                 return devnets.run(folder);
             } catch (InterruptedException e) {
@@ -40,6 +41,14 @@ final class DevnetFolder {
                     delete(folder);
                 }
             }
+        }
+    }
+
+    private static Path create(Path folder) {
+        try {
+            return Files.createDirectories(folder);
+        } catch (IOException e) {
+            throw InvalidInputException.ofFile(folder + " cannot be the folder of --data", e);
         }
     }
 
