@@ -65,7 +65,8 @@ final class HonestWorld extends World {
                 && steward.node().office().unheardPeers().isEmpty()) {
             Member next = draws.oneIn(2) ? steward : draws.any(present);
             Optional<String> refusal = steward.node().office().listRefusal(next.id);
-            if (refusal.isPresent()) {
+            // Any other refusal is a fault, which the attempt to sign reports.
+            if (refusal.isPresent() && !steward.roll().list().names().stream().allMatch(steward::holds)) {
                 log.note(steward + " cannot hand over: " + refusal.get());
                 return;
             }
