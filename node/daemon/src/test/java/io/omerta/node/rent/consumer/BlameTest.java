@@ -6,7 +6,6 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
-import io.omerta.node.machine.MachineSize;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.offer.ImageNotes;
@@ -34,21 +33,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A consumer on protocol v3 has one provider, whose VM does not start or ends early. */
 class BlameTest implements Payment {
-    private static final PeerId PROVIDER = PeerId.ofHex("b0".repeat(32));
+    private static final Rented VM = HeardNoticesTest.VM;
+    private static final PeerId PROVIDER = VM.provider();
     private static final String LEFT = "the provider has ended the session";
     private static final long MINUTE = 60_000;
-    private static final Rented VM = new Rented(
-            Hash.of(new byte[Hash.BYTES]),
-            PROVIDER,
-            "small",
-            new MachineSize(1, 256L << 20),
-            1,
-            3_600,
-            List.of(),
-            "",
-            0,
-            0,
-            "");
 
     @TempDir
     Path folder;

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class HeardNoticesTest implements Payment {
     private static final PeerId PROVIDER = PeerId.ofHex("b0".repeat(32));
     private static final PeerId SELF = PeerId.ofHex("5e".repeat(32));
-    private static final Rented VM = new Rented(
+    static final Rented VM = new Rented(
             Hash.of(new byte[Hash.BYTES]),
             PROVIDER,
             "small",
