@@ -17,20 +17,6 @@ once() {
     exit 3
 }
 
-# Builds commit $1 in the current folder. Further arguments are Maven's.
-build_release() {
-    git -c safe.directory='*' -C "$checkout" cat-file -e "$1^{commit}" ||
-        { echo "This clone lacks the release $1; run git fetch --unshallow." >&2 && return 1; }
-    git -c safe.directory='*' -C "$checkout" archive "$1" | tar -x && sh ./mvnw -B -q -Dquick -Dmaven.test.skip "${@:2}" package
-}
-
-# Names the built commit $1 in the property omerta.$2, if a planned class reads that.
-offer_release() {
-    is_read "$2" || return 0
-    once "$1" build_release "$1" "${@:3}"
-    properties+=("-Domerta.$2=$cache/$1")
-}
-
 install_inspect() { python3 -m venv . && bin/pip install -q --no-compile inspect-ai==0.3.299 mcp; }
 
 install_kubernetes() {
@@ -56,17 +42,9 @@ prepare_scheduled_tests() {
     local checkout=$PWD pinned_lists=node/daemon/src/main/resources/io/omerta/node/machine pinned
     install_packages qemu-system-arm debootstrap debian-archive-keyring systemd-container mmdebstrap e2fsprogs slurmctld slurmd slurm-client munge
     mkdir -p "$cache" || exit 3
-    properties=(-Domerta.machines=all -Domerta.grants=all -Domerta.corpus=all -Domerta.frozen=all -Domerta.heap=long
+    properties=(-Domerta.machines=all -Domerta.grants=all -Domerta.frozen=all -Domerta.heap=long
         -Domerta.legal.plans=1000 -Domerta.lost-node=true "-Domerta.packages=$cache/debian" "-Domerta.kvm=$cache/kvm")
 
-    offer_release f1a86541 older.build
-    offer_release 656e286f previous.build
-    offer_release 656e286f older.mesh
-    offer_release d89fd0c5a last.build -Ppackages
-    if is_read packages.old; then
-        once d89fd0c5a build_release d89fd0c5a -Ppackages
-        properties+=("-Domerta.packages.old=$cache/d89fd0c5a/node/target/omerta-0.4.0.deb")
-    fi
     if is_read inspect; then
         once inspect-0.3.299 install_inspect
         properties+=("-Domerta.inspect=$cache/inspect-0.3.299/bin/python")

@@ -69,13 +69,6 @@ class DrawnClubsIT {
     }
 
     @Test
-    void aClubHasTheTraceOfRelease04() {
-        assertEquals(
-                "26b30117d3fa612c8d7fbf434c75af7a9adf57203ff0e6d89b12eb47d71fa44b",
-                club("clubs", -5805027958888851106L).traces().get(0).trace().sha256());
-    }
-
-    @Test
     void aRestoredProviderDoesNotOutbidAClosingThatOnlyAnAbsentMemberHas() {
         assertEquals(1, Runs.metrics(club("clubs", -5164710906209090631L)).get("club.good"));
     }

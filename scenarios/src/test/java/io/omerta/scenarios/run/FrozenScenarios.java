@@ -8,7 +8,7 @@ import io.omerta.sim.network.workload.SessionsSpec;
 import java.nio.file.Path;
 import java.util.List;
 
-/** Scenarios of protocol v1 and of the prototype's economies run only with {@code -Domerta.frozen=all}. The gate has their pinned traces. */
+/** Scenarios of protocol v1 and of the prototype's economies run only with {@code -Domerta.frozen=all}. */
 final class FrozenScenarios {
     private static final boolean ARE_INCLUDED = "all".equals(System.getProperty("omerta.frozen"));
 

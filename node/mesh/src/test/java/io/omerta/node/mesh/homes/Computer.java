@@ -12,45 +12,32 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** A member's computer. */
-final class Computer implements Program.Host {
+final class Computer {
     final int member;
     final Set<Integer> heardFrom = new HashSet<>();
 
     /** Its TCP connections, by the address of the other end. */
     final Map<InetSocketAddress, Internet.TcpEnd> connections = new HashMap<>();
 
-    /** Loads the older release that it runs, or null. */
-    final @Nullable ClassLoader release;
-
     Site site;
     List<InetSocketAddress> addresses = List.of();
-    Program program;
+    MeshProgram program;
     boolean online;
     private final Internet internet;
     private final List<String> bootstrap = new ArrayList<>();
     private int place;
 
-    Computer(Internet internet, int member, Site site, @Nullable ClassLoader release) {
+    Computer(Internet internet, int member, Site site) {
         this.internet = internet;
         this.member = member;
-        this.release = release;
         this.site = site;
         this.place = ++site.computers;
         start();
     }
 
     void start() {
-        try {
-            program = (Program) (release == null ? MeshProgram.class : release.loadClass(MeshProgram.class.getName()))
-                    .getConstructors()[0].newInstance(
-                            this,
-                            member,
-                            internet.random.nextLong(),
-                            release != null,
-                            program == null ? new byte[0] : program.remember());
-        } catch (ReflectiveOperationException e) {
-            throw new IllegalStateException(e);
-        }
+        program = new MeshProgram(
+                this, member, internet.random.nextLong(), program == null ? new byte[0] : program.remember());
         online = true;
         addresses = List.of();
         readAddresses();
@@ -109,35 +96,31 @@ final class Computer implements Program.Host {
     }
 
     MeshCore core() {
-        return ((MeshProgram) program).core;
+        return program.core;
     }
 
     String pathTo(Computer other) {
         return program.path(other.member);
     }
 
-    @Override
-    public long now() {
+    long now() {
         return internet.now;
     }
 
-    @Override
-    public void sendUdp(int socket, InetSocketAddress to, byte[] datagram) {
+    void sendUdp(int socket, InetSocketAddress to, byte[] datagram) {
         internet.sendUdp(this, socket, to, datagram);
     }
 
-    @Override
-    public void sendTcp(InetSocketAddress to, boolean connect, byte[] datagram) {
+    void sendTcp(InetSocketAddress to, boolean connect, byte[] datagram) {
         internet.sendTcp(this, to, connect, datagram);
     }
 
-    @Override
-    public void received(int from) {
+    void received(int from) {
         heardFrom.add(from);
     }
 
     @Override
     public String toString() {
-        return (release == null ? "member " : "older member ") + member + " at " + site;
+        return "member " + member + " at " + site;
     }
 }

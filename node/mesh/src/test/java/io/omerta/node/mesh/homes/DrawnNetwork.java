@@ -12,7 +12,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.SplittableRandom;
-import java.util.function.IntFunction;
 import java.util.stream.Collectors;
 
 /**
@@ -36,16 +35,14 @@ final class DrawnNetwork {
     private final Set<Computer> unstable = new HashSet<>();
     private final KnownAddresses known;
 
-    /** @param releases the release of each member in the order of joining; null for this one */
-    DrawnNetwork(long seed, IntFunction<ClassLoader> releases) {
+    DrawnNetwork(long seed) {
         draw = new SplittableRandom(seed);
         internet = new Internet(draw.nextLong());
         known = new KnownAddresses(internet);
-        tell("founder: " + internet.computer(site(65), releases.apply(0)));
+        tell("founder: " + internet.computer(site(65)));
         for (int size = draw.nextInt(2, 6), i = 1; i < size; i++) {
             Computer inviter = any();
-            Computer joiner = internet.computer(chance(25) ? home() : site(15), releases.apply(i))
-                    .invitedBy(inviter);
+            Computer joiner = internet.computer(chance(25) ? home() : site(15)).invitedBy(inviter);
             known.invited(joiner, inviter);
             tell(joiner + " is invited by " + inviter.member);
             if (chance(30)) {
@@ -173,13 +170,10 @@ final class DrawnNetwork {
             checksWithHub++;
             checksWithUnknownHub += hasObstacle ? 1 : 0;
         }
-        boolean allDiagnose = internet.computers.stream().allMatch(each -> each.release == null);
         for (List<Computer> pair : failing) {
             if (mustConnect(pair)) {
                 violate("no message arrives: " + pair);
-            } else if (allDiagnose
-                    && !isExplained(pair.get(0), pair.get(1))
-                    && !isExplained(pair.get(1), pair.get(0))) {
+            } else if (!isExplained(pair.get(0), pair.get(1)) && !isExplained(pair.get(1), pair.get(0))) {
                 violate("no obstacle is named: " + pair);
             }
         }

@@ -24,7 +24,7 @@ class DrawnNetworksIT {
         int withUnknownHub = 0;
         int withObstacle = 0;
         for (long seed : seeds().toArray()) {
-            DrawnNetwork network = new DrawnNetwork(seed, member -> null);
+            DrawnNetwork network = new DrawnNetwork(seed);
             withHub += network.checksWithHub;
             withUnknownHub += network.checksWithUnknownHub;
             withObstacle += network.checksWithObstacle;

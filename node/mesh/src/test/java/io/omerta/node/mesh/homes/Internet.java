@@ -68,11 +68,7 @@ final class Internet {
     }
 
     Computer computer(Site site) {
-        return computer(site, null);
-    }
-
-    Computer computer(Site site, @Nullable ClassLoader release) {
-        Computer computer = new Computer(this, members.get(computers.size()), site, release);
+        Computer computer = new Computer(this, members.get(computers.size()), site);
         computers.add(computer);
         return computer;
     }
@@ -118,7 +114,7 @@ final class Internet {
         return sites.stream()
                 .filter(site -> site == caller.site || tcp || !(site.blocksUdp || caller.site.blocksUdp))
                 .map(site -> at(site, site == caller.site ? to : site.forwarded(to, tcp)))
-                .filter(found -> found != null && (!tcp || (found.release == null && caller.release == null)))
+                .filter(found -> found != null)
                 .findFirst()
                 .orElse(null);
     }

@@ -24,23 +24,21 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A {@link MeshCore} as a {@link Program}. Loaded beside an older release, it calls only what that has. */
-public final class MeshProgram implements Program, MeshEffects, Surroundings {
+/** The {@link MeshCore} of a {@link Computer}. Members are numbered. */
+final class MeshProgram implements MeshEffects, Surroundings {
     private static final List<PeerId> IDS =
             IntStream.range(0, 16).mapToObj(member -> identity(member).peerId()).toList();
 
     final MeshCore core;
-    private final Host host;
+    private final Computer host;
     private final int member;
-    private final boolean older;
     private final Random random;
     private final List<BootstrapPeer> bootstrap = new ArrayList<>();
     private final Set<Integer> sockets = new HashSet<>();
 
-    public MeshProgram(Host host, int member, long seed, boolean older, byte[] remembered) {
+    MeshProgram(Computer host, int member, long seed, byte[] remembered) {
         this.host = host;
         this.member = member;
-        this.older = older;
         this.random = new Random(seed);
         this.core = new MeshCore(
                 identity(member), new NetworkKey(new byte[32]), MeshSettings.DEFAULT, this, this, host.now());
@@ -57,65 +55,47 @@ public final class MeshProgram implements Program, MeshEffects, Surroundings {
         return IDS.get(member);
     }
 
-    @Override
-    public void setAddresses(List<InetSocketAddress> addresses) {
+    void setAddresses(List<InetSocketAddress> addresses) {
         core.setLocalAddresses(addresses);
         core.networkChanged(host.now());
     }
 
-    @Override
-    public void bootstrap(List<String> entries) {
+    void bootstrap(List<String> entries) {
         Map<String, Integer> counts = new HashMap<>();
         for (String entry : entries) {
             BootstrapPeer peer = BootstrapPeer.parse(entry);
             bootstrap.add(peer);
             InetSocketAddress address = new InetSocketAddress(peer.host(), peer.port());
-            if (older) {
-                core.bootstrap(host.now(), address, peer::admits);
-            } else {
-                core.bootstrap(host.now(), address, peer::admits, counts.merge(peer.peer(), 1, Integer::sum) - 1);
-            }
+            core.bootstrap(host.now(), address, peer::admits, counts.merge(peer.peer(), 1, Integer::sum) - 1);
         }
     }
 
-    @Override
-    public List<String> invite(InetSocketAddress given, List<InetSocketAddress> local) {
+    List<String> invite(InetSocketAddress given, List<InetSocketAddress> local) {
         List<BootstrapPeer> own = Stream.concat(Stream.of(given), local.stream())
                 .map(address -> BootstrapPeer.parse(id(member).toHex() + "@" + AddressText.of(address)))
                 .toList();
-        return (older ? own.subList(0, 1) : BootstrapPeer.forInvite(own, core.entryPoints(bootstrap)))
-                .stream().map(BootstrapPeer::toString).toList();
+        return BootstrapPeer.forInvite(own, core.entryPoints(bootstrap)).stream()
+                .map(BootstrapPeer::toString)
+                .toList();
     }
 
-    @Override
-    public void receive(int socket, InetSocketAddress from, byte[] datagram) {
+    void receive(int socket, InetSocketAddress from, byte[] datagram) {
         if (sockets.contains(socket)) {
             core.receive(host.now(), socket, from, datagram, datagram.length);
-        } else if (socket == 0 && !older) {
-            core.receive(host.now(), from, datagram, datagram.length);
         } else if (socket == 0) {
-            try { // by reflection, because the return type differs between releases
-                MeshCore.class
-                        .getMethod("receive", long.class, InetSocketAddress.class, byte[].class, int.class)
-                        .invoke(core, host.now(), from, datagram, datagram.length);
-            } catch (ReflectiveOperationException e) {
-                throw new IllegalStateException(e);
-            }
+            core.receive(host.now(), from, datagram, datagram.length);
         }
     }
 
-    @Override
-    public long wakeAt() {
+    long wakeAt() {
         return core.wakeAt();
     }
 
-    @Override
-    public void tick() {
+    void tick() {
         core.tick(host.now());
     }
 
-    @Override
-    public void send(int to) {
+    void send(int to) {
         core.send(host.now(), id(to), new byte[2000]);
     }
 
@@ -124,14 +104,13 @@ public final class MeshProgram implements Program, MeshEffects, Surroundings {
         host.sendUdp(0, to, Arrays.copyOf(datagram, length));
     }
 
-    @Override
-    public String path(int to) {
+    /** "apart", "relayed" or "direct". */
+    String path(int to) {
         InetSocketAddress path = core.path(id(to));
         return path == null ? "apart" : path.getPort() == 1 ? "relayed" : "direct";
     }
 
-    @Override
-    public byte[] remember() {
+    byte[] remember() {
         return core.remember();
     }
 
