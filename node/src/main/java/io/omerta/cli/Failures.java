@@ -44,7 +44,8 @@ final class Failures {
             return invalidInput(invalid);
         }
         String command = failure.getCommandLine().getCommandSpec().qualifiedName();
-        print(reason(failure) + "; try \"" + command + " --help\"");
+        print(RetiredArguments.refusal(command, arguments)
+                .orElseGet(() -> reason(failure) + "; try \"" + command + " --help\""));
         return CliExit.INVALID_INPUT.code();
     }
 

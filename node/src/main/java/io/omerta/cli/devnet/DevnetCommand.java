@@ -87,13 +87,13 @@ public final class DevnetCommand implements Callable<Integer> {
                     "What the provider rents out: process (a stand-in that only answers) or qemu (real VMs) (default: ${DEFAULT-VALUE}).")
     private ConfigKey.MachineKind machines = ConfigKey.MachineKind.PROCESS;
 
-    @Option(
-            names = "--ledger",
-            paramLabel = "VERSION",
-            defaultValue = "v2",
-            description =
-                    "The protocol of the money: v3, as after \"omerta node create\", or v2 (default: ${DEFAULT-VALUE}).")
-    private Devnet.Ledger ledger = Devnet.Ledger.V2;
+    /** There is one protocol. Scripts name it, because it was once not the default. */
+    private enum Ledger {
+        V3
+    }
+
+    @Option(names = "--ledger", paramLabel = "VERSION", hidden = true)
+    private Ledger unusedLedger = Ledger.V3;
 
     @Option(names = "--json", description = "Print JSON for programs to read, at the end.")
     private boolean json;
@@ -163,8 +163,7 @@ public final class DevnetCommand implements Callable<Integer> {
         List<String> steps = new ArrayList<>();
         String failure = null;
         boolean real = machines == ConfigKey.MachineKind.QEMU;
-        Devnet devnet =
-                real ? DevnetMachines.found(folder, nodes, ledger, this::say) : Devnet.found(folder, nodes, ledger);
+        Devnet devnet = real ? DevnetMachines.found(folder, nodes, this::say) : Devnet.found(folder, nodes);
         try (FaultProxy proxy = proxy();
                 devnet) {
             devnet.start(terminal.err().stream(), proxy, HostClock.system());

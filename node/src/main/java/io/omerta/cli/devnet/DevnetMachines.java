@@ -52,11 +52,11 @@ final class DevnetMachines {
     }
 
     /** Makes a network whose nodes rent out machines; the consumer has an image for them. */
-    static Devnet found(Path folder, int nodes, Devnet.Ledger ledger, Consumer<String> say) {
+    static Devnet found(Path folder, int nodes, Consumer<String> say) {
         try {
             QemuCheck.find();
             // The machines look up no names, and hence ask nobody.
-            Devnet devnet = Devnet.foundWithMachines(folder, nodes, "127.0.0.1:9", ledger);
+            Devnet devnet = Devnet.foundWithMachines(folder, nodes, "127.0.0.1:9");
             say.accept("building an image from Debian's packages");
             NodeFolder consumer = devnet.folders().get(CONSUMER);
             ImageStore images = new ImageStore(consumer.images());

@@ -42,7 +42,7 @@ import org.jspecify.annotations.Nullable;
  * node like any other, which could also be started alone.
  */
 public final class Devnet implements AutoCloseable {
-    /** A consumer, a provider and five others, whom protocol v2 needs as the witnesses of a lock. */
+    /** Enough for a consumer, a provider and five others whom they can ask. */
     public static final int NODES_MIN = 7;
 
     private static final long ACCOUNT_MICROS = 1_000_000_000;
@@ -64,8 +64,7 @@ public final class Devnet implements AutoCloseable {
     /** So that nobody who watches waits for gossip. */
     private static final String EAGER = CONFIG + "gossip: {keepalive: 500 ms, comparison: 2 s, request: 1 s}\n";
 
-    /** The protocol version of the network's money. */
-    public enum Ledger {
+    private enum Ledger {
         V2,
         V3
     }
@@ -78,19 +77,14 @@ public final class Devnet implements AutoCloseable {
     }
 
     /**
-     * Makes the folders of a new network whose members have money.
+     * Makes the folders of a new network whose members get their money when they start.
      *
      * @param folder for them all; exists
      * @param nodes at least {@link #NODES_MIN}
      * @throws NodeRefusedException if it cannot be written or has such a network already
      */
     public static Devnet found(Path folder, int nodes) {
-        return found(folder, nodes, Ledger.V2);
-    }
-
-    /** The same with either ledger. Under v3 the members get their money when they start. */
-    public static Devnet found(Path folder, int nodes, Ledger ledger) {
-        return found(folder, nodes, EAGER, ledger);
+        return found(folder, nodes, EAGER);
     }
 
     /**
@@ -99,22 +93,16 @@ public final class Devnet implements AutoCloseable {
      * @param names whom machines' names are asked of, as in the configuration
      */
     public static Devnet foundWithMachines(Path folder, int nodes, String names) {
-        return foundWithMachines(folder, nodes, names, Ledger.V2);
-    }
-
-    /** The same with either ledger. */
-    public static Devnet foundWithMachines(Path folder, int nodes, String names, Ledger ledger) {
         return found(
                 folder,
                 nodes,
                 EAGER.replace(
                         "{kind: process, price: 2}",
                         "{kind: qemu, allow_unconfined: true, count: 2, memory: 512 MiB, price: 2, names: \"" + names
-                                + "\"}"),
-                ledger);
+                                + "\"}"));
     }
 
-    private static Devnet found(Path folder, int nodes, String config, Ledger ledger) {
+    private static Devnet found(Path folder, int nodes, String config) {
         SecureRandom random = new SecureRandom();
         List<byte[]> identities = new ArrayList<>();
         for (int i = 0; i < nodes; i++) {
@@ -133,7 +121,7 @@ public final class Devnet implements AutoCloseable {
                 new Founding(
                         founding.chains(), founding.journal(), founding.terms().withGrace(GracePeriod.DEFAULT)),
                 config,
-                ledger);
+                Ledger.V3);
     }
 
     /**

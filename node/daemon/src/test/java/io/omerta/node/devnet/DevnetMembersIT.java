@@ -19,7 +19,7 @@ class DevnetMembersIT {
         try (devnet) {
             devnet.start(System.err, null, HostClock.system());
             for (Member member : devnet.members()) {
-                while (member.peer().look(Peer::members).join().number() == 0) {
+                while (member.peer().look(Peer::members).join().number() < 2) { // the first list has only the steward
                     Thread.sleep(20);
                 }
                 assertEquals(

@@ -12,7 +12,6 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import io.omerta.node.devnet.Devnet;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.rent.consumer.RentalState;
 import io.omerta.node.rent.offer.Note;
@@ -75,7 +74,7 @@ class RenewalIT {
 
     @Test
     void theRentalsFileIsNeverAheadOfASlowJournal() throws Exception {
-        try (RentingPair pair = new RentingPair(folder, HOUR)) {
+        try (RentingPair pair = RentingPair.withSlowableDisk(folder, HOUR)) {
             renewUpTo(Step.LOCK_ACCEPTED, pair);
             pair.hasSlowDisk = true;
             pair.lookUntil(() -> pair.stored().next == null);
@@ -274,7 +273,7 @@ class RenewalIT {
 
     @Test
     void aRenewalAtATrustLimitGoesOnWhenTheWitnessIsBack() throws Exception {
-        try (RentingPair pair = new RentingPair(folder, HOUR, RentingPair.offer(PRICE, true), Devnet.Ledger.V3)) {
+        try (RentingPair pair = new RentingPair(folder, HOUR)) {
             CompletableFuture<String> outcome = extendAtATrustLimit(pair);
             Hash next = Objects.requireNonNull(pair.stored().next).session();
             // Longer than the steward's own testimony takes, and than a consumer waits for a provider within its
@@ -304,8 +303,7 @@ class RenewalIT {
 
     @Test
     void aRenewalAtATrustLimitNamesTheMissingWitnessAndGoesOnWithMoreTrust() throws Exception {
-        try (RentingPair pair =
-                new RentingPair(folder, HOUR, RentingPair.offer(RentingPair.PRICE, true), Devnet.Ledger.V3)) {
+        try (RentingPair pair = new RentingPair(folder, HOUR)) {
             CompletableFuture<String> outcome = extendAtATrustLimit(pair);
 
             String why = whyItWaits(pair);

@@ -5,8 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.compute.Machines;
 import io.omerta.node.compute.Rentals;
-import io.omerta.node.devnet.Devnet;
-import io.omerta.node.devnet.Founding;
+import io.omerta.node.devnet.PeerDisk;
 import io.omerta.node.host.HostListener;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.identity.NetworkKey;
@@ -35,7 +34,7 @@ import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.payment.Payments;
 import io.omerta.node.rent.provider.Capacity;
 import io.omerta.node.rent.provider.ProviderService;
-import io.omerta.node.store.FileJournal;
+import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.chain.Journal;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.Ed25519Verifier;
@@ -46,12 +45,13 @@ import io.omerta.protocol.host.Input;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.money.Wallet;
-import io.omerta.protocol.peer.Feature;
-import io.omerta.protocol.peer.PeerLimits;
+import io.omerta.protocol.peer.NodeLimits;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.transaction.ComputeNatives;
 import io.omerta.protocol.transaction.ComputePort;
+import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -65,7 +65,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -79,6 +78,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A consumer and a provider with real peers, journals and files, on a link that can be cut. The VM is an object. The test calls
@@ -88,7 +88,7 @@ final class RentingPair implements AutoCloseable {
     static final int CONSUMER = 0;
     static final int PROVIDER = 1;
 
-    /** A third node for protocol v3. It is away until the test starts it. */
+    /** A third node. It is away until the test starts it. */
     static final int WITNESS = 2;
 
     /** A second costs a thousand micro-credits. */
@@ -97,6 +97,7 @@ final class RentingPair implements AutoCloseable {
     /** Less than the time between two receipts, so that no VM pauses. */
     private static final Duration STEP = Duration.ofSeconds(5);
 
+    private static final long GRANT_MICROS = 50_000_000;
     private static final MachineSize SIZE = new MachineSize(1, 128L << 20);
 
     final List<String> warnings = new CopyOnWriteArrayList<>();
@@ -117,7 +118,8 @@ final class RentingPair implements AutoCloseable {
     private final Path folder;
     private final List<LivePeer.Self> selves = new ArrayList<>();
     private final LivePeer[] peers = new LivePeer[3];
-    private final FileJournal[] journals = new FileJournal[3];
+    private final PeerDisk[] disks = new PeerDisk[3];
+    private final @Nullable Store consumersStore;
     private final Map<Integer, LinkListener> listeners = new ConcurrentHashMap<>();
     private final ExecutorService wire = Executors.newSingleThreadExecutor();
     private final List<Throwable> failures = new CopyOnWriteArrayList<>();
@@ -134,17 +136,23 @@ final class RentingPair implements AutoCloseable {
         this(folder, seconds, offer(PRICE, true));
     }
 
+    /** The provider is the steward, and the only witness. It trusts the consumer, but its allowance is next to nothing. */
     RentingPair(Path folder, long seconds, OfferTerms first) throws Exception {
-        this(folder, seconds, first, Devnet.Ledger.V2);
+        this(folder, seconds, first, null);
     }
 
-    /** Under protocol v3 the provider is the steward, and the only witness. Its allowance is next to nothing. */
-    RentingPair(Path folder, long seconds, OfferTerms first, Devnet.Ledger ledger) throws Exception {
+    /** The same with a consumer that {@link #hasSlowDisk} can delay. Only its journal is on that disk. */
+    static RentingPair withSlowableDisk(Path folder, long seconds) throws Exception {
+        return new RentingPair(folder, seconds, offer(PRICE, true), new HeapStore());
+    }
+
+    private RentingPair(Path folder, long seconds, OfferTerms first, @Nullable Store consumersStore) throws Exception {
+        this.consumersStore = consumersStore;
         long price = first.microsPerHour();
         this.offer = first;
         this.folder = folder;
         this.images = new ImageStore(folder.resolve("images"));
-        found(ledger);
+        found();
         ByteString salt = RentingSteps.salt();
         Hash session = SessionId.of(id(CONSUMER), salt, new Sha256Hasher());
         this.rented = new Rented(
@@ -152,13 +160,9 @@ final class RentingPair implements AutoCloseable {
         new RentalState(folder, rented, 3_600).save();
         start(PROVIDER);
         start(CONSUMER);
-        if (ledger == Devnet.Ledger.V3) {
-            follow(CONSUMER);
-            follow(PROVIDER);
-            orderProvider(new MemberCommand.SetGrant(50_000_000, List.of()).toInput());
-            orderProvider(new MemberCommand.Admit(List.of(id(CONSUMER))).toInput());
-            await(() -> new LiveLedger(peers[CONSUMER]).read(own -> own.node().spendableMicros() > 0));
-        }
+        orderProvider(new MemberCommand.SetGrant(GRANT_MICROS, List.of()).toInput());
+        orderProvider(new MemberCommand.Admit(List.of(id(CONSUMER))).toInput());
+        await(() -> new LiveLedger(peers[CONSUMER]).read(own -> own.node().spendableMicros() > 0));
         assertEquals("", ask(id(CONSUMER), reservation(session, price)).refusal());
         await(() -> ask(id(CONSUMER), Note.about("state").with("session", session))
                 .text("state")
@@ -186,14 +190,17 @@ final class RentingPair implements AutoCloseable {
                 .with("micros_per_hour", microsPerHour);
     }
 
-    private void found(Devnet.Ledger ledger) {
+    private void found() {
         List<Signer> signers = new ArrayList<>();
-        for (int i = 0; i < Devnet.NODES_MIN; i++) {
+        for (int i = 0; i < peers.length; i++) {
             signers.add(new Ed25519Signer(
                     KeyPair.ofPrivateKey(Arrays.copyOf(new byte[] {(byte) (i + 1)}, KeyPair.PRIVATE_KEY_BYTES))));
         }
         Map<String, Value> hurried = Map.of("RECEIPT_EVERY", new Value.Int(1_000), "SLOW_RETRY", new Value.Int(2_000));
-        Founding founding = Founding.of(signers, 50_000_000, hurried, new Sha256Hasher(), System.currentTimeMillis());
+        NetworkTerms terms = NetworkTerms.founded(hurried, Map.of())
+                .withGrace(GracePeriod.DEFAULT)
+                .withV3(NetworkTerms.V3.created(
+                        appointment(signers.get(PROVIDER).peerId()), GRANT_MICROS));
         for (int node = 0; node < peers.length; node++) {
             Signer signer = signers.get(node);
             selves.add(new LivePeer.Self(
@@ -202,19 +209,12 @@ final class RentingPair implements AutoCloseable {
                             new Sha256Hasher(),
                             new Ed25519Verifier(100),
                             ByteString.of(signer.peerId().toByteArray())),
-                    founding.chains().get(node),
-                    ledger == Devnet.Ledger.V2
-                            ? founding.terms()
-                            : NetworkTerms.usual()
-                                    .withGrace(GracePeriod.DEFAULT)
-                                    .withV3(NetworkTerms.V3.created(
-                                            appointment(signers.get(PROVIDER).peerId()), 50_000_000)),
-                    ledger == Devnet.Ledger.V2
-                            ? PeerLimits.DEFAULT
-                            : PeerLimits.DEFAULT.offering(EnumSet.allOf(Feature.class)),
+                    Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()),
+                    terms,
+                    NodeLimits.V3,
                     new TreeMap<>(Map.of(
                             signers.get(node == PROVIDER ? CONSUMER : PROVIDER).peerId(), 100_000_000L)),
-                    ledger == Devnet.Ledger.V3 && node == PROVIDER ? 1 : PRICE,
+                    node == PROVIDER ? 1 : PRICE,
                     0));
         }
     }
@@ -273,26 +273,21 @@ final class RentingPair implements AutoCloseable {
                 }
             });
         }
-        journals[node] = FileJournal.open(folder.resolve("journal-" + node));
+        PeerDisk disk = PeerDisk.open(folder.resolve("disk-" + node));
+        disks[node] = disk;
         HostListener listener = new HostListener() {
             @Override
             public void failed(Throwable cause) {
                 failures.add(cause);
             }
         };
+        LivePeer.Ports ports = new LivePeer.Ports(disk.journal(), null, new Compute(), clock, listener, disk.store());
         LivePeer peer = LivePeer.start(
                 selves.get(node),
-                new LivePeer.Ports(
-                        node == CONSUMER ? slowable(journals[node]) : journals[node],
-                        null,
-                        new Compute(),
-                        clock,
-                        listener),
+                node == CONSUMER && consumersStore != null ? ports.with(slowable(disk.file()), consumersStore) : ports,
                 book);
         peers[node] = peer;
-        if (node == WITNESS) {
-            follow(node);
-        }
+        follow(node);
         peer.connect(mine -> link(node, mine));
         if (node == PROVIDER) {
             rentals.serve(peer::command);
@@ -366,7 +361,7 @@ final class RentingPair implements AutoCloseable {
     void crash(int node) throws IOException {
         crashes.incrementAndGet();
         peers[node].halt();
-        journals[node].close();
+        disks[node].close();
         if (node == PROVIDER) {
             landlord.close();
             rentals.close();

@@ -9,12 +9,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 @Timeout(600)
-class DevnetOnV3IT {
+class DevnetIT {
     @Test
     void sevenNodesCompleteASessionAndEachRecordingReplays() {
         Transcript transcript = Transcript.ofFiles();
 
-        int status = Omerta.run(transcript.terminal(), "devnet", "--ledger", "v3");
+        int status = Omerta.run(transcript.terminal(), "devnet");
 
         String said = transcript.out() + transcript.err();
         assertEquals(0, status, said);
