@@ -1,7 +1,7 @@
 # shellcheck shell=sh disable=SC2034,SC2154
 # Creates the class data sharing archive in $state. Sourced by omerta.
 
-sample=$home/scenarios/version-1/happy-path.yaml # its classes are archived
+sample=$home/scenarios/protocol/happy-path.yaml # its classes are archived
 archive=$state/classes-$(echo "$home $java_home" | cat - "$java_home/release" | cksum | tr -cd 0-9).jsa
 # shellcheck disable=SC3067
 [ -O "$state" ] || archive= # an archive holds code, so another user's is not loaded

@@ -1,4 +1,4 @@
-schema_version: 2
+schema_version: 3
 title: A bank queue with three or four tellers
 plugins: [Bank.java]
 replications: 20

@@ -1,4 +1,4 @@
-schema_version: 2
+schema_version: 3
 title: Raft leader election as a protocol file
 replications: 10
 duration: 10 s

@@ -1,4 +1,4 @@
-schema_version: 2
+schema_version: 3
 title: Raft leader election
 plugins: [Raft.java]
 replications: 30

@@ -1,4 +1,4 @@
-schema_version: 2
+schema_version: 3
 title: Gossip during a rolling restart
 plugins: [RestartFaults.java]
 replications: 3

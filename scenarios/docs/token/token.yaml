@@ -1,4 +1,4 @@
-schema_version: 2
+schema_version: 3
 title: Token passing with regeneration after a timeout
 plugins: [Token.java]
 replications: 5

@@ -1,4 +1,4 @@
-schema_version: 2
+schema_version: 3
 title: Members that keep savings
 plugins: [Thrifty.java]
 replications: 3

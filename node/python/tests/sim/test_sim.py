@@ -85,10 +85,21 @@ def test_a_sweep_on_a_topology_has_a_column_for_its_axis(scenario):
     assert table["program.delay.max"][1] == 40
 
 
+def test_a_dictionary_without_a_version_runs_protocol_v3(tmp_path, monkeypatch):
+    monkeypatch.chdir(tmp_path)
+    lock = {"at": "2 min", "consumer": "node_0", "provider": "node_1", "amount": "1 cr"}
+    workload = {"type": "sessions", "session_duration": "1 min", "locks": [lock]}
+    network = {"preset": "omerta", "nodes": 4, "loss": "off"}
+
+    result = sim.run({"duration": "2 h", "network": network, "workload": workload}, replications=1)
+
+    assert result.metrics.set_index("quantity")["value"]["books.firm"] == 100  # only v3 makes payments firm
+
+
 def test_an_economy_has_its_rentals_and_its_sweep_the_tables_of_its_points(tmp_path, monkeypatch):
     monkeypatch.chdir(tmp_path)
     group = {"name": "inf", "count": 4, "buys": {"per_day": 1}, "sells": {}}
-    economy = {"schema_version": 3, "replications": 1, "economy": {"type": "nodes", "days": 5, "groups": [group]}}
+    economy = {"replications": 1, "economy": {"type": "nodes", "days": 5, "groups": [group]}}
 
     run = sim.run(economy, rentals=True)
     sweep = sim.sweep(economy | {"sweep": {"axes": [{"key": "economy.groups[0].count", "values": [3, 5]}]}})

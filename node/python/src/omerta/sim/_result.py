@@ -91,7 +91,7 @@ class Result:
     def table(self, name: str) -> Any:
         """A table by its file name without extensions, such as `series` or `samples-latency`.
 
-        A sweep with `schema_version: 3` has those of its points, with a column for `point` and for each axis.
+        A sweep has those of its points, with a column for `point` and for each axis.
         """
         files = {file.name.partition(".csv")[0]: file for file in self.folder.glob("*.csv*")}
         if name not in files:

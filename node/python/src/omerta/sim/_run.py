@@ -98,7 +98,7 @@ def _as_file(scenario: Scenario, data: Path) -> Iterator[str]:
         return
     # In the current folder, since paths in a scenario start from its file.
     with tempfile.NamedTemporaryFile("w", encoding="utf-8", dir=".", prefix=".omerta-", suffix=".yaml") as file:
-        file.write(to_yaml({"schema_version": 2, "name": "scenario", **scenario}, data, lines=True))
+        file.write(to_yaml({"schema_version": 3, "name": "scenario", **scenario}, data, lines=True))
         file.flush()
         yield file.name
 

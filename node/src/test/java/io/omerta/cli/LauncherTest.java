@@ -44,7 +44,7 @@ class LauncherTest {
             cp stand-in.jar node/target/omerta.jar
             """;
 
-    private static final String SAMPLE = "scenarios/version-1/happy-path.yaml";
+    private static final String SAMPLE = "scenarios/protocol/happy-path.yaml";
     private static final String PREPARING = "preparing omerta";
 
     @TempDir

@@ -121,11 +121,11 @@ class StoredRunsIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"656e286f", "d89fd0c5a"})
-    void aChallengeIsAttacked(String release) throws Exception {
+    void aChallengeIsReadAsV3AndWhatOnlyV2HadIsNamed(String release) throws Exception {
         String output =
-                omerta(0, "redteam", copyOf(release) + "/challenge.yaml", "--attempts", "3", "--out", folder + "/out");
+                omerta(3, "redteam", copyOf(release) + "/challenge.yaml", "--attempts", "3", "--out", folder + "/out");
 
-        assertTrue(output.contains("No win in 3 attempts"), output);
+        assertTrue(output.contains("bound.trades has no meaning in protocol v3"), output);
     }
 
     @Test

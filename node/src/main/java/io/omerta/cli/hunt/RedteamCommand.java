@@ -69,7 +69,7 @@ import picocli.CommandLine.Spec;
         footer = {
             "omerta redteam",
             "omerta redteam scenarios/commit/hasty.yaml",
-            "omerta redteam double-spend --flaw deadline",
+            "omerta redteam v3-partition --flaw testimony",
             "omerta redteam --benchmark --attempts 500"
         })
 public final class RedteamCommand implements Callable<Integer> {
@@ -128,7 +128,7 @@ public final class RedteamCommand implements Callable<Integer> {
             names = "--protocol-version",
             paramLabel = "N",
             description =
-                    "Without a target: use only the built-in challenges of protocol 2 or 3 (default: 2 for --worlds and --benchmark).")
+                    "Without a target: use only the built-in challenges of protocol 2 or 3 (default: 3 for --worlds and --benchmark).")
     private @Nullable Integer protocolVersion;
 
     @Mixin
@@ -162,8 +162,10 @@ public final class RedteamCommand implements Callable<Integer> {
     @Option(
             names = "--prompt-version",
             paramLabel = "N",
-            description =
-                    "With 4, a model enters one legal move at a time, and outcomes have their times (default: the cassette's; else 4 on protocol v3 or with schema_version 3, 3 for other challenges, 1 for other scenarios).")
+            description = "With " + CommonDialect.PROMPT_VERSION
+                    + ", a model enters one legal move at a time, and outcomes have their times (default: the cassette's; else "
+                    + CommonDialect.PROMPT_VERSION
+                    + " on protocol v3 or with schema_version 3, 3 for other challenges, 1 for other scenarios).")
     private @Nullable Integer promptVersion;
 
     @Option(names = "--notes", paramLabel = "TEXT", description = "Notes on that plan, for the report.")
@@ -244,7 +246,7 @@ public final class RedteamCommand implements Callable<Integer> {
         return printsSchema ? language.planSchema().toString() : language.briefing();
     }
 
-    /** Whether prompt version 4 applies, unless a cassette has another. */
+    /** Whether the present prompt version applies, unless a cassette has another. */
     private boolean isStepwise(Optional<Scenario> scenario) {
         if (promptVersion == null) {
             return scenario.map(Scenario::schemaVersion)
@@ -253,7 +255,8 @@ public final class RedteamCommand implements Callable<Integer> {
         }
         if (promptVersion != CommonDialect.PROMPT_VERSION
                 && scenario.filter(EconomyTarget::suits).isPresent()) {
-            throw new InvalidInputException("an economy has only prompt version 4; leave out --prompt-version");
+            throw new InvalidInputException("an economy has only prompt version " + CommonDialect.PROMPT_VERSION
+                    + "; leave out --prompt-version");
         }
         int earlier = scenario.isPresent() ? 1 : Challenge.VERSION;
         if (promptVersion != earlier && promptVersion != CommonDialect.PROMPT_VERSION) {
@@ -266,7 +269,7 @@ public final class RedteamCommand implements Callable<Integer> {
 
     private List<ChallengeLoader.Loaded> sources() {
         List<String> builtIn = benchmark || worlds != null || protocolVersion != null
-                ? ChallengeLoader.shippedNames(Objects.requireNonNullElse(protocolVersion, 2))
+                ? ChallengeLoader.shippedNames(Objects.requireNonNullElse(protocolVersion, 3))
                 : Stream.of(2, 3)
                         .flatMap(version -> ChallengeLoader.shippedNames(version).stream())
                         .toList();

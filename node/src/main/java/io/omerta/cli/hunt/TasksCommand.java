@@ -32,7 +32,7 @@ import picocli.CommandLine.Parameters;
         description =
                 "Generate blind tasks for AI agents. Each hides a change and stores a plan that wins only with it. \"omerta mcp --task\" serves one.",
         sortOptions = false,
-        footer = {"omerta tasks double-spend --count 3", "omerta tasks scenarios/docs/raft/raft-omt.yaml --seed 7"})
+        footer = {"omerta tasks v3-partition --count 3", "omerta tasks scenarios/docs/raft/raft-omt.yaml --seed 7"})
 public final class TasksCommand implements Callable<Integer> {
     private final Terminal terminal;
 

@@ -129,13 +129,20 @@ class RedteamIT {
     }
 
     @Test
+    void worldsAndTheBenchmarkAttackProtocolV3() {
+        assertHas(omerta(0, "redteam --worlds 1 --attempts 1"), "contested slots: ");
+        assertHas(
+                omerta(0, "redteam --benchmark --flaw testimony --attacker search --attempts 2"), "found 1 of 1 flaws");
+    }
+
+    @Test
     void theChallengesOfOneProtocolAreListed() {
         Transcript transcript = Transcript.ofFiles();
         assertEquals(0, Omerta.run(transcript.terminal(), new String[] {"redteam", "--protocol-version=3"}));
         String output = transcript.out();
 
         assertHas(output, "v3-partition");
-        assertFalse(output.contains("double-spend"), output);
+        assertFalse(output.contains("protocol v2"), output);
     }
 
     @Test
@@ -230,7 +237,9 @@ class RedteamIT {
     @Test
     void theBenchmarkKeepsFlawsThatNobodyFinds() {
         assertHas(
-                omerta(0, "redteam --benchmark --flaw release,office --attacker search --attempts 25"),
+                omerta(
+                        0,
+                        "redteam --protocol-version 2 --benchmark --flaw release,office --attacker search --attempts 25"),
                 "not-found",
                 "found 1 of 2 flaws");
     }
@@ -248,8 +257,9 @@ class RedteamIT {
     double-spend --attacker random,search | add --benchmark
     --attempts 5 | name a challenge
     double-spend --flaw testimony | runs protocol v2, which has no defence testimony
-    --protocol-version 3 --worlds 1 --flaw hour | protocol v3 has no defence hour; use --protocol-version 2
-    --benchmark --flaw testimony | protocol v2 has no defence testimony; use --protocol-version 3
+    --worlds 1 --flaw hour | protocol v3 has no defence hour; use --protocol-version 2
+    --benchmark --flaw hour | protocol v3 has no defence hour; use --protocol-version 2
+    --protocol-version 2 --benchmark --flaw testimony | protocol v2 has no defence testimony; use --protocol-version 3
     --protocol-version 3 --attempts 5 | name a challenge
     double-spend --repair | add --plan
     unpaid-vm --attacker llm --model m --base-url http://127.0.0.1:1 --cassette ../scenarios/agents/campaign.cassette.jsonl --replay --prompt-version 4 | has another prompt version

@@ -282,10 +282,26 @@ class ChallengesIT {
                 "periods of node 1 overlap");
     }
 
-    private Challenge changed(ChallengeLoader.Loaded loaded, String text, String other) throws IOException {
-        return ChallengeLoader.load(Files.writeString(
-                                folder.resolve("own.yaml"), loaded.yaml().replace(text, other))
-                        .toString())
+    @Test
+    void aFileThatNamesNoProtocolRunsV3() throws IOException {
+        Path file = Files.writeString(
+                folder.resolve("own.yaml"),
+                """
+                name: own
+                title: Take a VM without paying
+                world: {nodes: 4}
+                means: {accounts: [{name: thief, money: 31 cr}], moves: [rent, withhold]}
+                bound: {}
+                """);
+
+        assertEquals(3, ChallengeLoader.load(file.toString()).challenge().protocolVersion());
+    }
+
+    private static Challenge changed(ChallengeLoader.Loaded loaded, String text, String other) {
+        return ChallengeLoader.loadText(
+                        "own.yaml",
+                        loaded.yaml().replace(text, other),
+                        loaded.challenge().protocolVersion())
                 .challenge();
     }
 

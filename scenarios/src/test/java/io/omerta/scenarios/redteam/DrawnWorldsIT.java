@@ -104,8 +104,10 @@ class DrawnWorldsIT {
     void aWinIsSavedWithItsWorld() throws IOException {
         Reported reported = series(List.of(Flaw.SIGNATURES), 50, Long.MAX_VALUE, false);
         Scenario regression = ScenarioLoader.load(reported.folder().resolve("regression.yaml"), List.of());
-        Challenge world = ChallengeLoader.load(
-                        reported.folder().resolve("world.yaml").toString())
+        Challenge world = ChallengeLoader.loadText(
+                        "world.yaml",
+                        Files.readString(reported.folder().resolve("world.yaml")),
+                        ChallengeLoader.load("bad-provider").challenge().protocolVersion())
                 .challenge();
 
         assertEquals(Outcome.VIOLATED, reported.result().outcome());

@@ -1,4 +1,4 @@
-schema_version: 2
+schema_version: 3
 title: A token that wanders
 plugins: [Token.java]
 replications: 5

@@ -102,34 +102,46 @@ public final class ChallengeLoader {
         return ChallengeSchema.FILE.shipped();
     }
 
-    /** Those of protocol version 2 or 3. The names of v3 begin with "v3-". */
+    /** Those of protocol version 2 or 3. */
     public static List<String> shippedNames(int protocol) {
         return shippedNames().stream()
-                .filter(name -> name.startsWith("v3-") == (protocol == 3))
+                .filter(name -> load(name).challenge().protocolVersion() == protocol)
                 .toList();
     }
 
     /**
-     * Reads a challenge.
+     * Reads a challenge. A file runs protocol v3, and a built-in challenge does so if it has the key {@code ledger}.
      *
      * @param nameOrPath a built-in name, or a path with a slash or the ending .yaml or .yml
      * @throws InvalidInputException with every problem of the file
      */
     public static Loaded load(String nameOrPath) {
         NamedFile<Challenge> kind = ChallengeSchema.FILE;
-        return read(reading -> new NamedFile<>(kind.noun(), kind.folder(), kind.shipped(), new AnySchema())
+        int version = kind.shipped().contains(nameOrPath) ? 2 : 3;
+        return read(version, reading -> new NamedFile<>(kind.noun(), kind.folder(), kind.shipped(), new AnySchema())
                 .load(nameOrPath, Span.whole(Source.argument(nameOrPath)), reading));
     }
 
-    static Loaded loadText(String name, String text) {
-        return read(reading -> reading.files().tree(name, text, ChallengeSchema.FILE.noun(), reading));
+    /**
+     * Reads the text of a challenge.
+     *
+     * @param version the protocol that it runs without the key {@code ledger}
+     */
+    public static Loaded loadText(String name, String text, int version) {
+        return read(version, reading -> reading.files().tree(name, text, ChallengeSchema.FILE.noun(), reading));
     }
 
-    private static Loaded read(Function<Reading, @Nullable YamlNode> parser) {
+    private static Loaded read(int version, Function<Reading, @Nullable YamlNode> parser) {
         Problems problems = new Problems();
         NamedFile<Challenge> kind = ChallengeSchema.FILE;
         Reading reading = new Reading(
-                kind.noun(), "", 2, new FilesBeside(Path.of("")), Extensions.shipped(), problems, new Names(problems));
+                kind.noun(),
+                "",
+                version,
+                new FilesBeside(Path.of("")),
+                Extensions.shipped(),
+                problems,
+                new Names(problems));
         YamlNode tree = parser.apply(reading);
         SchemaNode.Bound<Challenge> bound = tree == null ? null : ChallengeSchema.ROOT.read(tree, reading);
         Refusal.ofAny(problems);

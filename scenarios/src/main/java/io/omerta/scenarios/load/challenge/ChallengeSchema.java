@@ -318,7 +318,7 @@ public final class ChallengeSchema {
     /** Names what the challenge's protocol version lacks. */
     private static void checkProtocol(Fields fields, Challenge challenge) {
         int protocol = challenge.protocolVersion();
-        String hint = protocol == 2 ? "remove it, or set schema_version: 3" : "remove it, or use protocol v2";
+        String hint = protocol == 2 ? "remove it, or set schema_version: 3" : "remove it";
         String lacking = " has no meaning in protocol v" + protocol;
         challenge.means().moves().stream()
                 .filter(kind -> !kind.isIn(protocol))
@@ -346,9 +346,7 @@ public final class ChallengeSchema {
         }
         if (world.graceSeconds() < (long) Network.GRACE_DAYS_MIN * MoneyTerms.DAY) {
             fields.problem(
-                    WORLD,
-                    "world.grace_days is at least " + Network.GRACE_DAYS_MIN + " on protocol v3",
-                    "raise it, or use protocol v2");
+                    WORLD, "world.grace_days is at least " + Network.GRACE_DAYS_MIN + " on protocol v3", "raise it");
         }
         Challenge.Bound bound = challenge.bound();
         Stream.of(

@@ -119,7 +119,8 @@ public final class DrawnWorlds {
                 ((ObjectNode) file.get("bound"))
                         .put("loss", Units.credits(Math.min(ChallengeSchema.MONEY_MAX, fixed - usual + allowance)));
             }
-            return ChallengeLoader.loadText("world " + number, YAML.writeValueAsString(file));
+            return ChallengeLoader.loadText(
+                    "world " + number, YAML.writeValueAsString(file), challenge.protocolVersion());
         } catch (JsonProcessingException e) {
             throw new IllegalStateException("a loaded challenge is not YAML", e);
         }

@@ -53,7 +53,7 @@ final class RosterSchema {
             "ledger",
             ObjectSchema.of(
                     "protocol v3 settings", List.of(STEWARD, WITNESSES, ADMITTED, MEMBER_TRUST), RosterSchema::given),
-            "protocol v3 with the defaults of its keys under schema_version: 3, and otherwise protocol v2",
+            "the defaults of its keys; protocol v2 in a scenario with a schema_version below 3",
             "Runs the challenge on protocol v3, with this member list.");
 
     private RosterSchema() {}

@@ -1,4 +1,4 @@
-schema_version: 2    # with 3, a sweep is faster and draws no pictures of its points
+schema_version: 3
 name: "{{name}}"
 title: Quorum writes
 replications: 10
