@@ -27,6 +27,8 @@ public final class Sarif {
             "This must hold in every replication.",
             "sometimes",
             "This must occur in at least one replication.",
+            "mutant",
+            "A scenario must fail when this condition is removed, or the suite must accept the mutant with a reason.",
             "stat",
             "This is a statement about the mean, the interval or the share of all replications.");
 

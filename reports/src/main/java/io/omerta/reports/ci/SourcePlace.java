@@ -26,11 +26,17 @@ record SourcePlace(String uri, int line) {
 
     private static final Pattern EXPECTATION = Pattern.compile("expect\\[([0-9]+)]");
 
+    /** The evidence of a verdict on a mutant: file, line and perhaps column. */
+    private static final Pattern PLACE = Pattern.compile("(.+?):([0-9]{1,9})(:[0-9]+)?");
+
     static SourcePlace of(RunResult result, Verdict verdict) {
-        String name = scenarioFile(result, verdict);
+        Matcher place = PLACE.matcher(verdict.evidence());
+        boolean isPlaced = verdict.kind().equals("mutant") && place.matches();
+        String name = isPlaced ? place.group(1) : scenarioFile(result, verdict);
         try {
             Path file = Path.of(name).toAbsolutePath().normalize();
-            return new SourcePlace(uri(fromRoot(file, name)), line(file, verdict.id()));
+            return new SourcePlace(
+                    uri(fromRoot(file, name)), isPlaced ? Integer.parseInt(place.group(2)) : line(file, verdict.id()));
         } catch (InvalidPathException foreign) {
             return new SourcePlace(uri(name), 1);
         }
