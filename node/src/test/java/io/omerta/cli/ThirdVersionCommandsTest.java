@@ -63,6 +63,25 @@ class ThirdVersionCommandsTest {
     }
 
     @Test
+    void theConsoleAndThePageLeadWithRentalsCompletedAndMoneyPaid() throws IOException {
+        String out = omerta(0, "run", scenario(""), "--out={}/out", "--no-pictures");
+
+        assertTrue(out.matches("(?s).*\n\n +sessions.completed +1 [^\n]*\n +money.paid .*"), out);
+        assertTrue(Files.readString(folder.resolve("out/latest/index.html"))
+                .contains("Rentals completed: 1; paid to providers: 0.03"));
+    }
+
+    @Test
+    void aSweepShowsWhereNoRentalIsCompleted() {
+        String sweep = scenario("sweep: {axes: [{key: workload.parameters.RECEIPT_EVERY, values: [10 s, 90 s]}]}\n");
+
+        String out = omerta(0, "sweep", sweep, "--out={}/out", "--no-pictures", "--threads=1");
+
+        assertTrue(
+                out.matches("(?s).*RECEIPT_EVERY +sessions.completed +money.paid.* 10 s +1 +0.03.* 90 s +0 .*"), out);
+    }
+
+    @Test
     void aHuntFindsNoViolation() {
         omerta(0, "hunt", scenario(""), "--runs=6", "--to={}/found.yaml");
     }

@@ -3,12 +3,11 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
-import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.Price;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
+import io.omerta.sim.network.session.check.OfferedPrices;
 import io.omerta.sim.network.session.check.Variables;
 import io.omerta.sim.stats.DelayHistogram;
 import io.omerta.sim.stats.Observation;
@@ -95,6 +94,7 @@ final class MeteringMarks implements SessionListener {
 
     private final IntPredicate honest;
     private final IntPredicate serves;
+    private final OfferedPrices prices;
     private final Map<Hash, Metered> sessions = new TreeMap<>();
     private Totals retired = new Totals(0, 0, 0, 0, 0, 0, 0);
 
@@ -104,9 +104,10 @@ final class MeteringMarks implements SessionListener {
      * @param honest whether a node keeps to the protocol
      * @param serves whether a node has a machine when it says so
      */
-    MeteringMarks(IntPredicate honest, IntPredicate serves) {
+    MeteringMarks(IntPredicate honest, IntPredicate serves, OfferedPrices prices) {
         this.honest = honest;
         this.serves = serves;
+        this.prices = prices;
     }
 
     @Override
@@ -130,7 +131,7 @@ final class MeteringMarks implements SessionListener {
                 session.isMetered = state.equals("METERED");
                 session.consumerNanos = timeNanos;
                 session.signedMicros = Math.max(session.signedMicros, number(outcome.next(), "total"));
-                session.rateMicros = rate(outcome.next());
+                session.rateMicros = rate(key, outcome.next());
                 // From then on it does not matter when the machine notices.
                 session.left |= state.equals("ENDED");
                 session.ended |= session.left;
@@ -142,7 +143,7 @@ final class MeteringMarks implements SessionListener {
     private void ofProvider(long timeNanos, int node, SessionKey key, String state, Configuration machine) {
         Metered session = session(key);
         session.honestProvider = honest.test(node);
-        session.rateMicros = rate(machine);
+        session.rateMicros = rate(key, machine);
         if (session.began && timeNanos - session.providerNanos > PROVIDER_GAP_NANOS) {
             session.excusedNanos = timeNanos + CAUSE_NANOS;
         }
@@ -165,18 +166,15 @@ final class MeteringMarks implements SessionListener {
             session.ended = true;
         }
         // A provider that goes down never ends its session: it has served what it had counted.
-        long counted = Price.ofSeconds(number(machine, "count") / 1000, session.rateMicros, MoneyTerms.AMOUNT_MAX);
-        session.servedMicros = !serves.test(node) ? 0 : state.equals("ENDED") ? number(machine, "owed") : counted;
+        session.servedMicros = serves.test(node) ? prices.servedMicros(key.session(), machine) : 0;
     }
 
     private Metered session(SessionKey key) {
         return sessions.computeIfAbsent(key.session(), any -> new Metered());
     }
 
-    private static long rate(Configuration machine) {
-        return Variables.of(machine, "lock") instanceof Struct lock && lock.get("rate") instanceof Value.Int rate
-                ? rate.value()
-                : 0;
+    private long rate(SessionKey key, Configuration machine) {
+        return Variables.of(machine, "lock") instanceof Struct lock ? prices.hourlyMicros(key.session(), lock) : 0;
     }
 
     private static long number(Configuration machine, String name) {

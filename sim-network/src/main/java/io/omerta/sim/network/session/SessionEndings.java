@@ -14,8 +14,14 @@ import java.util.Map;
 import java.util.function.IntPredicate;
 import java.util.stream.Stream;
 
-/** Why the protocol v2 sessions of honest consumers ended. */
+/** Why the rentals of honest consumers ended, and how many were completed. */
 final class SessionEndings implements SessionListener {
+    static final String COMPLETED = "sessions.completed";
+
+    /** The consumer got all that it had asked or locked for. */
+    private static final List<String> FULFILLED =
+            List.of(Reason.DONE.name(), Reason.TIME_IS_OVER.name(), Reason.MONEY_IS_OVER.name());
+
     /** StopReason of transaction 01, so that every replication has the same metrics. */
     private enum Reason {
         DONE("the consumer was done"),
@@ -37,6 +43,7 @@ final class SessionEndings implements SessionListener {
     private final IntPredicate honest;
     private final Map<Hash, String> reasons = new LinkedHashMap<>();
     private final Map<String, Long> retired = new LinkedHashMap<>();
+    private long completed;
 
     SessionEndings(IntPredicate honest) {
         this.honest = honest;
@@ -49,8 +56,14 @@ final class SessionEndings implements SessionListener {
                 && key.role().equals("Consumer")
                 && honest.test(node)
                 && outcome.next().variable("reason") instanceof Value.EnumMember reason) {
-            reasons.put(key.session(), reason.name());
+            boolean isFirstEnd = reasons.put(key.session(), reason.name()) == null;
+            boolean wasServed = outcome.next().variable("seen") instanceof Value.Int millis && millis.value() > 0;
+            completed += isFirstEnd && wasServed && FULFILLED.contains(reason.name()) ? 1 : 0;
         }
+    }
+
+    Observation completed() {
+        return Observation.count(COMPLETED, "rentals completed", completed);
     }
 
     List<Observation> observations() {

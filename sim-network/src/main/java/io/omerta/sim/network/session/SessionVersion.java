@@ -35,6 +35,11 @@ interface SessionVersion {
         return List.of();
     }
 
+    /** The metrics that say whether the network did its work, most important first. */
+    default List<String> lead() {
+        return List.of();
+    }
+
     /** What the ledger has burnt, besides the settlements. */
     default long feesMicros() {
         return 0;

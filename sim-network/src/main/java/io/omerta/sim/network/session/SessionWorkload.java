@@ -3,6 +3,7 @@ package io.omerta.sim.network.session;
 import io.omerta.protocol.host.Input;
 import io.omerta.protocol.host.MachineFactory;
 import io.omerta.protocol.host.Parcel;
+import io.omerta.protocol.money.PeerLedger;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.wire.PeerId;
@@ -35,7 +36,9 @@ import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
@@ -75,6 +78,9 @@ public final class SessionWorkload implements Workload {
 
     /** What consumers have to do, if there is a job. */
     private final @Nullable SimulatedJobs job;
+
+    /** The full nodes, if the nodes are such. */
+    private final @Nullable WholePeers whole;
 
     private boolean ended;
 
@@ -132,7 +138,7 @@ public final class SessionWorkload implements Workload {
         V3Nodes third = setups == null || spec.ledger() == null
                 ? null
                 : new V3Nodes(spec, spec.ledger(), population, nodes, setups);
-        WholePeers whole = spec.isOfWholePeers()
+        this.whole = spec.isOfWholePeers()
                 ? new WholePeers(population, spec, this.overlay, reach, failures, setups, third)
                 : null;
         if (whole != null) {
@@ -271,6 +277,11 @@ public final class SessionWorkload implements Workload {
         return population.peer(node);
     }
 
+    /** The ledger of a node as it is now; empty while the node is down. */
+    public Optional<PeerLedger> ledger(int node) {
+        return Optional.ofNullable(whole).flatMap(peers -> peers.money(node));
+    }
+
     /** What the nodes begin with. */
     public SessionFounding founding() {
         return population.founding();
@@ -357,6 +368,9 @@ public final class SessionWorkload implements Workload {
             observations.addAll(traffic.observations());
         }
         observations.addAll(properties.observations());
+        List<String> lead = version.lead();
+        observations.sort(
+                Comparator.comparingInt(each -> lead.contains(each.name()) ? lead.indexOf(each.name()) : lead.size()));
         return observations;
     }
 
@@ -386,7 +400,7 @@ public final class SessionWorkload implements Workload {
     @Override
     public Highlights highlights() {
         return new Highlights(
-                job == null ? List.of() : job.lead(),
+                job == null ? version.lead() : job.lead(),
                 Stream.concat(population.members().nights(kernel.now()).stream(), version.marks().stream())
                         .toList());
     }

@@ -8,6 +8,7 @@ import io.omerta.sim.network.overlay.Overlay;
 import io.omerta.sim.network.session.check.FairPay;
 import io.omerta.sim.network.session.check.MeteredEnds;
 import io.omerta.sim.network.session.check.NoHonestCondemned;
+import io.omerta.sim.network.session.check.OfferedPrices;
 import io.omerta.sim.network.session.check.Progress;
 import io.omerta.sim.network.session.check.SessionCheck;
 import io.omerta.sim.network.session.check.StepsHold;
@@ -34,6 +35,7 @@ final class SessionsV2 implements SessionVersion {
     private final MachineReach reach;
     private final EventKernel kernel;
     private final LedgerAudit audit;
+    private final OfferedPrices prices = new OfferedPrices();
     private final MeteringMarks metering;
     private final SessionEndings endings;
 
@@ -51,7 +53,7 @@ final class SessionsV2 implements SessionVersion {
         this.reach = reach;
         this.kernel = kernel;
         this.audit = facts.audit(overlay);
-        this.metering = new MeteringMarks(honest, node -> population.serves(population.peer(node)));
+        this.metering = new MeteringMarks(honest, node -> population.serves(population.peer(node)), prices);
         this.endings = new SessionEndings(honest);
     }
 
@@ -73,7 +75,7 @@ final class SessionsV2 implements SessionVersion {
     public List<SessionCheck> checks(SessionProperties.Common common) {
         List<SessionCheck> all = new ArrayList<>(List.of(
                 audit.boundedLosses(),
-                new FairPay(facts),
+                new FairPay(facts, prices),
                 new NoHonestCondemned(),
                 common.accusations(),
                 new StepsHold(),

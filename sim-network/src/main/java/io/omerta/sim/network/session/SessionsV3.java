@@ -25,6 +25,7 @@ import io.omerta.sim.network.session.check.Findings;
 import io.omerta.sim.network.session.check.Interest;
 import io.omerta.sim.network.session.check.MeteredEnds;
 import io.omerta.sim.network.session.check.NoHonestCondemned;
+import io.omerta.sim.network.session.check.OfferedPrices;
 import io.omerta.sim.network.session.check.Progress;
 import io.omerta.sim.network.session.check.SessionCheck;
 import io.omerta.sim.network.session.check.StepsHold;
@@ -65,6 +66,7 @@ final class SessionsV3 implements SessionVersion {
     private final HistoryAudit audit;
     private final Connections connections;
     private final HistoryWatch watch;
+    private final OfferedPrices prices = new OfferedPrices();
     private final MeteringMarks metering;
     private final SessionEndings endings;
 
@@ -95,7 +97,7 @@ final class SessionsV3 implements SessionVersion {
         this.connections =
                 new Connections(facts.network(), overlay, (from, to) -> isPresent(from), retransmits, new Changes());
         this.watch = new HistoryWatch(facts.network(), audited, audit, connections, this::isPresent);
-        this.metering = new MeteringMarks(facts.honest(), node -> population.serves(population.peer(node)));
+        this.metering = new MeteringMarks(facts.honest(), node -> population.serves(population.peer(node)), prices);
         this.endings = new SessionEndings(facts.honest());
         facts.network().addLifecycle(new Changes());
         facts.peers().onTaken((statement, node) -> {
@@ -127,7 +129,7 @@ final class SessionsV3 implements SessionVersion {
         List<SessionCheck> all = new ArrayList<>();
         audit.properties().forEach(property -> all.add(new LedgerCheck(property)));
         all.addAll(List.of(
-                new FairPay(facts),
+                new FairPay(facts, prices),
                 new NoHonestCondemned(),
                 new StepsHold(),
                 new MeteredEnds(SessionPopulation.EPOCH_MILLIS),
@@ -144,7 +146,7 @@ final class SessionsV3 implements SessionVersion {
         sessions.listen(metering);
         sessions.listen(endings);
         sessions.listen(facts.reach());
-        sessions.listen(new V3Sales(population, reader, audit, watch::changed));
+        sessions.listen(new V3Sales(population, reader, prices, audit, watch::changed));
         return new ScheduledNodes(new Started(peers), population.members(), kernel::now, (node, isOn) -> {
             facts.reach().lid(node, isOn);
             sessions.lid(node, isOn);
@@ -196,9 +198,21 @@ final class SessionsV3 implements SessionVersion {
                 refusals.values().stream().mapToLong(Long::longValue).sum() - duplicates));
         all.add(Observation.count(
                 "statements.duplicates", "times that an honest node received a statement again", duplicates));
+        all.add(endings.completed());
         all.addAll(endings.observations());
         all.add(starts.skipped());
         return all;
+    }
+
+    @Override
+    public List<String> lead() {
+        return List.of(
+                SessionEndings.COMPLETED,
+                "money.paid",
+                "sessions.begun",
+                "books.firm",
+                "books.unpaid",
+                "books.attacker_gain");
     }
 
     @Override

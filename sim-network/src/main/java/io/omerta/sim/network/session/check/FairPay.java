@@ -4,6 +4,7 @@ import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.money.Price;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import java.util.LinkedHashMap;
@@ -11,7 +12,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Whatever the other side does, an honest provider never serves more than a minute unpaid, and an honest consumer never signs for
@@ -35,16 +35,13 @@ public final class FairPay implements SessionCheck {
     /** In ended sessions, by consumer and provider. */
     private final Map<List<Value>, Long> servedSeconds = new LinkedHashMap<>();
 
-    private final @Nullable ServiceTimes times;
+    private final ServiceTimes times;
+    private final OfferedPrices prices;
 
-    /** Judges by the parties' own counts alone. */
-    public FairPay() {
-        this.times = null;
-    }
-
-    /** Also judges by the service that the simulator measures. */
-    public FairPay(ServiceFacts facts) {
+    /** Judges by the parties' own counts, and by the service that the simulator measures. */
+    public FairPay(ServiceFacts facts, OfferedPrices prices) {
         this.times = new ServiceTimes(facts);
+        this.prices = prices;
     }
 
     @Override
@@ -74,11 +71,9 @@ public final class FairPay implements SessionCheck {
             return;
         }
         MachineView machine = step.machine();
-        if (times != null) {
-            times.observe(step.node(), step.key(), machine, step.timeNanos());
-        }
+        times.observe(step.node(), step.key(), machine, step.timeNanos());
         if (step.enters("Provider", "ENDED")) {
-            judgeProvider(step.key(), machine, number(machine, "owed"), step.timeNanos(), step::toString);
+            judgeProvider(step.key(), machine, step.timeNanos(), step::toString);
         } else if (step.enters("Consumer", "METERED")) {
             toldNanos.putIfAbsent(step.key(), step.timeNanos());
         } else if (step.enters("Consumer", "ENDED")) {
@@ -91,30 +86,27 @@ public final class FairPay implements SessionCheck {
     public void ended(SessionBook book) {
         for (SessionBook.Entry entry : book.open()) {
             MachineView machine = entry.machine();
-            if (!entry.key().transaction().equals("01@2") || !(Variables.of(machine, "lock") instanceof Struct lock)) {
+            if (!entry.key().transaction().equals("01@2") || !(Variables.of(machine, "lock") instanceof Struct)) {
                 continue;
             }
             Supplier<String> who = () -> "node " + entry.node() + ", " + entry.key() + ", in "
                     + machine.state().name();
-            if (times != null) {
-                times.observe(entry.node(), entry.key(), machine, book.horizonNanos());
-            }
+            times.observe(entry.node(), entry.key(), machine, book.horizonNanos());
             switch (entry.key().role()) {
-                case "Provider" -> judgeProvider(
-                        entry.key(), machine, price(lock, number(machine, "count") / 1_000), book.nowNanos(), who);
+                case "Provider" -> judgeProvider(entry.key(), machine, book.nowNanos(), who);
                 case "Consumer" -> judgeConsumer(entry.key(), machine, book.nowNanos(), who);
                 default -> {}
             }
         }
     }
 
-    private void judgeProvider(
-            SessionKey key, MachineView machine, long servedMicros, long timeNanos, Supplier<String> who) {
+    private void judgeProvider(SessionKey key, MachineView machine, long timeNanos, Supplier<String> who) {
         if (Variables.of(machine, "lock") instanceof Struct lock) {
-            long measured = times == null ? 0 : price(lock, times.stopSeconds(key));
-            long unpaid = Math.max(servedMicros, measured) - number(machine, "total");
+            Hash session = key.session();
+            long measured = prices.worthMicros(session, lock, times.stopSeconds(key));
+            long unpaid = Math.max(prices.servedMicros(session, machine), measured) - number(machine, "total");
             findings.expect(
-                    unpaid <= mostFor(lock, UNPAID_SECONDS),
+                    unpaid <= prices.worthMicros(session, lock, UNPAID_SECONDS) + 1,
                     timeNanos,
                     () -> who.get() + " was not paid " + unpaid + " micro-credits");
         }
@@ -126,7 +118,7 @@ public final class FairPay implements SessionCheck {
             // more than the unpaid minute before its consumer was told of it.
             Long told = toldNanos.remove(key);
             long sinceTold = told == null ? 0 : TimeUnit.NANOSECONDS.toSeconds(timeNanos - told);
-            long served = times != null ? times.stopSeconds(key) : sinceTold;
+            long served = times.stopSeconds(key);
             long most = served > 0 ? served : Math.min(sinceTold, meteredSeconds(machine, lock));
             long seen = Math.min(number(machine, "seen") / 1_000, most + UNPAID_SECONDS);
             long total = number(machine, "total");
