@@ -49,7 +49,7 @@ def test_a_graph_and_a_data_frame_define_the_network(scenario, capsys, monkeypat
     graph = nx.Graph([(3, 0), (3, 2)])
     graph.add_node(1, pos=(0, 1))
     delays = pd.DataFrame([[20, 20], [20, 20]], index=["oslo", "lima"], columns=["oslo", "lima"])
-    preset = {"delays": delays, "measured": "one-way"}
+    preset = {"delays": delays, "measured": "one-way", "unit": "ms"}
     scenario["network"] = {"preset": preset, "nodes": 4, "overlay": {"type": "file", "path": graph}}
 
     with pytest.warns(UserWarning, match="scael|workload.files|disconnected"):

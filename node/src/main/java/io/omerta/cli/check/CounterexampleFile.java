@@ -2,10 +2,10 @@ package io.omerta.cli.check;
 
 import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.explore.trace.Counterexample;
+import io.omerta.protocol.text.Utf8;
 import io.omerta.reports.WholeFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +35,7 @@ public record CounterexampleFile(List<String> arguments, List<String> moves) {
         List<String> moves = new ArrayList<>();
         try {
             int number = 0;
-            for (String line : Files.readAllLines(file, StandardCharsets.UTF_8)) {
+            for (String line : Utf8.read(file).lines().toList()) {
                 number++;
                 if (line.startsWith(ARGUMENT)) {
                     arguments.add(line.substring(ARGUMENT.length()));

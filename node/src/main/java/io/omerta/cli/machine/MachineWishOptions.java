@@ -11,12 +11,10 @@ import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.PeerNames;
 import io.omerta.node.wallet.Amount;
+import io.omerta.protocol.text.Utf8;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -113,14 +111,8 @@ public final class MachineWishOptions {
                 throw new InvalidInputException(
                         "--user-data: " + file + " has more than 64 KiB; \"omerta machine copy\" brings larger files");
             }
-            return StandardCharsets.UTF_8
-                    .newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString()
-                    .replaceFirst("^\\uFEFF", "") // with these two, neither cloud-init nor a shell knows the first line
-                    .replace("\r\n", "\n");
-        } catch (CharacterCodingException e) {
-            throw new InvalidInputException("--user-data: " + file + " is not UTF-8 text", e);
+            // With a carriage return, neither cloud-init nor a shell knows the first line.
+            return Utf8.decode(bytes).replace("\r\n", "\n");
         } catch (IOException e) {
             throw new InvalidInputException("--user-data: " + file + ": " + FileTrouble.reason(e), e);
         }

@@ -2,13 +2,11 @@ package io.omerta.cli.options;
 
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.service.NodeFolder;
+import io.omerta.protocol.text.Utf8;
 import io.omerta.scenarios.model.InvalidInputException;
-import java.io.BufferedReader;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -57,10 +55,8 @@ public final class NodeIdentityOptions {
         if (file == null) {
             return null;
         }
-        try (BufferedReader lines = Files.newBufferedReader(file)) {
-            return Objects.requireNonNullElse(lines.readLine(), "")
-                    .replaceFirst("^\\uFEFF", "")
-                    .toCharArray();
+        try {
+            return Utf8.read(file).lines().findFirst().orElse("").toCharArray();
         } catch (CharacterCodingException e) {
             throw new InvalidInputException(file + ": the passphrase is not UTF-8 text; save it as that", e);
         } catch (IOException e) {

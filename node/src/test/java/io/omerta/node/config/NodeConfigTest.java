@@ -68,7 +68,7 @@ class NodeConfigTest {
     void valuesMayBeWrittenAsPeopleWriteThem() {
         NodeConfig config = NodeConfig.read(
                 "omerta.yaml",
-                "\uFEFFlog: {level: DEBUG}\r\nrelay: {enabled: No, per_second: 2 MB}\r\n"
+                "log: {level: DEBUG}\r\nrelay: {enabled: No, per_second: 2 MB}\r\n"
                         + "gossip: {keepalive: 2 Minutes, comparison: 120s}\r\nadmin: {http: OFF}\r\n");
         assertEquals(ConfigKey.LogLevel.DEBUG, config.get(ConfigKey.LOG_LEVEL));
         assertEquals(false, config.get(ConfigKey.RELAY));

@@ -19,6 +19,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class MeasuredNetworkTest {
@@ -44,12 +45,13 @@ class MeasuredNetworkTest {
                 "c,b,a,host\n40,20,0,a\n61,0,20,b\n0,61,40,c\n",
                 "b,c,a\na,20,40,0\nb,0,61,20\nc,61,0,40\n",
                 "sep=;\nfrom;to;delay\na;b;20,0\na;c;40\nb;c;61\n",
-                ",from,to,ms\n1,a,b,20\n2,a,c,40\n3,b,c,61\n",
+                ",from,to,rtt\n1,a,b,20\n2,a,c,40\n3,b,c,61\n",
                 "from,to,probes,RTT (ms)\na,b,5,20\na,c,5,40\nb,c,5,61\n",
                 "Delay,Target,Source\n20,b,a\n40,c,a\n61,c,b\n"
             })
     void tablesOfDelaysAreReadAsPeopleSaveThem(String table) throws IOException {
-        NetworkModel network = load(table, "measured: round-trip").mesh().network();
+        NetworkModel network =
+                load(table, "measured: round-trip, unit: ms").mesh().network();
 
         assertEquals(DELAYS, network.preset().meanDelayMillis());
         assertEquals(
@@ -58,28 +60,46 @@ class MeasuredNetworkTest {
                         .members().stream().map(node -> node.id()).toList());
     }
 
-    /** The last has no names, and an open diagonal. */
     @ParameterizedTest
     @ValueSource(
             strings = {
                 ",1,2,3\n1,0,20,40\n2,20,0,61\n3,40,61,0\n",
-                ",1,2,3\n1,,20,40\n2,20,,61\n3,40,61,\n",
                 "host,17,4,9\n17,,20,40\n4,20,,61\n9,40,61,\n",
-                ",20,40\n20,,61\n40,61,\n"
+                "0,20,40\n20,0,61\n40,61,0\n"
             })
     void numbersThatNameHostsAreNoDelays(String table) throws IOException {
         assertEquals(
                 DELAYS,
-                load(table, "measured: round-trip").mesh().network().preset().meanDelayMillis());
+                load(table, "measured: round-trip, unit: ms")
+                        .mesh()
+                        .network()
+                        .preset()
+                        .meanDelayMillis());
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '!',
+            value = {",1,2,3/1,,20,40/2,20,,61/3,40,61, ! true", ",20,40/20,,61/40,61, ! false"})
+    void aMatrixOfNumbersWithAnEmptyDiagonalNeedsTheKeyHeader(String rows, boolean header) throws IOException {
+        String table = rows.replace('/', '\n');
+        assertRefused(table, "line 1: this row may be a header or data");
+        assertEquals(
+                DELAYS,
+                load(table, "measured: round-trip, unit: ms, header: " + header)
+                        .mesh()
+                        .network()
+                        .preset()
+                        .meanDelayMillis());
     }
 
     @Test
     void readingsOfOneTableShareItsRowsUnlessItMeansSomethingElse() throws IOException {
-        List<Double> row = firstRow("measured: one-way");
+        List<Double> row = firstRow("measured: one-way, unit: ms");
 
-        assertSame(row, firstRow("measured: one-way, upload: 1 Mbit/s"));
+        assertSame(row, firstRow("measured: one-way, unit: ms, upload: 1 Mbit/s"));
         assertEquals(List.of(8.0, 8.0), row);
-        assertEquals(List.of(4.0, 4.0), firstRow("measured: round-trip"));
+        assertEquals(List.of(4.0, 4.0), firstRow("measured: round-trip, unit: ms"));
         assertEquals(List.of(8000.0, 8000.0), firstRow("measured: one-way, unit: s"));
     }
 
@@ -90,7 +110,7 @@ class MeasuredNetworkTest {
     @Test
     void nodesThatAreSpreadOverHostsLoseAsTheirHostsDo() throws IOException {
         Files.writeString(folder.resolve("hosts.csv"), "host,loss\nb,50 %\n");
-        var preset = load("a,b,2\n", "measured: one-way, hosts: hosts.csv")
+        var preset = load("a,b,2 ms\n", "measured: one-way, hosts: hosts.csv")
                 .mesh()
                 .network()
                 .preset();
@@ -106,7 +126,8 @@ class MeasuredNetworkTest {
     void aTableOfHostsThatSaysNothingOfThemIsRefused() throws IOException {
         Files.writeString(folder.resolve("hosts.csv"), "host,up,down\nb,1 Mbit/s,2 Mbit/s\n");
 
-        assertTrue(messageOf("a,b,2\n", "measured: one-way, hosts: hosts.csv").contains("must name the columns"));
+        assertTrue(messageOf("a,b,2 ms\n", "measured: one-way, hosts: hosts.csv")
+                .contains("host_columns: {host: NAME, upload: NAME}"));
     }
 
     @Test
@@ -126,7 +147,7 @@ class MeasuredNetworkTest {
     void hostsHaveTheirRatesAndLosses() throws IOException {
         Files.writeString(folder.resolve("hosts.csv"), "Host,Upload,Loss\nb,20 Mbit/s,1 %\n");
 
-        var preset = load("a,b,2\n", "measured: one-way, hosts: hosts.csv")
+        var preset = load("a,b,2 ms\n", "measured: one-way, hosts: hosts.csv")
                 .mesh()
                 .network()
                 .preset();
@@ -141,7 +162,7 @@ class MeasuredNetworkTest {
     void aHostHasOneNameHoweverItsAccentsAreWritten() throws IOException {
         Files.writeString(folder.resolve("hosts.csv"), "host,upload\nMe\u0301xico,20 Mbit/s\n");
 
-        var preset = load("M\u00E9xico,b,2\n", "measured: one-way, hosts: hosts.csv")
+        var preset = load("M\u00E9xico,b,2 ms\n", "measured: one-way, hosts: hosts.csv")
                 .mesh()
                 .network()
                 .preset();
@@ -202,7 +223,7 @@ class MeasuredNetworkTest {
     }
 
     private void assertRefused(String table, String message) {
-        String refusal = messageOf(table, "measured: round-trip");
+        String refusal = messageOf(table, "measured: round-trip, unit: ms");
         assertTrue(refusal.contains("delays delays.csv: " + message), refusal);
     }
 

@@ -89,7 +89,7 @@ class NamedNodesTest {
     @Test
     void nodesFollowHostsThatSomebodyWatched() throws IOException {
         Files.writeString(folder.resolve("seen.csv"), "host;from;until\na;0;30\na;40;50\nb;30,0;60\n");
-        String churn = "faults=[{type: recorded-churn, at: 0 s, nodes: all, file: seen.csv}]";
+        String churn = "faults=[{type: recorded-churn, at: 0 s, nodes: all, file: seen.csv, unit: s}]";
 
         // From 40 to 50 s everybody is there and sends, else half of them, to anybody: 900 of 1,400 messages arrive.
         assertEquals(900 / 1400.0, value("ping.delivered", churn), 0.04);
@@ -98,7 +98,7 @@ class NamedNodesTest {
 
     @Test
     void aTableOfSessionsThatMakesNoSenseIsRefusedWithItsLine() throws IOException {
-        String churn = "faults=[{type: recorded-churn, at: 0 s, nodes: all, file: seen.csv}]";
+        String churn = "faults=[{type: recorded-churn, at: 0 s, nodes: all, file: seen.csv, unit: s}]";
 
         Files.writeString(folder.resolve("seen.csv"), "a,0,30\na,50,40\n");
         assertTrue(refusal(churn).contains("seen.csv:2: a session needs a host, a start and a later end"));

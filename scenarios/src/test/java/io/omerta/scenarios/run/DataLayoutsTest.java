@@ -19,12 +19,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Files as other tools export them are read rightly, or refused with the cause. */
 class DataLayoutsTest {
     private static final String OVERLAY = "preset: omerta, nodes: overlay, overlay: {type: file, path: f}";
-    private static final String CHURN = "faults=[{type: recorded-churn, at: 0 s, nodes: all, file: f}]";
+    private static final String CHURN = "faults=[{type: recorded-churn, at: 0 s, nodes: all, file: f, unit: s}]";
 
     private DataRuns data;
 
@@ -41,25 +42,66 @@ class DataLayoutsTest {
         return data.load(preset(keys)).mesh().network().preset().meanDelayMillis();
     }
 
+    private static String overlay(String keys) {
+        return OVERLAY.replace("path: f", "path: f, " + keys);
+    }
+
+    private int nodes(String network) {
+        return data.load(network).mesh().network().nodes().count();
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {
-                ",u,v / 0,7,8 / 1,8,9 / 2,9,5 / 3,5,7",
-                ",left,right / 0,oslo,lima / 1,lima,pune / 2,pune,rome",
-                "scid,sats,node1_pub,node2_pub / 81,5,k1,k2 / 82,5,k2,k3 / 83,6,k3,k4",
-                "1 0 5 / 2 1 5 / 3 2 7 / 0 3 1",
+                ",source,target / 0,7,8 / 1,8,9 / 2,9,5 / 3,5,7",
+                "# FromNodeId\tToNodeId / 7\t8 / 8\t9 / 9\t5",
+                "Calls / FROM;TO / anna;ben / ben;carl / carl;dora",
+                "p q 3ms / q r 4ms / r s 1ms",
                 "10|11|2 / 11|12|-1 / 12|11|1 / 12|13|0"
             })
     void theEndsOfLinksAreFound(String text) {
         data.write("f", text);
-        assertEquals(4, data.load(OVERLAY).mesh().network().nodes().count());
+        assertEquals(4, nodes(OVERLAY));
+    }
+
+    /** Each has four nodes once the scenario has the key that the refusal names. */
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '!',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            caller,callee / anna,ben / ben,carl / carl,dora ! f:1 ... header or data: "caller", "callee" ... columns: {from: "caller", to: "callee"} ! columns: {from: caller, to: callee}
+            anna,ben / ben,carl / carl,dora ! header or data: "anna", "ben" ... header: false ! header: false
+            node_1,node_2 / node_2,node_3 / node_3,node_4 ! header: false ! header: false
+            Calls,2024 / caller,callee / anna,ben / ben,carl / carl,dora ! header or data ! columns: {from: caller, to: callee}
+            source,a / a,b / source,target ! f:3 ... header below a title, or data ... header: false ! header: false
+            ,u,v / 0,7,8 / 1,8,9 / 2,9,5 ! "", "u", "v" ... columns: {from: NAME, to: NAME} ! columns: {from: u, to: v}
+            no,client,server / 11,p,x / 12,q,x / 13,q,y ! "no", "client", "server" ... columns ! columns: {from: client, to: server}
+            1,1,2 / 2,2,3 / 3,3,4 / 4,4,1 / 5,1,3 / 6,2,4 ! no header ... "1", "1", "2" ... columns: {from: NAME, to: NAME} ! columns: {from: column 2, to: column 3}
+            src,src_city,dst / a,oslo,b / b,oslo,c / c,lima,d ! "src", "src_city" ... columns: {from: NAME} ! columns: {from: src}
+            """)
+    void linksThatCanBeReadInTwoWaysAreRefusedWithTheKey(String text, String message, String keys) {
+        data.write("f", text);
+        data.assertRefused(message, OVERLAY);
+        assertEquals(4, nodes(overlay(keys)));
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "link,x,y / "})
-    void aColumnThatMayNumberTheRowsIsNotTakenForAnEnd(String header) {
-        data.write("f", header + "1,1,2 / 2,2,3 / 3,3,4 / 4,4,1 / 5,1,3 / 6,2,4");
-        data.assertRefused("row number ... columns: {from: ", OVERLAY);
+    @CsvSource(
+            delimiter = '!',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+            from,to / a,b / b,c / Total,2 ! f:4 ... summary or data
+            From:,Oslo,To:,Lima / from,to,day,week / a,b,1,1 ! f:2: both this row and line 1 may be the header
+            from,to,remark / a,b,"new / b,c,old / c,d,old ! f:2: a quote is never closed
+            from,to,delay / -,-,ms / a,b,1 ! f:2: a row of units
+            Links from A to B / 1 2 / 2 3 ! f:2 ... 2 fields between blanks
+            """)
+    void rowsThatAreNoLinksAreNotReadAsLinks(String text, String message) {
+        data.write("f", text);
+        data.assertRefused(message, OVERLAY);
     }
 
     @ParameterizedTest
@@ -76,12 +118,6 @@ class DataLayoutsTest {
     }
 
     @Test
-    void aNumberedTableOfClientsAndServersIsWarnedOf() {
-        data.write("f", "no,client,server / 11,p,x / 12,q,x / 13,q,y");
-        assertSays("row number ... columns", data.load(OVERLAY).notes().warnings());
-    }
-
-    @Test
     void jsonIsNamedWithTheTableToWrite() {
         data.write("f", "[ / {\"source\": 1, \"target\": 2}]");
         data.assertRefused("JSON ... from,to", OVERLAY);
@@ -94,7 +130,7 @@ class DataLayoutsTest {
     void aMatrixWithGapsNeedNotBeSquare(String text) {
         data.write("f", text);
         data.assertRefused("not square ... gaps", preset("delays: f, measured: one-way"));
-        List<List<Double>> delays = delays("delays: f, measured: one-way, gaps: drop");
+        List<List<Double>> delays = delays("delays: f, measured: one-way, unit: ms, gaps: drop");
         assertEquals(
                 List.of(7.0, 9.0), List.of(delays.get(0).get(2), delays.get(2).get(1)));
     }
@@ -103,8 +139,8 @@ class DataLayoutsTest {
     @ValueSource(
             strings = {
                 "peer,timestamp,action / p,60,JOIN / p,0,JOIN / q,10,JOIN / p,30,LEAVE",
-                "30 p down / 10 q up / 60 p up / 70 p up",
-                "time,host,online,rack / 1700000000,p,true,4 / 1700000010,q,true,4 / 1700000030,p,false,4 / 1700000060,p,true,4"
+                "time host state / 30 p down / 10 q up / 60 p up / 70 p up",
+                "time,host,status,rack / 1700000000,p,true,4 / 1700000010,q,true,4 / 1700000030,p,false,4 / 1700000060,p,true,4"
             })
     void joinsAndLeavesBecomeSessions(String text) {
         data.write("f", text);

@@ -31,7 +31,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Tables of delays, hosts, links and churn give the right values, or a message that names the cause. */
 class DataTablesTest {
-    private static final String MATRIX = ",oslo,lima,pune / oslo,0,30,50 / lima,30,0,70 / pune,50,70,0";
+    private static final String MATRIX = "ms,oslo,lima,pune / oslo,0,30,50 / lima,30,0,70 / pune,50,70,0";
     private static final String HOSTS = network("hosts: t.csv");
     private static final String LINKS = network("") + ", overlay: {type: file, path: t.csv}";
 
@@ -73,7 +73,6 @@ class DataTablesTest {
                 header.toUpperCase(Locale.ROOT) + body,
                 header + "\n---,---,---" + body,
                 text + "\n" + header,
-                text + "\nTotal,,99",
                 text.replace("\n", "\n,,\n \n"),
                 text.replaceAll("(?m)$", ","),
                 text.replaceAll("(?m)^", ","),
@@ -104,9 +103,9 @@ class DataTablesTest {
                 .subject());
         assertAllFormsAgree("t.csv", "source,target,since / lima,pune,2019 / oslo,pune,2021", () -> data.load(LINKS)
                 .subject());
-        assertAllFormsAgree("t.csv", "host,start,duration / lima,1.5,20 / pune,4,30", () -> sessions(""));
+        assertAllFormsAgree("t.csv", "host,start_s,duration_s / lima,1.5,20 / pune,4,30", () -> sessions(""));
         assertAllFormsAgree(
-                "d.csv", "host" + MATRIX, () -> data.load(network("")).subject());
+                "d.csv", "host_" + MATRIX, () -> data.load(network("")).subject());
         assertAllFormsAgree("d.csv", "from,to,delay_us / a,b,20.5 / a,c,40 / b,c,61", () -> data.load(network(""))
                 .subject());
     }
@@ -117,21 +116,23 @@ class DataTablesTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            src,dst,min,avg,max / a,b,3,7,9 ! `` ! 7
-            src,dst,min,avg,max / a,b,3,7,9 ! columns: {delay: max} ! 9
-            src,dst,length_km,meanLatency / a,b,900,7 ! `` ! 7
-            from,to,RTT (µs) / a,b,7000 ! `` ! 7
-            from,to,delay / ,,s / a,b,0.5 ! `` ! 500
+            src,dst,min,avg,max / a,b,3,7,9 ! unit: ms ! 7
+            src,dst,min,avg,max / a,b,3,7,9 ! unit: ms, columns: {delay: max} ! 9
+            src,dst,length_km,meanLatencyMs / a,b,900,7 ! `` ! 7
+            from,to,Latency (µs) / a,b,7000 ! `` ! 7
             from,to,delay / a,b,7000 us ! `` ! 7
+            from,to,latency / a,b,0.21 ! unit: s ! 210
+            from,to,latency_ms_us / a,b,210 ! unit: ms ! 210
+            from,to,"RTT ms (60 s average)" / a,b,210 ! unit: ms, columns: {delay: RTT ms (60 s average)} ! 210
             rtt_us,a,b / a,0,7000 / b,7000,0 ! `` ! 7
-            von;nach;Laufzeit / a;b;1.250 ! decimal: comma ! 1250
-            from;to;delay / a;b;1,250 / b;a;1,5 ! `` ! 1.25
-            n,x,y,t / 1,a,b,7 ! columns: {from: x, to: "y", delay: t} ! 7
-            a,b,1 / a,b,1 / a,b,NA / a,b,10 ! repeated: mean ! 4
-            a,b,9 / a,b,1 / a,b,2 ! repeated: median ! 2
-            a,b,-1 / a,c,3 / c,d,4 / d,b,5 ! gaps: detour ! 12
-            a,b,0 / a,c,3 / c,b,5 ! gaps: mean ! 4
-            z,a,9 / a,b,2 / a,c,3 / b,c,4 ! gaps: drop ! 2
+            von;nach;Laufzeit / a;b;1.250 ! unit: ms, decimal: comma, columns: {from: von, to: nach, delay: Laufzeit} ! 1250
+            from;to;delay_ms / a;b;1,250 / b;a;1,5 ! `` ! 1.25
+            n,x,y,t / 1,a,b,7 ! unit: ms, columns: {from: x, to: "y", delay: t} ! 7
+            a,b,1 / a,b,1 / a,b,NA / a,b,10 ! unit: ms, repeated: mean ! 4
+            a,b,9 / a,b,1 / a,b,2 ! unit: ms, repeated: median ! 2
+            a,b,-1 / a,c,3 / c,d,4 / d,b,5 ! unit: ms, gaps: detour ! 12
+            a,b,0 / a,c,3 / c,b,5 ! unit: ms, gaps: mean ! 4
+            z,a,9 / a,b,2 / a,c,3 / b,c,4 ! unit: ms, gaps: drop ! 2
             """)
     void delaysComeFromTheRightColumnInTheRightUnit(String table, String keys, double millis) {
         data.write("d.csv", table);
@@ -158,14 +159,25 @@ class DataTablesTest {
             from,to,min,max / a,b,1,2 ! `` ! columns: {delay: NAME}
             from,to,rtt_v4,rtt_v6 / a,b,1,2 ! `` ! "rtt_v4", "rtt_v6" ... columns
             from,to,avg / a,b,1 ! columns: {delay: agv} ! did you mean "avg"
-            from,to,rtt_us / a,b,1 ! unit: ms ! is in us, but the scenario says ms
+            from,to,delay,latency / a,b,1,2 ! unit: ms ! "delay", "latency" ... columns: {delay: NAME}
+            from,to,latency / a,b,0.21 ! `` ! line 2 ... has no unit ... unit: ms
+            a,b,0.21 ! `` ! has no unit ... unit: ms
+            ,a,b / a,0,7 / b,7,0 ! `` ! has no unit ... unit: ms
+            from,to,latency_ms_us / a,b,210 ! `` ! "latency_ms_us" has no unit ... exactly one ... unit: ms
+            from,to,"RTT ms (60 s average)" / a,b,210 ! `` ! the header is "from", "to", "RTT ms (60 s average)" ... columns: {delay: NAME}, and unit
+            from,to,"RTT (60 s average)" / a,b,210 ! columns: {delay: RTT (60 s average)} ! has no unit
+            from,to,rtt_min / a,b,210 ! columns: {delay: rtt_min} ! has no unit
+            from,to,rtt_ms / a,b,1 ! `` ! "rtt_ms" contradicts measured: one-way
+            von;nach;Laufzeit / a;b;1 ! unit: ms ! header or data ... columns: {from: "von", to: "nach", delay: "Laufzeit"}
+            a,b,5,20 / a,c,5,40 ! unit: ms ! no header ... columns: {from: NAME, to: NAME}
+            from,to,delay_us / a,b,1 ! unit: ms ! is in us, but the scenario says ms
             Delays in microseconds / from,to,delay / a,b,1 ! `` ! line 3 ... set the key unit
-            from,to,delay (ticks) / a,b,1 ! `` ! has no unit
+            from,to,delay (ticks) / a,b,1 ! columns: {delay: delay (ticks)} ! has no unit
             from;to;delay / a;b;1,250 ! `` ! "1,250" ... decimal: comma
             from,to,delay / a,b,1,5 ! `` ! line 2: "5" is beyond
             São Paulo,b,1 / sao-paulo,c,1 ! `` ! line 2: a host is spelt in two ways
-            a,b,1 / a,b,2 ! `` ! repeated: mean
-            a,b,1 / c,d,2 ! gaps: detour ! gaps: drop
+            a,b,1 / a,b,2 ! unit: ms ! repeated: mean
+            a,b,1 / c,d,2 ! unit: ms, gaps: detour ! gaps: drop
             1,2,30 / 1,3,40 / 2,3,50 ! `` ! a list of three pairs
             """)
     void ambiguousDelaysAreRefusedWithTheKeyThatSettlesThem(String table, String keys, String message) {
@@ -180,13 +192,31 @@ class DataTablesTest {
             textBlock =
                     """
             host,upload / lima,20 ! t.csv:2 ... "20" ... rate_unit
-            host,loss / lima,5 ! t.csv:2 ... out of range
+            host,loss / lima,0.5 ! t.csv:2 ... has no unit ... loss_unit: percent
+            host,loss (fraction) / lima,5 ! t.csv:2 ... out of range
+            host,peer,upload / lima,pune,1 Mbit/s ! "host", "peer" ... host_columns: {host: NAME}
+            city,upload / lima,1 Mbit/s ! "city", "upload" ... host_columns: {host: "city"
+            host,upload,max_download / lima,1 Mbit/s,2 Mbit/s ! "max_download" may hold it ... host_columns: {download: none}
             host,loss / Lima,0.1 ! "Lima" and "lima"
             host,loss / lina,0.1 ! did you mean "lima"
             """)
     void wrongHostsAreRefused(String table, String message) {
         data.write("t.csv", table);
         data.assertRefused(message, HOSTS);
+    }
+
+    @Test
+    void theScenarioNamesTheColumnsOfHostsAndTheUnitOfLoss() {
+        data.write("t.csv", "host,upload_mbps,loss % / lima,2.5,0.5");
+        Object expected = data.load(HOSTS).subject();
+        data.write("t.csv", "city,out,max_download,loss / lima,2.5,9,0.5");
+
+        assertEquals(
+                expected,
+                data.load(
+                                network(
+                                        "hosts: t.csv, rate_unit: Mbit/s, loss_unit: percent, host_columns: {host: city, upload: out, download: none}"))
+                        .subject());
     }
 
     @Test
@@ -215,12 +245,12 @@ class DataTablesTest {
 
     @Test
     void aRunSaysHowItsFilesWereRead() {
-        data.write("d.csv", "Survey / from,to,min,avg,loss / a,b,1,2,0.1 / b,a,,,1");
+        data.write("d.csv", "Survey / from,to,min,avg (ms),loss / a,b,1,2,0.1 / b,a,,,1");
         data.write("t.csv", "host,download,uplod / a,1 MB/s,3");
         RunResult result = data.run(HOSTS);
 
         assertSays(
-                "1 title row skipped ... delay from \"avg\" (ms, assumed) ... 1 row without a delay dropped ... not used: \"min\", \"loss\" ... 1 of 2 hosts matched ... (MB/s)",
+                "1 title row skipped ... delay from \"avg (ms)\" (ms) ... 1 row without a delay dropped ... not used: \"min\", \"loss\" ... 1 of 2 hosts matched ... (MB/s)",
                 RunSetup.lines(result));
         assertSays("d.csv: \"loss\" has no effect ... t.csv: \"uplod\" has no effect", result.warnings());
     }
@@ -231,9 +261,9 @@ class DataTablesTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            from,to,delay / 2,0,90 / 2,1,90 / 0,1,6 ! 0 1
-            from,to,delay / c,a,90 / c,b,90 / a,b,6 ! left,right / a,b
-            from,to,delay / c,a,90 / c,b,90 / a,b,6 ! graph [ node [ id 0 label "a" ] node [ id 1 label "b" ] edge [ source 0 target 1 ] ]
+            from,to,delay_ms / 2,0,90 / 2,1,90 / 0,1,6 ! 0 1
+            from,to,delay_ms / c,a,90 / c,b,90 / a,b,6 ! from,to / a,b
+            from,to,delay_ms / c,a,90 / c,b,90 / a,b,6 ! graph [ node [ id 0 label "a" ] node [ id 1 label "b" ] edge [ source 0 target 1 ] ]
             """)
     void linksMatchHostsByName(String delays, String links) {
         data.write("d.csv", delays);
@@ -253,15 +283,15 @@ class DataTablesTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            h 2 0 60 120 180 ! ``
-            duration,peer_id,start / 60,h,0 / 60,h,120 ! ``
+            h 2 0 60 120 180 ! unit: s
+            duration,peer_id,start / 60,h,0 / 60,h,120 ! unit: s
             host,start (min),end (min) / h,2,3 / h,0,1 ! ``
-            h,1650000000,1650000060 / h,1650000120,1650000180 ! ``
+            h,1650000000,1650000060 / h,1650000120,1650000180 ! unit: s
             h,1650000000000,1650000060000 / h,1650000120000,1650000180000 ! unit: ms
             host,joined,left / h,2024-03-01T12:00:00Z,2024-03-01T13:01:00+01:00 / h,2024-03-01 12:02Z,2024-03-01 12:03Z ! ``
-            h,500,560 / h,620,680 ! origin: first
-            h,1,2 / h,400,560 / h,620,680 ! origin: 500 s
-            h,0,60 / h,120,60 ! columns: {duration: column 3}
+            h,500,560 / h,620,680 ! unit: s, origin: first
+            h,1,2 / h,400,560 / h,620,680 ! unit: s, origin: 500 s
+            h,0,60 / h,120,60 ! unit: s, columns: {duration: column 3}
             """)
     void sessionsMayBeRelativeUnixOrIso(String table, String keys) {
         data.write("t.csv", table);
@@ -279,18 +309,25 @@ class DataTablesTest {
             h,1650000000000,1650000060000 ! t.csv:1 ... unit: ms
             host,start,end / h,01/02/2024,02/02/2024 ! t.csv:2: "01/02/2024" is not a time
             h,7,10,20 ! columns: {host: NAME
+            host,time,event,start,end / h,1,join,0,9 ! sessions or events
             OSLO,0,10 ! spelt in two ways
             """)
     void unusableTracesAreRefused(String table, String message) {
         data.write("t.csv", table);
-        data.assertRefused(message, network(""), churn(""));
+        data.assertRefused(message, network(""), churn("unit: s"));
+    }
+
+    @Test
+    void theTimesOfATraceNeedAUnit() {
+        data.write("t.csv", "host,start,end / h,0,60");
+        data.assertRefused("t.csv:2 ... has no unit ... unit: s", network(""), churn(""));
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"measured", "3"})
     void churnFollowsTheNamesOfHosts(String nodes) {
         data.write("t.csv", "pune,0,0.001 / oslo,0,100 / kyiv,0,100");
-        RunResult result = data.run(network(""), churn(""), "network.nodes=" + nodes);
+        RunResult result = data.run(network(""), churn("unit: s"), "network.nodes=" + nodes);
 
         assertEquals(30, value(result, "network.delay_mean"), 0.01);
         assertSays("no node follows: \"kyiv\" ... which stay up", result.warnings());
@@ -301,7 +338,7 @@ class DataTablesTest {
         data.write("t.csv", "h,0,50");
         assertSays(
                 "3 nodes follow 1 host ... ends after 50",
-                data.run(network(""), churn("")).warnings());
+                data.run(network(""), churn("unit: s")).warnings());
     }
 
     @Test
@@ -323,7 +360,7 @@ class DataTablesTest {
                 () -> data.load(network("gaps: drop").replace("d.csv", "t.csv")),
                 () -> data.load(HOSTS),
                 () -> data.load(LINKS),
-                () -> data.load(network(""), churn("")),
+                () -> data.load(network(""), churn("unit: s")),
                 () -> data.load("preset: {topology: t.csv, edge_delay: 1 ms, component: largest}, nodes: 2"));
         Random random = new Random(1);
         int read = 0;

@@ -4,6 +4,7 @@ import io.omerta.node.config.YamlText.Value;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.BootstrapPeer;
+import io.omerta.protocol.text.Utf8;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
@@ -60,7 +61,7 @@ public final class ConfigFile {
     }
 
     private static String content(Path file) throws IOException {
-        return Files.exists(file) ? Files.readString(file) : "";
+        return Files.exists(file) ? Utf8.read(file) : "";
     }
 
     /** Sets a key to true. */

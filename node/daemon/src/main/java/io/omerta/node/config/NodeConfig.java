@@ -2,8 +2,8 @@ package io.omerta.node.config;
 
 import io.omerta.node.file.FileTrouble;
 import io.omerta.protocol.language.source.Spelling;
+import io.omerta.protocol.text.Utf8;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -37,9 +37,7 @@ public final class NodeConfig {
      */
     public static NodeConfig read(Path file) {
         try {
-            return Files.exists(file)
-                    ? read(file.toString(), Files.readString(file, StandardCharsets.UTF_8))
-                    : initial();
+            return Files.exists(file) ? read(file.toString(), Utf8.read(file)) : initial();
         } catch (IOException e) {
             throw new InvalidConfigException(file + ": cannot be read: " + FileTrouble.reason(e));
         }

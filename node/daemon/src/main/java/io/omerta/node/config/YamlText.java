@@ -69,10 +69,7 @@ final class YamlText {
     String with(String path, Value value) {
         Place place = place(path).orElse(null);
         if (place == null) {
-            return text
-                    + (text.matches("(?s)\uFEFF?|.*[\r\n]") ? "" : newline)
-                    + entry(path, value, "", true)
-                    + newline;
+            return text + (text.matches("(?s)|.*[\r\n]") ? "" : newline) + entry(path, value, "", true) + newline;
         }
         NodeTuple entry = place.entry();
         return entry == null ? added(place, value) : replaced(entry, value);

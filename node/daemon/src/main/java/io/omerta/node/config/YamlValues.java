@@ -38,7 +38,7 @@ final class YamlValues {
         YAMLFactory yaml = YAMLFactory.builder()
                 .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
                 .build();
-        try (JsonParser parser = yaml.createParser(content.startsWith("\uFEFF") ? content.substring(1) : content)) {
+        try (JsonParser parser = yaml.createParser(content)) {
             JsonToken first = parser.nextToken();
             if (first == JsonToken.START_OBJECT) {
                 read.section(parser, "");

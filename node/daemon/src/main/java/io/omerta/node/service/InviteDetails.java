@@ -7,11 +7,11 @@ import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.Invite;
 import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.text.Utf8;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,8 +77,7 @@ public record InviteDetails(long grantMicros, Optional<List<PeerId>> anchors) {
     static Optional<List<PeerId>> anchorsIn(NodeFolder folder) {
         Path file = folder.root().resolve(FILE);
         try {
-            return Optional.of(Files.readString(file)
-                    .replace("\uFEFF", "")
+            return Optional.of(Utf8.read(file)
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())

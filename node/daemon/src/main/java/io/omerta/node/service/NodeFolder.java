@@ -30,6 +30,7 @@ import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.peer.PeerObserver;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.text.Utf8;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -378,9 +379,7 @@ public record NodeFolder(Path root) {
     List<BootstrapPeer> introduced() {
         try {
             return Files.exists(bootstrap())
-                    ? Files.readAllLines(bootstrap()).stream()
-                            .map(BootstrapPeer::parse)
-                            .toList()
+                    ? Utf8.read(bootstrap()).lines().map(BootstrapPeer::parse).toList()
                     : List.of();
         } catch (IOException e) {
             throw new NodeRefusedException(bootstrap() + ": cannot be read: " + FileTrouble.reason(e), e);

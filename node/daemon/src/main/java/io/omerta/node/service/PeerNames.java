@@ -4,6 +4,7 @@ import io.omerta.node.config.PeerName;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.ShortPeerId;
+import io.omerta.protocol.text.Utf8;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -54,8 +55,7 @@ public final class PeerNames {
     PeerNames(Path file) throws IOException {
         this.file = file;
         if (Files.exists(file)) {
-            Files.readAllLines(file)
-                    .forEach(line -> read(line.replace("\uFEFF", "").strip()));
+            Utf8.read(file).lines().forEach(line -> read(line.strip()));
         }
     }
 

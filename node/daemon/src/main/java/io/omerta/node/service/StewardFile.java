@@ -8,10 +8,10 @@ import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.text.Utf8;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The file that names the steward whose member list a node follows: one line with its key and the network's id at the time. */
 public final class StewardFile {
-    private static final Pattern LINE = Pattern.compile("\\x{FEFF}?\\s*(\\p{XDigit}{64})\\s+([0-9a-f]{16})\\s*");
+    private static final Pattern LINE = Pattern.compile("\\s*(\\p{XDigit}{64})\\s+([0-9a-f]{16})\\s*");
 
     private final Path file;
 
@@ -63,7 +63,7 @@ public final class StewardFile {
     /** @throws NodeRefusedException if the file is there and cannot be read */
     Optional<Appointment> read() {
         try {
-            Matcher line = LINE.matcher(new String(Files.readAllBytes(file), StandardCharsets.UTF_8));
+            Matcher line = LINE.matcher(Utf8.read(file));
             if (!line.matches()) {
                 throw new NodeRefusedException(
                         file + ": expected the steward's key and the network's id; copy this file from another member");

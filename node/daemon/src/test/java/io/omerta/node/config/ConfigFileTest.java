@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.identity.BootstrapPeer;
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -14,6 +15,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
 class ConfigFileTest {
@@ -33,6 +35,22 @@ class ConfigFileTest {
                 "bootstrap: # mine\nname: ann",
                 "{name: ann}",
                 "bootstrap: [ ]");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ISO-8859-1, line 1: byte 0xfc is not UTF-8", "UTF-16, line 1: the encoding is UTF-16BE"})
+    void anotherEncodingIsNamed(Charset charset, String cause) throws IOException {
+        Path file = Files.writeString(folder.resolve("omerta.yaml"), "# B\u00fcro\nname: office\n", charset);
+        String expected = file + ": cannot be read: " + cause + "; save the file as UTF-8";
+
+        assertEquals(
+                expected,
+                assertThrows(InvalidConfigException.class, () -> NodeConfig.read(file))
+                        .getMessage());
+        assertEquals(
+                expected,
+                assertThrows(InvalidConfigException.class, () -> ConfigFile.read(file))
+                        .getMessage());
     }
 
     @ParameterizedTest

@@ -56,7 +56,7 @@ class LendingSettingsTest {
                         "name: a # \uD83D\uDE00\r\n",
                         "{'cores':2}",
                         "name: a # \uD83D\uDE00\r\nmachines:\r\n  cpus: 2\r\n"),
-                Arguments.of("\uFEFFmachines.cpus:  '3'  # x", "{'cores':2}", "\uFEFFmachines.cpus:  2  # x"),
+                Arguments.of("\uFEFFmachines.cpus:  '3'  # x", "{'cores':2}", "machines.cpus:  2  # x"),
                 Arguments.of(
                         "machines:\r  free_for:\r  - ann\r", "{'free_for':'bob'}", "machines:\r  free_for:\r  - bob\r"),
                 Arguments.of("machines: {}", "{'price':'free'}", "machines: {price: 0}"),
@@ -139,8 +139,7 @@ class LendingSettingsTest {
 
     /** Comments, and the keys that no form sets. */
     private static List<String> untouched(String text) {
-        return Pattern.compile(
-                        "\uFEFF|---|#.*|name:  ann|disk:   none|log: \\{level:   warn}|    enabled: no|on_battery: no")
+        return Pattern.compile("---|#.*|name:  ann|disk:   none|log: \\{level:   warn}|    enabled: no|on_battery: no")
                 .matcher(text)
                 .results()
                 .map(MatchResult::group)

@@ -1,14 +1,10 @@
 package io.omerta.scenarios.load.yaml;
 
+import io.omerta.protocol.text.Utf8;
 import io.omerta.sim.schema.text.NearestMatch;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.AccessDeniedException;
 import java.nio.file.DirectoryStream;
@@ -149,20 +145,10 @@ public record TextFile(String text, String sha256) {
      * @throws Unreadable if they are not UTF-8
      */
     public static TextFile decode(Path file, byte[] bytes) throws Unreadable {
-        CharsetDecoder decoder = StandardCharsets.UTF_8
-                .newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
-        ByteBuffer in = ByteBuffer.wrap(bytes);
-        // Checked through a small buffer: one for the whole file would double the memory needed.
-        CharBuffer out = CharBuffer.allocate(8192);
-        CoderResult result;
-        do {
-            result = decoder.decode(in, out.clear(), true);
-        } while (result.isOverflow());
-        String text;
         try {
-            text = new String(bytes, 0, in.position(), StandardCharsets.UTF_8);
+            return new TextFile(Utf8.decode(bytes), sha256(bytes));
+        } catch (Utf8.MalformedException e) {
+            throw new Unreadable(file, e.place(), e.reason());
         } catch (OutOfMemoryError full) {
             // Text beyond Latin-1 takes up to six times its size while it is decoded. A small file is not the cause.
             if (bytes.length < Runtime.getRuntime().maxMemory() / 16) {
@@ -170,17 +156,6 @@ public record TextFile(String text, String sha256) {
             }
             throw new Unreadable(file, "", "the text does not fit" + inThisHeap());
         }
-        if (result.isError()) {
-            int lineStart = text.lastIndexOf('\n') + 1;
-            long line = text.chars().filter(c -> c == '\n').count() + 1;
-            int column = text.codePointCount(lineStart, text.length()) + 1;
-            throw new Unreadable(
-                    file,
-                    ":" + line + ":" + column,
-                    "byte 0x" + HexFormat.of().toHexDigits(bytes[in.position()])
-                            + " is not UTF-8; save the file as UTF-8");
-        }
-        return new TextFile(text.startsWith("\uFEFF") ? text.substring(1) : text, sha256(bytes));
     }
 
     /** SHA-256, hexadecimal. */

@@ -1,5 +1,6 @@
 package io.omerta.protocol.language.source;
 
+import io.omerta.protocol.text.Utf8;
 import java.nio.ByteBuffer;
 import java.nio.CharBuffer;
 import java.nio.charset.CharsetDecoder;
@@ -70,7 +71,7 @@ public final class Source {
                 .newDecoder()
                 .onMalformedInput(CodingErrorAction.REPORT)
                 .onUnmappableCharacter(CodingErrorAction.REPORT);
-        ByteBuffer in = ByteBuffer.wrap(utf8);
+        ByteBuffer in = ByteBuffer.wrap(utf8).position(Utf8.start(utf8));
         CharBuffer out = CharBuffer.allocate(utf8.length);
         List<EncodingFault> encodingFaults = new ArrayList<>();
         CoderResult result = decoder.decode(in, out, true);

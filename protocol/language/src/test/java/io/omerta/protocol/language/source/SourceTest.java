@@ -45,6 +45,13 @@ class SourceTest {
     }
 
     @Test
+    void aByteOrderMarkIsNoPartOfTheText() {
+        Source source = Source.decode("x.omt", "\uFEFFenum E".getBytes(StandardCharsets.UTF_8));
+        assertEquals("enum E", source.text());
+        assertEquals(0, source.faults().size());
+    }
+
+    @Test
     void invalidUtf8IsToldWithItsByteAndPlace() {
         byte[] bytes = "enum E\n(\u00e9)".getBytes(StandardCharsets.ISO_8859_1);
         Source source = Source.decode("x.omt", bytes);

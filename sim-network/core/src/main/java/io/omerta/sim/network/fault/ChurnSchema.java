@@ -2,6 +2,7 @@ package io.omerta.sim.network.fault;
 
 import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
+import io.omerta.sim.network.measured.Role;
 import io.omerta.sim.network.measured.SessionTable;
 import io.omerta.sim.network.measured.TableOptions;
 import io.omerta.sim.network.measured.Unit;
@@ -50,10 +51,10 @@ public final class ChurnSchema implements FaultKinds {
     private static final Key<Unit> UNIT = Key.optional(
             "unit",
             Unit.choice("s", "ms", "min", "h", "d", "us", "ns"),
-            "as the file says, else s",
+            "as the file says; none is assumed",
             "Unit of times that the file gives without one.");
-    private static final Key<Map<String, String>> COLUMNS =
-            TableOptions.columnsKey("host", "start", "end", "duration", "time", "event");
+    private static final Key<Map<String, String>> COLUMNS = TableOptions.columnsKey(
+            "columns", "the trace", Role.HOST, Role.START, Role.END, Role.DURATION, Role.TIME, Role.EVENT);
     private static final Key<String> ORIGIN = Key.optional(
             "origin",
             TextSchema.free("a time", "first"),
@@ -75,7 +76,11 @@ public final class ChurnSchema implements FaultKinds {
         try {
             FileNotes notes = new FileNotes();
             List<SessionTable.History> hosts = SessionTable.read(
-                    text, TableOptions.of(fields, COLUMNS, fields.find(UNIT)), fields.find(ORIGIN), notes);
+                    text,
+                    TableOptions.of(fields, COLUMNS, fields.find(UNIT))
+                            .withNumbers(fields.find(TableOptions.DECIMAL), null),
+                    fields.find(ORIGIN),
+                    notes);
             TraceHosts matched = TraceHosts.match(path, hosts, fields.find(BY_NAME), reading.names());
             notes.say(FileNotes.count(hosts.size(), "host") + ", " + matched.description());
             notes.report("Churn, " + reading.label(), path, reading);
@@ -115,7 +120,15 @@ public final class ChurnSchema implements FaultKinds {
                 FaultSchema.kind(
                         "recorded-churn",
                         "Nodes go online and offline as in a recorded trace. Each node follows one host.",
-                        List.of(FILE, UNIT, COLUMNS, TableOptions.DECIMAL, ORIGIN, BY_NAME, LOSE_DURABLE_STATE),
+                        List.of(
+                                FILE,
+                                UNIT,
+                                COLUMNS,
+                                TableOptions.HEADER,
+                                TableOptions.DECIMAL,
+                                ORIGIN,
+                                BY_NAME,
+                                LOSE_DURABLE_STATE),
                         ChurnSchema::recorded));
     }
 }

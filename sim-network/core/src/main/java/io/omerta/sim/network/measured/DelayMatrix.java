@@ -42,7 +42,7 @@ final class DelayMatrix {
 
     /**
      * Whether the first row and column have the same names, which may be numbers, behind a corner that is no number. So has a
-     * symmetric matrix without names that leaves its diagonal open, but its delays do not count up.
+     * symmetric matrix without names whose diagonal is empty, which only the key {@code header} can tell from it.
      */
     private static boolean isNumbered(Table.Row row, List<Table.Row> below) {
         int size = row.fields().size() - 1;
@@ -52,15 +52,14 @@ final class DelayMatrix {
         List<String> names = row.fields().subList(1, size + 1);
         boolean mayBeDiagonal = Table.isMissing(row.field(0))
                 && Table.isMissing(below.get(0).field(1))
-                && Numbers.isQuantity(names.get(0));
-        int first = names.get(0).equals("0") ? 0 : 1;
-        return new TreeSet<>(names)
+                && Numbers.isQuantity(names.get(0))
+                && !names.contains("0");
+        return !mayBeDiagonal
+                && new TreeSet<>(names)
                         .equals(new TreeSet<>(below.stream()
                                 .limit(size)
                                 .map(each -> each.field(0))
-                                .toList()))
-                && (!mayBeDiagonal
-                        || IntStream.range(0, size).allMatch(i -> names.get(i).equals(String.valueOf(first + i))));
+                                .toList()));
     }
 
     /** Whether a table is a matrix and not a list of pairs. */
@@ -68,21 +67,19 @@ final class DelayMatrix {
         Table.Row header = sheet.header();
         List<Table.Row> rows = sheet.rows();
         if (header != null) {
-            return isHeader(header, rows);
+            return !Layout.DELAYS.hasNames(header, sheet.options())
+                    && (isHeader(header, rows)
+                            || header.fields().contains(rows.get(0).field(0)));
         }
         if (!sheet.options().columns().isEmpty()
                 || rows.stream().anyMatch(row -> !Numbers.isQuantity(row.field(0)) && !Table.isMissing(row.field(0)))) {
             return false;
         }
         int width = sheet.headings().size();
-        if (width == 3
-                && rows.size() == 3
-                && rows.stream()
-                                .flatMap(row -> row.fields().stream().limit(2))
-                                .distinct()
-                                .count()
-                        == 3
-                && !rows.get(0).field(2).equals(rows.get(2).field(0))) {
+        boolean noDiagonal = IntStream.range(0, rows.size())
+                .mapToObj(i -> rows.get(i).field(i))
+                .allMatch(cell -> Table.isMissing(cell) || cell.matches("0([.,]0*)?"));
+        if (width == 3 && rows.size() == 3 && !noDiagonal) {
             throw new DataError(
                     sheet.line(),
                     "this may be a matrix of three hosts or a list of three pairs",
@@ -118,11 +115,7 @@ final class DelayMatrix {
         }
         Heading corner =
                 Heading.of(header != null && header.fields().size() == columns.length ? header.field(names) : "");
-        Unit below = header == null ? null : sheet.unitOfAll();
-        Values values = sheet.times(
-                "delay",
-                corner.unit() != null ? corner : Heading.of(below == null ? "" : below.symbol()),
-                Unit.MILLISECOND);
+        Values values = sheet.times("delay", corner.unit() != null ? corner : Heading.of(""));
         DelayTable.limit(hosts.size());
         double[] delays = new double[hosts.size() * hosts.size()];
         Arrays.fill(delays, Double.NaN);

@@ -65,7 +65,7 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
         if (rows * rows <= text.length()) { // only a matrix has rows as long as their number
             heap.requireHosts(rows, PAIR_BYTES);
         }
-        Sheet sheet = new Sheet(text, 3, DelayTable::isHeader, options.table(), notes);
+        Sheet sheet = new Sheet(text, Layout.DELAYS, options.table(), notes);
         if (sheet.rows().isEmpty()) {
             throw new DataError(0, "the table has no rows", "write rows such as: paris, tokyo, 210");
         }
@@ -80,12 +80,6 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
                     "add delays between different hosts");
         }
         return whole;
-    }
-
-    private static boolean isHeader(Table.Row row, List<Table.Row> below) {
-        return DelayMatrix.isHeader(row, below)
-                || PairColumns.namesEnds(row, below)
-                || Sheet.isWordsAboveNumbers(row, below);
     }
 
     /** NaN where nothing was measured, which data sets also write as 0 or -1. */
@@ -108,14 +102,18 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
 
     private static DelayTable ofPairs(Sheet sheet, Options options, HeapLimit heap, FileNotes notes) {
         PairColumns ends = PairColumns.ends(sheet, notes);
-        int column = delayColumn(sheet, notes);
+        int column = sheet.require(Role.DELAY)[0];
         Heading heading = sheet.headings().get(column);
-        if (options.roundTrip() ? heading.is(".*(oneway|owd).*") : heading.has("rtts?|trip|roundtrip")) {
-            notes.warn("the name of the column " + FileNotes.quote(heading.text()) + " contradicts measured: "
-                    + (options.roundTrip() ? "round-trip" : "one-way"));
+        if (!sheet.options().names(Role.DELAY)
+                && heading.is(options.roundTrip() ? ".*(oneway|owd).*" : ".*(rtt|ping|roundtrip).*")) {
+            throw new DataError(
+                    sheet.line(),
+                    "the name of the column " + FileNotes.quote(heading.text()) + " contradicts measured: "
+                            + (options.roundTrip() ? "round-trip" : "one-way"),
+                    "correct measured, or confirm it with columns: {delay: " + FileNotes.quote(heading.text()) + "}");
         }
         HostNames hosts = hosts(sheet, ends);
-        Values values = sheet.times("delay", heading, Unit.MILLISECOND);
+        Values values = sheet.times("delay", heading);
         int size = hosts.size();
         heap.requireHosts(size, PAIR_BYTES);
         double[] delays = new double[size * size];
@@ -171,30 +169,6 @@ record DelayTable(List<String> hosts, double[] delays, List<String> dropped) {
                     "read it as a graph, with preset.topology");
         }
         return hosts;
-    }
-
-    private static int delayColumn(Sheet sheet, FileNotes notes) {
-        List<Heading> others = sheet.unused().mapToObj(sheet.headings()::get).toList();
-        int named = sheet.column("delay", PairColumns.delays(others)::contains);
-        if (named >= 0) {
-            return named;
-        }
-        int[] possible = sheet.unused()
-                .filter(i -> PairColumns.mayBeDelay(sheet.headings().get(i)) && sheet.hasNumbers(i))
-                .toArray();
-        if (possible.length == 0 || (possible.length > 1 && sheet.header() != null)) {
-            throw new DataError(
-                    sheet.line(),
-                    "a pair has a from, a to and a delay, but no column is clearly the delay"
-                            + (others.isEmpty() ? "" : ": " + FileNotes.list(Heading.texts(others))),
-                    "choose one with columns: {delay: NAME}");
-        }
-        Heading taken = sheet.headings().get(possible[0]);
-        if (sheet.header() != null && !taken.namesDelay()) {
-            notes.warn(FileNotes.quote(taken.text())
-                    + " was taken for the delay; confirm that with columns: {delay: NAME}");
-        }
-        return sheet.use(possible[0]);
     }
 
     static void limit(int hosts) {

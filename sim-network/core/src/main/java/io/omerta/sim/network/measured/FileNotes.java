@@ -71,7 +71,7 @@ public final class FileNotes {
         return list(names, MOST_NAMED);
     }
 
-    private static String list(Collection<String> names, int most) {
+    static String list(Collection<String> names, int most) {
         return names.stream().limit(most).map(FileNotes::quote).collect(Collectors.joining(", "))
                 + (names.size() > most ? " and " + (names.size() - most) + " more" : "");
     }

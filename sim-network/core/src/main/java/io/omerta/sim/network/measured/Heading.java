@@ -12,7 +12,8 @@ import org.jspecify.annotations.Nullable;
  * The name of a column or attribute, taken apart: "Avg RTT (ms)", "avg_rtt_ms" and "avgRttMs" have the same words and unit.
  *
  * @param text as written
- * @param words in lower case, without the unit
+ * @param words in lower case, without units
+ * @param unit null unless it has exactly one; in "60 s average" the unit is not that of the column
  */
 public record Heading(String text, List<String> words, @Nullable Unit unit) {
     private static final Pattern TOKEN = Pattern.compile("[\\p{L}\\p{N}]+(?i:/s(ec)?\\b)?|%");
@@ -29,15 +30,21 @@ public record Heading(String text, List<String> words, @Nullable Unit unit) {
                 .forEach(token -> words.addAll(
                         Unit.of(token.group()) == null ? List.of(HUMP.split(token.group())) : List.of(token.group())));
         // Beside a delay, or alone, "min" is a minimum.
-        boolean hasMinutes = new Heading(text, lower(words), null).has(SessionColumns.TIME_WORDS);
-        Unit unit = null;
-        for (int i = words.size() - 1; i >= 0 && unit == null; i--) {
-            unit = words.get(i).equalsIgnoreCase("min") && !hasMinutes ? null : Unit.of(words.get(i));
-            if (unit != null) {
-                words.remove(i);
+        boolean hasMinutes =
+                new Heading(text, lower(words), null).has("start|end|from|until|duration|length|uptime|time");
+        List<String> others = new ArrayList<>();
+        List<Unit> units = new ArrayList<>();
+        boolean counted = false;
+        for (int i = 0; i < words.size(); i++) {
+            Unit unit = words.get(i).equalsIgnoreCase("min") && !hasMinutes ? null : Unit.of(words.get(i));
+            if (unit == null) {
+                others.add(words.get(i));
+            } else {
+                units.add(unit);
+                counted |= i > 0 && Numbers.isQuantity(words.get(i - 1));
             }
         }
-        return new Heading(text, lower(words), unit);
+        return new Heading(text, lower(others), units.size() == 1 && !counted ? units.get(0) : null);
     }
 
     private static List<String> lower(List<String> words) {
@@ -60,7 +67,10 @@ public record Heading(String text, List<String> words, @Nullable Unit unit) {
     /** Whether a scenario means it by a name, which may leave out the unit. */
     public boolean isCalled(String name) {
         Heading wanted = of(name);
-        return words.equals(wanted.words) && (wanted.unit == null || wanted.unit.equals(unit));
+        return text.equalsIgnoreCase(name)
+                || (!words.isEmpty()
+                        && words.equals(wanted.words)
+                        && (wanted.unit == null || wanted.unit.equals(unit)));
     }
 
     public boolean namesDelay() {
@@ -111,7 +121,8 @@ public record Heading(String text, List<String> words, @Nullable Unit unit) {
         if (index < 0) {
             throw new DataError(
                     line,
-                    "there is no column or attribute " + FileNotes.quote(name),
+                    "there is no column or attribute " + FileNotes.quote(name) + " among "
+                            + FileNotes.list(texts(headings), 20),
                     NearestMatch.hint(name, texts(headings)));
         }
         return index;

@@ -5,16 +5,15 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
 
 /** Finds and reads the rates and the loss of hosts, in the columns of a table or the attributes of a graph's vertices. */
 public final class HostColumns {
-    private static final String UP = "up|upload|uplink|upstream|bandwidthup";
-    private static final String DOWN = "down|download|downlink|downstream|bandwidthdown";
+    private static final String UP = "up|upload|uplink|upstream";
+    private static final String DOWN = "down|download|downlink|downstream";
 
     private final List<Heading> headings;
     private final Numbers numbers;
-    private final @Nullable Unit rateUnit;
+    private final TableOptions options;
     private final long line;
     private final Map<Integer, Values> values = new LinkedHashMap<>();
     private final int upload;
@@ -22,29 +21,32 @@ public final class HostColumns {
     private final int loss;
 
     /**
-     * @param rateUnit the scenario's, if it gives one
+     * @param options their unit is that of rates
      * @param line of the headings
      */
-    public HostColumns(List<Heading> headings, Numbers numbers, @Nullable Unit rateUnit, long line) {
-        this.rateUnit = rateUnit;
+    public HostColumns(List<Heading> headings, Numbers numbers, TableOptions options, long line) {
+        this.options = options;
         this.headings = headings;
         this.numbers = numbers;
         this.line = line;
-        int up = find("upload", Unit.Kind.RATE, each -> each.namesRate() && each.has(UP));
-        int down = find("download", Unit.Kind.RATE, each -> each.namesRate() && each.has(DOWN));
-        int both = up < 0 && down < 0 ? find("rate", Unit.Kind.RATE, each -> each.is("bandwidth")) : -1;
-        upload = Math.max(up, both);
-        download = Math.max(down, both);
-        loss = find("loss", Unit.Kind.SHARE, Heading::namesLoss);
+        int up = find(Role.UPLOAD, Unit.Kind.RATE, each -> each.is(UP) || (each.namesRate() && each.has(UP)));
+        int down = find(Role.DOWNLOAD, Unit.Kind.RATE, each -> each.is(DOWN) || (each.namesRate() && each.has(DOWN)));
+        int both = up < 0 || down < 0
+                ? find(
+                        Role.BANDWIDTH,
+                        Unit.Kind.RATE,
+                        each -> each.namesRate() && !each.has(UP + "|" + DOWN) && up < 0 && down < 0)
+                : -1;
+        upload = up < 0 ? both : up;
+        download = down < 0 ? both : down;
+        loss = find(Role.LOSS, Unit.Kind.SHARE, Heading::namesLoss);
     }
 
-    private int find(String noun, Unit.Kind kind, Predicate<Heading> test) {
-        int column = Heading.only(headings, test, "the " + noun, line, "rename or remove the others");
+    private int find(Role role, Unit.Kind kind, Predicate<Heading> resembles) {
+        int column = options.findOptional(role, headings, resembles, line);
         if (column >= 0) {
-            values.put(
-                    column,
-                    new Values(
-                            noun, kind, headings.get(column), numbers, kind == Unit.Kind.RATE ? rateUnit : null, line));
+            Unit given = kind == Unit.Kind.RATE ? options.unit() : options.lossUnit();
+            values.put(column, new Values(role.key(), kind, headings.get(column), numbers, given, line));
         }
         return column;
     }

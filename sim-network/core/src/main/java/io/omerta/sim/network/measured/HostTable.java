@@ -8,15 +8,7 @@ import java.util.stream.Stream;
 
 /** What is known of hosts beside their delays. */
 final class HostTable {
-    /** Names of the column of hosts, best first. */
-    static final List<String> NAMES = List.of(
-            "host|hostname", "(host|node|peer|machine|server)(id|name)?", "name", "id", "region|site|city|label|ip");
-
     private HostTable() {}
-
-    static boolean namesHost(Heading heading) {
-        return NAMES.stream().anyMatch(heading::is);
-    }
 
     /**
      * The hosts of a network with what a table says of them.
@@ -26,25 +18,18 @@ final class HostTable {
     static List<Host> read(String text, List<Host> known, List<String> dropped, TableOptions options, FileNotes notes) {
         OtherFormats.refuseJson(text, "host,upload", "lima,20 Mbit/s");
         HeapLimit.of(text).require(HeapLimit.rows(text), "row", Table.ROW_BYTES, 0);
-        Sheet sheet = new Sheet(
-                text,
-                2,
-                (row, below) -> Sheet.headings(row).stream().anyMatch(HostTable::namesHost)
-                        && Sheet.headings(row).stream().anyMatch(Heading::shapesNetwork),
-                options,
-                notes);
-        HostColumns columns = new HostColumns(sheet.headings(), sheet.numbers(), options.unit(), sheet.line());
+        Sheet sheet = new Sheet(text, Layout.HOSTS, options, notes);
+        HostColumns columns = new HostColumns(sheet.headings(), sheet.numbers(), options, sheet.line());
         if (columns.columns().isEmpty() || sheet.rows().isEmpty()) {
             throw new DataError(
                     sheet.line(),
                     "a header must name the columns, with a row for each host below it",
                     "such as host, upload, download, loss");
         }
-        sheet.requireAligned();
         columns.columns().forEach(sheet::use);
         HostNames names = HostNames.of(
                 Stream.concat(known.stream().map(Host::name), dropped.stream()).toList());
-        int column = sheet.use(columnOfNames(sheet, names));
+        int column = sheet.require(Role.HOST)[0];
         List<Host> hosts = new ArrayList<>(known);
         BitSet seen = new BitSet();
         for (Table.Row row : sheet.rows()) {
@@ -75,18 +60,5 @@ final class HostTable {
                                 .isPresent(),
                 "a table of hosts gives upload, download and loss");
         return hosts;
-    }
-
-    /** Of several, such as "id" and "name", the first that holds the names of the network. */
-    private static int columnOfNames(Sheet sheet, HostNames names) {
-        List<Integer> possible = NAMES.stream()
-                .flatMap(name -> sheet.unused()
-                        .filter(i -> sheet.headings().get(i).is(name))
-                        .boxed())
-                .toList();
-        return possible.stream()
-                .filter(i -> names.names().contains(sheet.rows().get(0).field(i)))
-                .findFirst()
-                .orElse(possible.isEmpty() ? 0 : possible.get(0));
     }
 }

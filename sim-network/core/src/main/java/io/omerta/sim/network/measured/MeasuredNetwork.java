@@ -86,10 +86,23 @@ public final class MeasuredNetwork {
     private static final Key<Unit> UNIT = Key.optional(
             "unit",
             Unit.choice("ms", "us", "s", "ns"),
-            "as the file says; else ms in a table of delays",
+            "as the file says; none is assumed",
             "Unit of delays that the file gives without one.");
-    private static final Key<Map<String, String>> COLUMNS =
-            TableOptions.columnsKey("from", "to", "delay", "loss", "bandwidth");
+    private static final Key<Map<String, String>> COLUMNS = TableOptions.columnsKey(
+            "columns", "the delays or the topology", Role.FROM, Role.TO, Role.DELAY, Role.LOSS, Role.BANDWIDTH);
+    private static final Key<Map<String, String>> HOST_COLUMNS = TableOptions.columnsKey(
+            "host_columns",
+            "the table of hosts, or else of a graph's vertices,",
+            Role.HOST,
+            Role.UPLOAD,
+            Role.DOWNLOAD,
+            Role.BANDWIDTH,
+            Role.LOSS);
+    private static final Key<Unit> LOSS_UNIT = Key.optional(
+            "loss_unit",
+            Unit.choice("percent", "fraction"),
+            "as the file says; a fraction in GML and GraphML",
+            "Unit of losses that the files give without one.");
     private static final Key<String> HOSTS = Key.optional(
             "hosts",
             TextSchema.free("a path", "hosts.csv"),
@@ -123,7 +136,10 @@ public final class MeasuredNetwork {
             GAPS,
             UNIT,
             RATE_UNIT,
+            LOSS_UNIT,
             COLUMNS,
+            HOST_COLUMNS,
+            TableOptions.HEADER,
             TableOptions.DECIMAL,
             LOCAL_DELAY,
             HOSTS,
@@ -145,7 +161,23 @@ public final class MeasuredNetwork {
 
     /** What {@link #KEYS} say about columns and numbers. */
     public static TableOptions options(Fields fields) {
-        return TableOptions.of(fields, COLUMNS, fields.find(UNIT));
+        return TableOptions.of(fields, COLUMNS, fields.find(UNIT))
+                .withNumbers(fields.find(TableOptions.DECIMAL), fields.find(LOSS_UNIT));
+    }
+
+    /** What they say about the attributes of a graph's vertices. */
+    public static TableOptions vertexOptions(Fields fields) {
+        return hostOptions(fields, fields.isGiven(HOSTS) ? null : fields.find(HOST_COLUMNS));
+    }
+
+    private static TableOptions hostOptions(Fields fields, @Nullable Map<String, String> columns) {
+        return new TableOptions(
+                HOST_COLUMNS.name(),
+                columns == null ? Collections.emptyMap() : columns,
+                null,
+                fields.find(RATE_UNIT),
+                fields.find(LOSS_UNIT),
+                fields.find(TableOptions.DECIMAL));
     }
 
     /** Reads a table of delays; null after problems. */
@@ -235,12 +267,7 @@ public final class MeasuredNetwork {
             List<Host> hosts = HeapLimit.reading(
                     text,
                     () -> HostTable.read(
-                            text,
-                            read.hosts(),
-                            read.dropped(),
-                            new TableOptions(
-                                    Collections.emptyMap(), fields.find(RATE_UNIT), fields.find(TableOptions.DECIMAL)),
-                            notes));
+                            text, read.hosts(), read.dropped(), hostOptions(fields, fields.find(HOST_COLUMNS)), notes));
             notes.report("Hosts", path, reading);
             return hosts;
         } catch (DataError e) {

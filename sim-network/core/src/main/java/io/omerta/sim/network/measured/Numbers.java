@@ -70,6 +70,10 @@ public record Numbers(@Nullable Mark mark, boolean declared, boolean pointsDoubt
                 && (end == cell.length() || Unit.of(cell.substring(end).strip()) != null);
     }
 
+    static boolean hasUnit(String cell) {
+        return isQuantity(cell) && end(cell) < cell.length();
+    }
+
     /**
      * The value of a number without a unit; NaN if it is none.
      *

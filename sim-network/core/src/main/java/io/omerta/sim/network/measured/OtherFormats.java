@@ -24,10 +24,11 @@ public final class OtherFormats {
     public static void refuseAdjacencyMatrix(Sheet sheet) {
         Table.Row header = sheet.header();
         List<Table.Row> rows = sheet.rows();
-        if (!sheet.options().columns().isEmpty() || (header != null && PairColumns.namesEnds(header, rows))) {
+        if (!sheet.options().columns().isEmpty()
+                || (header != null && Layout.LINKS.hasNames(header, sheet.options()))) {
             return;
         }
-        if (isMatrix(rows) || (header == null && rows.size() > 4 && isMatrix(rows.subList(1, rows.size())))) {
+        if (isMatrix(rows)) {
             throw new DataError(
                     sheet.line(),
                     "this is an adjacency matrix, which is not read as a graph",

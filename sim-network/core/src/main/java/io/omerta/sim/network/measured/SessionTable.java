@@ -7,7 +7,6 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Reads when hosts were online: a row for each session, for each join and leave, or a row for each host with a count and that many pairs of times. */
@@ -67,7 +66,7 @@ public final class SessionTable {
     }
 
     private static List<History> parse(String text, TableOptions options, @Nullable String origin, FileNotes notes) {
-        Sheet sheet = new Sheet(text, 3, SessionColumns::isHeader, options, notes);
+        Sheet sheet = new Sheet(text, Layout.SESSIONS, options, notes);
         if (sheet.rows().isEmpty()) {
             throw new DataError(0, "the table has no sessions", EXAMPLE);
         }
@@ -83,8 +82,7 @@ public final class SessionTable {
         return sheet.header() == null
                 && sheet.options().columns().isEmpty()
                 && sheet.headings().size() > 3
-                && 2 * sheet.rows().stream().filter(SessionTable::isCounted).count()
-                        > sheet.rows().size();
+                && isCounted(sheet.rows().get(0));
     }
 
     private static boolean isCounted(Table.Row row) {
@@ -93,7 +91,7 @@ public final class SessionTable {
     }
 
     private Values readCounted() {
-        Values values = sheet.times("time", Heading.of(""), Unit.SECOND);
+        Values values = sheet.times("time", Heading.of(""));
         for (Table.Row row : sheet.rows()) {
             if (!isCounted(row)) {
                 throw new DataError(
@@ -114,16 +112,11 @@ public final class SessionTable {
     }
 
     private Values readRows() {
-        SessionColumns columns = SessionColumns.of(sheet, notes);
+        SessionColumns columns = SessionColumns.of(sheet);
         Heading first = sheet.headings().get(columns.start());
         Heading last = sheet.headings().get(columns.last());
-        Values starts = sheet.times("start", first, Unit.SECOND);
-        Values lasts = sheet.times(columns.isDuration() ? "duration" : "end", last, Unit.SECOND);
-        if (Stream.of(first, last).anyMatch(each -> each.unit() != null && !Unit.SECOND.equals(each.unit()))) {
-            // Beside "start_ms", a plain "end" is unlikely to be in seconds.
-            starts.assuming(null);
-            lasts.assuming(null);
-        }
+        Values starts = sheet.times("start", first);
+        Values lasts = sheet.times(columns.isDuration() ? "duration" : "end", last);
         for (Table.Row row : sheet.rows()) {
             long from = times.instant(row.field(columns.start()), starts, row.line());
             String cell = row.field(columns.last());
@@ -141,7 +134,7 @@ public final class SessionTable {
 
     /** A host whose first event is a leave was online from the start; one whose last is a join stays online. */
     private Values readEvents(EventColumns columns) {
-        Values values = sheet.times("time", sheet.headings().get(columns.time()), Unit.SECOND);
+        Values values = sheet.times("time", sheet.headings().get(columns.time()));
         List<Event> events = new ArrayList<>();
         for (Table.Row row : sheet.rows()) {
             events.add(new Event(

@@ -1,14 +1,17 @@
 package io.omerta.sim.network.measured;
 
 import de.siegmar.fastcsv.reader.CommentStrategy;
+import de.siegmar.fastcsv.reader.CsvParseException;
 import de.siegmar.fastcsv.reader.CsvReader;
-import de.siegmar.fastcsv.reader.CsvRow;
+import de.siegmar.fastcsv.reader.CsvRecord;
+import de.siegmar.fastcsv.reader.CsvRecordHandler;
 import java.text.Normalizer;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
@@ -32,6 +35,9 @@ public record Table(List<Row> rows, boolean decimalCommas) {
             new TreeSet<>(List.of("", "-", "na", "n/a", "nan", "null", "none", "*", "#n/a"));
     private static final String SEPARATORS = "\t;|,";
     private static final int LINES_SAMPLED = 60;
+
+    /** Of a row; the largest matrix has a fifth as many. */
+    private static final int MOST_FIELDS = 100_000;
 
     /** Different texts of which one copy is kept. */
     private static final int MOST_KNOWN = 100_000;
@@ -108,21 +114,34 @@ public record Table(List<Row> rows, boolean decimalCommas) {
     private static List<Row> separated(String text, char separator) {
         List<Row> rows = new ArrayList<>();
         Map<String, String> known = new LinkedHashMap<>();
-        CsvReader reader = CsvReader.builder()
-                .fieldSeparator(separator)
-                .commentStrategy(CommentStrategy.SKIP)
-                .build(text);
-        for (CsvRow row : reader) {
-            List<String> fields = new ArrayList<>(row.getFieldCount());
-            boolean blank = true;
-            for (int i = 0; i < row.getFieldCount(); i++) {
-                String field = unquoted(row.getField(i).strip());
-                blank &= field.isEmpty();
-                fields.add(shared(field, known));
+        CsvRecord last = null;
+        try {
+            for (CsvRecord row : CsvReader.builder()
+                    .fieldSeparator(separator)
+                    .commentStrategy(CommentStrategy.SKIP)
+                    .allowExtraFields(true)
+                    .allowMissingFields(true)
+                    .trimWhitespacesAroundQuotes(true)
+                    .build(CsvRecordHandler.of(limits -> limits.maxFields(MOST_FIELDS)), text)) {
+                last = row;
+                List<String> fields = new ArrayList<>(row.getFieldCount());
+                row.getFields().forEach(field -> fields.add(shared(field.strip(), known)));
+                if (!fields.stream().allMatch(String::isEmpty)) {
+                    rows.add(new Row(row.getStartingLineNumber(), fields));
+                }
             }
-            if (!blank) {
-                rows.add(new Row(row.getOriginalLineNumber(), fields));
-            }
+        } catch (CsvParseException e) {
+            throw new DataError(
+                    last == null ? 1 : last.getStartingLineNumber() + 1,
+                    "the row cannot be read: "
+                            + Objects.requireNonNullElse(e.getCause(), e).getMessage(),
+                    "check its quotes and separators");
+        }
+        // The reader takes the rest of the file for the content of such a field.
+        if (last != null
+                && last.getField(last.getFieldCount() - 1).strip().lines().count() > 1
+                && !text.stripTrailing().endsWith("\"")) {
+            throw new DataError(last.getStartingLineNumber(), "a quote is never closed", "close it or remove it");
         }
         return rows;
     }
@@ -155,7 +174,6 @@ public record Table(List<Row> rows, boolean decimalCommas) {
         return MISSING.contains(field.toLowerCase(Locale.ROOT));
     }
 
-    /** A blank before the opening quote hides it from the CSV reader. */
     private static String unquoted(String field) {
         return field.length() > 1 && field.startsWith("\"") && field.endsWith("\"")
                 ? field.substring(1, field.length() - 1).strip()

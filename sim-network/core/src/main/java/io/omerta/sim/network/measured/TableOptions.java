@@ -1,5 +1,6 @@
 package io.omerta.sim.network.measured;
 
+import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.Key;
@@ -17,10 +18,21 @@ import org.jspecify.annotations.Nullable;
 /**
  * What a scenario says about a table where the table itself is ambiguous.
  *
- * @param columns names of columns, by their role
+ * @param key the scenario's key that gives {@code columns}, for messages
+ * @param columns names of columns, by the key of their role
+ * @param header whether the first row is a header; null if the scenario does not say
  */
-public record TableOptions(Map<String, String> columns, @Nullable Unit unit, Numbers.@Nullable Mark decimal) {
-    public static final TableOptions NONE = new TableOptions(Collections.emptyMap(), null, null);
+public record TableOptions(
+        String key,
+        Map<String, String> columns,
+        @Nullable Boolean header,
+        @Nullable Unit unit,
+        @Nullable Unit lossUnit,
+        Numbers.@Nullable Mark decimal) {
+    public static final TableOptions NONE = new TableOptions("columns", Collections.emptyMap(), null, null, null, null);
+
+    /** In place of a name: no column has this role. */
+    private static final String NO_COLUMN = "none";
 
     public static final Key<Numbers.Mark> DECIMAL = Key.optional(
             "decimal",
@@ -28,46 +40,97 @@ public record TableOptions(Map<String, String> columns, @Nullable Unit unit, Num
             "as the file shows",
             "Decimal mark of tables. With it, the other mark may separate thousands.");
 
-    /** Declares the key {@code columns} for a table with these roles. */
-    public static Key<Map<String, String>> columnsKey(String... roles) {
+    public static final Key<Boolean> HEADER = Key.optional(
+            "header",
+            new BooleanSchema(),
+            "a row of known names is a header, a row with numbers is data, any other is refused",
+            "Whether the first row of the table is a header.");
+
+    /** Declares a key that names the columns of a table with these roles. */
+    public static Key<Map<String, String>> columnsKey(String name, String table, Role... roles) {
         List<Key<String>> keys = Stream.of(roles)
                 .map(role -> Key.optional(
-                        role,
-                        TextSchema.free("the name of a column", role),
+                        role.key(),
+                        TextSchema.free("the name of a column", role.key()),
                         "found by its name",
-                        "The column or attribute to read as \"" + role + "\"."))
+                        "The column or attribute to read as \"" + role.key() + "\"."))
                 .toList();
         return Key.optional(
-                "columns",
+                name,
                 ObjectSchema.<Map<String, String>>of("names of columns", List.<Key<?>>copyOf(keys), fields -> {
                     Map<String, String> names = new LinkedHashMap<>();
                     keys.stream().filter(fields::isGiven).forEach(key -> names.put(key.name(), fields.get(key)));
                     return names;
                 }),
                 "found by their names",
-                "Which columns to read. In a table without a header they are called column 1, column 2 and so on.");
+                "Which columns of " + table
+                        + " to read: a heading, or none for a value that is optional. Without a header they are called column 1, column 2 and so on.");
     }
 
     public static TableOptions of(Fields fields, Key<Map<String, String>> columns, @Nullable Unit unit) {
         return new TableOptions(
-                Objects.requireNonNullElse(fields.find(columns), NONE.columns), unit, fields.find(DECIMAL));
+                columns.name(),
+                Objects.requireNonNullElse(fields.find(columns), NONE.columns),
+                fields.find(HEADER),
+                unit,
+                null,
+                null);
+    }
+
+    public TableOptions withNumbers(Numbers.@Nullable Mark mark, @Nullable Unit unitOfLoss) {
+        return new TableOptions(key, columns, header, unit, unitOfLoss, mark);
+    }
+
+    /** Whether the scenario names the column of a role. */
+    public boolean names(Role role) {
+        return columns.containsKey(role.key());
     }
 
     /**
-     * The heading that has a role, or -1: the one that the scenario names, or else the only one that passes a test.
+     * The heading that has a role, or -1: the one that the scenario names, or else the only one with a name of the role.
      *
-     * @throws DataError if the named one is missing, or several pass
+     * @throws DataError if the named one is missing, or several have such a name
      */
-    public int find(String role, List<Heading> headings, Predicate<Heading> test, long line) {
-        String name = columns.get(role);
-        return name != null
-                ? Heading.called(headings, name, line)
-                : Heading.only(
-                        headings,
-                        test.and(each -> !isChosen(each)),
-                        FileNotes.quote(role),
-                        line,
-                        "choose one with columns: {" + role + ": NAME}");
+    public int find(Role role, List<Heading> headings, long line) {
+        String name = columns.get(role.key());
+        if (name != null) {
+            return name.equals(NO_COLUMN) ? -1 : Heading.called(headings, name, line);
+        }
+        return Heading.only(
+                headings,
+                each -> role.isNameOf(each) && !isChosen(each),
+                FileNotes.quote(role.key()),
+                line,
+                "choose one with " + naming(role));
+    }
+
+    /**
+     * The same for a value that may be absent. Leaving out a column that resembles it would change the result without a word.
+     *
+     * @throws DataError also if no column has the role, but one resembles it
+     */
+    public int findOptional(Role role, List<Heading> headings, Predicate<Heading> resembles, long line) {
+        int column = find(role, headings, line);
+        List<Heading> similar = headings.stream()
+                .filter(each -> resembles.test(each) && !isChosen(each))
+                .toList();
+        if (column < 0 && !names(role) && !similar.isEmpty()) {
+            throw new DataError(
+                    line,
+                    "no column is called " + role.key() + ", but " + FileNotes.list(Heading.texts(similar))
+                            + " may hold it",
+                    "set " + naming(role) + " to read it, or " + key + ": {" + role.key() + ": " + NO_COLUMN
+                            + "} to leave it out");
+        }
+        return column;
+    }
+
+    /** The setting that names the columns of these roles. */
+    public String naming(Role... roles) {
+        return key + ": {"
+                + String.join(
+                        ", ",
+                        Stream.of(roles).map(role -> role.key() + ": NAME").toList()) + "}";
     }
 
     boolean isChosen(Heading heading) {

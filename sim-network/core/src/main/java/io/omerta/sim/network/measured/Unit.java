@@ -17,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  * @param size in milliseconds, in bits per second or as a fraction
  */
 public record Unit(Kind kind, String symbol, double size) {
-    public static final Unit MILLISECOND = new Unit(Kind.TIME, "ms", 1);
-    public static final Unit SECOND = new Unit(Kind.TIME, "s", 1e3);
+    private static final Unit MILLISECOND = new Unit(Kind.TIME, "ms", 1);
+    private static final Unit SECOND = new Unit(Kind.TIME, "s", 1e3);
     public static final Unit FRACTION = new Unit(Kind.SHARE, "fraction", 1);
 
     private static final Pattern RATE =

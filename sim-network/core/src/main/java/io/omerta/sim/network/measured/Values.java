@@ -5,18 +5,15 @@ import java.util.LinkedHashSet;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the values of one column or attribute. The unit stands in the cell, in the heading or in the scenario. */
+/** Reads the values of one column or attribute. The unit stands in the cell, in the heading or in the scenario; none is assumed. */
 public final class Values {
     private final String noun;
     private final Unit.Kind kind;
     private final Heading heading;
     private final Numbers numbers;
     private final @Nullable Unit unit;
-    private @Nullable Unit fallback;
     private final Set<String> seen = new LinkedHashSet<>();
     private long missing;
-    private boolean assumed;
-    private boolean otherThanAssumed;
 
     /**
      * @param noun what a value is, such as "delay"
@@ -43,13 +40,6 @@ public final class Values {
         this.heading = heading;
         this.numbers = numbers;
         this.unit = named == null ? given : named;
-        this.fallback = kind == Unit.Kind.SHARE ? Unit.FRACTION : null;
-    }
-
-    /** Takes this unit where none is stated, instead of refusing; null to refuse. */
-    public Values assuming(@Nullable Unit usual) {
-        fallback = usual;
-        return this;
     }
 
     /**
@@ -75,20 +65,19 @@ public final class Values {
         if (number == 0) {
             return 0;
         }
-        assumed |= own == null;
-        otherThanAssumed |= own != null && !own.equals(fallback) && kind != Unit.Kind.SHARE;
-        own = own == null ? fallback : own;
         if (own == null && number < 0) {
             return number; // wrong in any unit, which the caller says
         }
-        if (own == null || (assumed && otherThanAssumed)) {
+        if (own == null) {
             throw new DataError(
                     line,
-                    "the " + noun + " " + FileNotes.quote(cell) + source(" in ")
-                            + (end == cell.length() ? " has no unit" : " has a unit, but earlier ones have none"),
-                    kind == Unit.Kind.TIME
-                            ? "set the key unit, such as unit: ms"
-                            : "write " + example() + ", or set the key rate_unit, such as rate_unit: Mbit/s");
+                    "the " + noun + " " + FileNotes.quote(cell) + source(" in ") + " has no unit"
+                            + (heading.text().isEmpty() ? "" : ", and its heading does not name exactly one"),
+                    switch (kind) {
+                        case RATE -> "write " + example() + ", or set the key rate_unit, such as rate_unit: Mbit/s";
+                        case SHARE -> "write " + example() + ", or set loss_unit: percent or loss_unit: fraction";
+                        default -> "set the key unit, such as unit: " + (noun.equals("delay") ? "ms" : "s");
+                    });
         }
         seen.add(own.symbol());
         return kind == Unit.Kind.SHARE && own.size() < 1
@@ -123,10 +112,8 @@ public final class Values {
         return description() + (missing == 0 ? "" : ", missing for " + missing);
     }
 
-    /** How the values were read, such as: delay from "avg" (ms, assumed). */
+    /** How the values were read, such as: delay from "avg" (ms). */
     public String description() {
-        return noun
-                + source(" from ")
-                + (seen.isEmpty() ? "" : " (" + String.join(", ", seen) + (assumed ? ", assumed)" : ")"));
+        return noun + source(" from ") + (seen.isEmpty() ? "" : " (" + String.join(", ", seen) + ")");
     }
 }

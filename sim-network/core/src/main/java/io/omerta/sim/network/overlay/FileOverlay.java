@@ -5,7 +5,9 @@ import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.Heading;
 import io.omerta.sim.network.measured.HeapLimit;
 import io.omerta.sim.network.measured.HostNames;
+import io.omerta.sim.network.measured.Layout;
 import io.omerta.sim.network.measured.MeasuredNetwork;
+import io.omerta.sim.network.measured.Role;
 import io.omerta.sim.network.measured.TableOptions;
 import io.omerta.sim.network.overlay.OverlaySpec.Link;
 import io.omerta.sim.network.region.NetworkPreset;
@@ -38,9 +40,10 @@ final class FileOverlay implements OverlayRule {
             "path",
             TextSchema.free("a path", "links.txt"),
             "Graph relative to the scenario: an edge list, GML, GraphML, CAIDA AS relationships or Rocketfuel. Nodes are names, or indices from 0.");
-    private static final Key<Map<String, String>> COLUMNS = TableOptions.columnsKey("from", "to");
+    private static final Key<Map<String, String>> COLUMNS =
+            TableOptions.columnsKey("columns", "an edge list", Role.FROM, Role.TO);
 
-    static final List<Key<?>> KEYS = List.of(PATH, GraphFormat.KEY, COLUMNS);
+    static final List<Key<?>> KEYS = List.of(PATH, GraphFormat.KEY, COLUMNS, TableOptions.HEADER);
 
     private static final Pattern INDEX = Pattern.compile("([0-9]{1,9})(\\.0)?");
 
@@ -83,7 +86,8 @@ final class FileOverlay implements OverlayRule {
                                             fields.find(GraphFormat.KEY),
                                             TableOptions.of(fields, COLUMNS, null),
                                             NodePopulation.MOST_NODES,
-                                            ITEM_BYTES)));
+                                            ITEM_BYTES,
+                                            Layout.LINKS)));
         } catch (DataError e) {
             e.report(path, fields.span(PATH), reading);
             return null;
@@ -166,12 +170,7 @@ final class FileOverlay implements OverlayRule {
         boolean mayCount = listed.names().stream().allMatch(name -> index(name) < 0)
                 && (graph.format() == GraphFormat.EDGES || (graph.format().declaresVertices() && byName == 0));
         int byPosition = 0;
-        boolean hasHeader = byName > 0 && !isTopology && beginsWithHeader(matched);
-        if (hasHeader) {
-            notes.say("the first row, " + FileNotes.list(graph.names().subList(0, 2))
-                    + ", names no nodes and is taken for a header");
-        }
-        for (int i = hasHeader ? 2 : 0; i < matched.length; i++) {
+        for (int i = 0; i < matched.length; i++) {
             Vertex vertex = vertices.get(i);
             if (matched[i] < 0 && !(isTopology && names.indexOf(Names.Kind.REGION, vertex.name()) < 0)) {
                 matched[i] = !mayCount ? -1 : graph.format().declaresVertices() ? i : index(vertex.name());
@@ -184,9 +183,6 @@ final class FileOverlay implements OverlayRule {
                                     + (mayCount ? ", or an index from 0 to " + (nodes - 1) : "")
                                     + (vertices.size() >= nodes
                                             ? "; nodes: overlay takes the nodes from this file"
-                                            : "")
-                                    + (i == 0 && graph.format() == GraphFormat.EDGES
-                                            ? "; if this line is a header, set columns: {from: NAME, to: NAME}"
                                             : ""));
                 }
             }
@@ -202,16 +198,6 @@ final class FileOverlay implements OverlayRule {
                     + FileNotes.quote(listed.names().get(0)) + " first; use the names of the network to be sure");
         }
         return matched;
-    }
-
-    /** Whether the first row of a list has two words that are no nodes and do not recur. */
-    private boolean beginsWithHeader(int[] matched) {
-        return graph.format() == GraphFormat.EDGES
-                && matched.length > 2
-                && matched[0] < 0
-                && matched[1] < 0
-                && graph.names().stream().limit(2).allMatch(name -> name.matches("\\D+"))
-                && graph.edges().stream().skip(1).allMatch(edge -> edge.from() > 1 && edge.to() > 1);
     }
 
     private int node(String name, Vertex vertex, HostNames listed) {

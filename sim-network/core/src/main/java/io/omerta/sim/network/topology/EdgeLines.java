@@ -3,7 +3,7 @@ package io.omerta.sim.network.topology;
 import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.HeapLimit;
-import io.omerta.sim.network.measured.Numbers;
+import io.omerta.sim.network.measured.Layout;
 import io.omerta.sim.network.measured.OtherFormats;
 import io.omerta.sim.network.measured.PairColumns;
 import io.omerta.sim.network.measured.Sheet;
@@ -13,7 +13,6 @@ import java.util.Collections;
 import java.util.Iterator;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.ObjLongConsumer;
@@ -31,8 +30,6 @@ final class EdgeLines {
     private static final Pattern NEIGHBOUR = Pattern.compile("<([0-9]+)>");
     private static final Pattern EXTERNAL = Pattern.compile("-[0-9]+\\s+=");
     private static final Pattern WEIGHTED = Pattern.compile("(\\S++)\\s++(\\S++)\\s++(\\S++)");
-
-    private static final Pattern NUMBERED = Pattern.compile("(node_)?[0-9]+");
 
     private static final int HEAD_LINES = 100;
     private static final int PART_LINES = 20_000;
@@ -96,14 +93,14 @@ final class EdgeLines {
         }
     }
 
-    static void readTable(String text, TableOptions options, GraphBuilder graph, FileNotes notes) {
+    static void readTable(String text, Layout layout, TableOptions options, GraphBuilder graph, FileNotes notes) {
         OtherFormats.refuseJson(text, "from,to", "paris,tokyo");
         long rows = HeapLimit.rows(text);
         if (2 * rows > graph.mostVertices()) {
-            graph.limitVertices(countVertices(text, options, graph.mostVertices(), graph.mostLinks()), 0);
+            graph.limitVertices(countVertices(text, layout, options, graph.mostVertices(), graph.mostLinks()), 0);
         }
         graph.limitLinks(rows - HEAD_LINES, 0); // some are titles; the links themselves are counted as they are added
-        Sheet sheet = new Sheet(text, 2, EdgeLines::isHeader, options, notes);
+        Sheet sheet = new Sheet(text, layout, options, notes);
         OtherFormats.refuseAdjacencyMatrix(sheet);
         for (Row row : sheet.rows()) {
             if (row.fields().size() < 2) {
@@ -133,14 +130,13 @@ final class EdgeLines {
     }
 
     /** Counts until a limit is passed. A whole table takes ten times the memory of its text, so it is read in parts below its first lines. */
-    private static int countVertices(String text, TableOptions options, int most, long mostLines) {
+    private static int countVertices(String text, Layout layout, TableOptions options, int most, long mostLines) {
         Iterator<String> lines = text.lines().limit(mostLines).iterator();
         String head = take(lines, HEAD_LINES);
         Set<String> names = new LinkedHashSet<>();
         try {
             while (lines.hasNext() && names.size() <= most) {
-                Sheet part =
-                        new Sheet(head + take(lines, PART_LINES), 2, EdgeLines::isHeader, options, new FileNotes());
+                Sheet part = new Sheet(head + take(lines, PART_LINES), layout, options, new FileNotes());
                 PairColumns ends = PairColumns.ends(part, new FileNotes());
                 part.rows().forEach(row -> Collections.addAll(names, row.field(ends.from()), row.field(ends.to())));
             }
@@ -156,24 +152,5 @@ final class EdgeLines {
             text.append(lines.next()).append('\n');
         }
         return text.toString();
-    }
-
-    /** Whatever its words, a row is a header if it has no digits above numbered nodes, or an empty corner above an index. */
-    private static boolean isHeader(Row row, List<Row> below) {
-        return PairColumns.namesEnds(row, below)
-                || Sheet.isWordsAboveNumbers(row, below)
-                || (!below.isEmpty()
-                        && row.field(0).isEmpty()
-                        && row.fields().stream().noneMatch(Numbers::isQuantity)
-                        && below.stream().allMatch(next -> Numbers.isQuantity(next.field(0))))
-                || (!below.isEmpty()
-                        && row.fields().stream().noneMatch(EdgeLines::hasDigit)
-                        && below.stream()
-                                .allMatch(
-                                        next -> next.fields().stream().limit(2).allMatch(NUMBERED.asMatchPredicate())));
-    }
-
-    private static boolean hasDigit(String field) {
-        return field.chars().anyMatch(Character::isDigit);
     }
 }

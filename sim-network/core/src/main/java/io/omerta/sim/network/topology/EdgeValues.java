@@ -4,8 +4,9 @@ import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.Heading;
 import io.omerta.sim.network.measured.Numbers;
-import io.omerta.sim.network.measured.PairColumns;
+import io.omerta.sim.network.measured.Role;
 import io.omerta.sim.network.measured.Table.Row;
+import io.omerta.sim.network.measured.TableOptions;
 import io.omerta.sim.network.measured.Unit;
 import io.omerta.sim.network.measured.Values;
 import io.omerta.sim.record.Warning;
@@ -13,7 +14,6 @@ import io.omerta.sim.record.WarningId;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
@@ -42,35 +42,43 @@ final class EdgeValues {
         this.options = options;
         this.coordinates = coordinates;
         headings = graph.edgeHeadings();
-        List<Heading> delays = PairColumns.delays(headings);
-        delay = find(
-                "delay",
+        TableOptions table = options.table();
+        long line = graph.edges().get(0).attributes().line();
+        // The third column of a table without a header, unless the scenario has named the ends and gives all delays.
+        int third = table.names(Role.DELAY) || (table.names(Role.FROM) && options.edgeNanos() != null)
+                ? -1
+                : Heading.texts(headings).indexOf("column 3");
+        delay = read(
+                Role.DELAY,
+                third >= 0 ? third : table.findOptional(Role.DELAY, headings, Heading::namesDelay, line),
                 Unit.Kind.TIME,
-                options.table().unit(),
-                each -> delays.contains(each) || (each.is("column3") && options.edgeNanos() == null));
-        loss = find("loss", Unit.Kind.SHARE, null, Heading::namesLoss);
+                table.unit());
+        loss = read(
+                Role.LOSS,
+                table.findOptional(Role.LOSS, headings, Heading::namesLoss, line),
+                Unit.Kind.SHARE,
+                graph.format().lossUnit(table, headings));
         // The Internet Topology Zoo gives a speed in parts, and once more in bits per second.
-        Predicate<Heading> isRaw = each -> each.is("linkspeedraw");
-        bandwidth =
-                headings.stream().anyMatch(isRaw) && !options.table().columns().containsKey("bandwidth")
-                        ? find("bandwidth", Unit.Kind.RATE, Unit.of("bit/s"), isRaw)
-                        : find(
-                                "bandwidth",
-                                Unit.Kind.RATE,
-                                options.rateUnit(),
-                                each -> each.namesRate() && !each.has("units?"));
+        int raw = table.names(Role.BANDWIDTH) ? -1 : Heading.texts(headings).indexOf("LinkSpeedRaw");
+        bandwidth = raw >= 0
+                ? read(Role.BANDWIDTH, raw, Unit.Kind.RATE, Unit.of("bit/s"))
+                : read(
+                        Role.BANDWIDTH,
+                        table.findOptional(Role.BANDWIDTH, headings, Heading::namesRate, line),
+                        Unit.Kind.RATE,
+                        options.vertices().unit());
         roundTrip = delay >= 0 && headings.get(delay).has("rtts?|trip|roundtrip|ping");
     }
 
-    private int find(String role, Unit.Kind kind, @Nullable Unit unit, Predicate<Heading> test) {
+    private int read(Role role, int column, Unit.Kind kind, @Nullable Unit unit) {
         long line = graph.edges().get(0).attributes().line();
-        int column = options.table().find(role, headings, test, line);
         if (column >= 0
-                && values.put(column, new Values(role, kind, headings.get(column), graph.numbers(), unit, line))
+                && values.put(column, new Values(role.key(), kind, headings.get(column), graph.numbers(), unit, line))
                         != null) {
             throw new DataError(
                     line,
-                    FileNotes.quote(headings.get(column).text()) + " cannot be both the " + role + " and another value",
+                    FileNotes.quote(headings.get(column).text()) + " cannot be both the " + role.key()
+                            + " and another value",
                     "check the key columns");
         }
         return column;

@@ -1,8 +1,11 @@
 package io.omerta.sim.network.topology;
 
 import io.omerta.sim.network.measured.FileNotes;
+import io.omerta.sim.network.measured.Heading;
 import io.omerta.sim.network.measured.HeapLimit;
+import io.omerta.sim.network.measured.Layout;
 import io.omerta.sim.network.measured.TableOptions;
+import io.omerta.sim.network.measured.Unit;
 import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.ChoiceSchema;
@@ -43,6 +46,16 @@ public enum GraphFormat {
         return this == GML || this == GRAPHML;
     }
 
+    /** The scenario's unit of loss. Without one, GML and GraphML give a fraction, as Shadow defines it, unless a heading says otherwise. */
+    @Nullable
+    Unit lossUnit(TableOptions options, List<Heading> headings) {
+        return options.lossUnit() == null
+                        && declaresVertices()
+                        && headings.stream().noneMatch(each -> each.namesLoss() && each.unit() != null)
+                ? Unit.FRACTION
+                : options.lossUnit();
+    }
+
     /**
      * Reads the graph of a topology.
      *
@@ -52,7 +65,7 @@ public enum GraphFormat {
      */
     public static GraphFile read(
             String path, String text, @Nullable GraphFormat given, TableOptions options, int mostVertices) {
-        return read(path, text, given, options, mostVertices, Topology.ITEM_BYTES);
+        return read(path, text, given, options, mostVertices, Topology.ITEM_BYTES, Layout.EDGES);
     }
 
     /** The same for another use, which takes {@code itemBytes} of the heap for each link or vertex. */
@@ -62,16 +75,19 @@ public enum GraphFormat {
             @Nullable GraphFormat given,
             TableOptions options,
             int mostVertices,
-            int itemBytes) {
+            int itemBytes,
+            Layout layout) {
         String name = path.substring(path.lastIndexOf('/') + 1).toLowerCase(Locale.ROOT);
         GraphFormat format = given == null ? recognise(name, text) : given;
         FileNotes notes = new FileNotes();
         notes.say(format.title);
         if (format != EDGES
-                && (options.decimal() != null || Stream.of("from", "to").anyMatch(options.columns()::containsKey))) {
+                && (options.decimal() != null
+                        || options.header() != null
+                        || Stream.of("from", "to").anyMatch(options.columns()::containsKey))) {
             notes.warn(new Warning(
                     WarningId.UNUSED_SETTING,
-                    "the keys decimal, columns.from and columns.to have no effect on " + format.title));
+                    "the keys decimal, header, columns.from and columns.to have no effect on " + format.title));
         }
         // GML and GraphML take that much while they are parsed, whatever their use.
         int bytesEach = format.declaresVertices() ? Topology.ITEM_BYTES : itemBytes;
@@ -81,7 +97,7 @@ public enum GraphFormat {
             case GRAPHML -> GraphMl.read(text, graph);
             case CAIDA -> EdgeLines.readCaida(text, graph);
             case ROCKETFUEL -> EdgeLines.readRocketfuel(text, name.contains("latenc"), graph, notes);
-            case EDGES -> EdgeLines.readTable(text, options, graph, notes);
+            case EDGES -> EdgeLines.readTable(text, layout, options, graph, notes);
         }
         return graph.build(format);
     }

@@ -7,7 +7,6 @@ import io.omerta.sim.network.measured.Host;
 import io.omerta.sim.network.measured.HostColumns;
 import io.omerta.sim.network.measured.MeasuredNetwork;
 import io.omerta.sim.network.measured.TableOptions;
-import io.omerta.sim.network.measured.Unit;
 import io.omerta.sim.network.topology.GraphFile.Direction;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -42,7 +41,7 @@ final class Topology {
      */
     record Options(
             TableOptions table,
-            @Nullable Unit rateUnit,
+            TableOptions vertices,
             @Nullable Long edgeNanos,
             boolean byDistance,
             @Nullable Long localNanos,
@@ -135,7 +134,7 @@ final class Topology {
         HostColumns columns = new HostColumns(
                 headings,
                 graph.numbers(),
-                options.rateUnit(),
+                options.vertices().withNumbers(null, graph.format().lossUnit(options.vertices(), headings)),
                 graph.vertices().get(0).attributes().line());
         List<Host> hosts = graph.vertices().stream()
                 .map(vertex -> columns.read(new Host(vertex.name(), 0, 0, 0), vertex.attributes()))

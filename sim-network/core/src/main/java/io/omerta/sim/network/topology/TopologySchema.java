@@ -102,7 +102,7 @@ public final class TopologySchema {
         }
         Topology.Options options = new Topology.Options(
                 MeasuredNetwork.options(fields),
-                fields.find(MeasuredNetwork.RATE_UNIT),
+                MeasuredNetwork.vertexOptions(fields),
                 fields.find(EDGE_DELAY),
                 fields.get(BY_DISTANCE),
                 fields.find(MeasuredNetwork.LOCAL_DELAY),

@@ -6,14 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.HeapLimit;
+import io.omerta.sim.network.measured.Layout;
 import io.omerta.sim.network.measured.TableOptions;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
 class LinkLimitTest {
-    private static final TableOptions PLAIN = new TableOptions(Map.of(), null, null);
+    private static final TableOptions PLAIN = TableOptions.NONE;
 
     private static GraphBuilder graph(long heapBytes) {
         return new GraphBuilder(
@@ -22,7 +22,7 @@ class LinkLimitTest {
 
     private static List<Consumer<GraphBuilder>> everyFormat(int links) {
         return List.of(
-                graph -> EdgeLines.readTable("1,2\n".repeat(links), PLAIN, graph, new FileNotes()),
+                graph -> EdgeLines.readTable("1,2\n".repeat(links), Layout.LINKS, PLAIN, graph, new FileNotes()),
                 graph -> EdgeLines.readCaida("1|2|0\n".repeat(links), graph),
                 graph -> EdgeLines.readRocketfuel("1 @here -> " + "<2> ".repeat(links), false, graph, new FileNotes()),
                 graph -> Gml.read("graph [" + " edge [ source 1 target 2 ]".repeat(links) + " ]", graph),
