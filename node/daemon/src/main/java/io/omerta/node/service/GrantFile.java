@@ -52,7 +52,7 @@ public final class GrantFile {
         }
     }
 
-    /** What {@code init} and {@code join} say about it. */
+    /** What {@code join} says about it. */
     public List<String> notice() {
         long micros = micros();
         return micros == 0

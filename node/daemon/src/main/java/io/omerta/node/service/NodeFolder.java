@@ -513,7 +513,7 @@ public record NodeFolder(Path root) {
         if (origin().isMaking()) {
             throw new NodeRefusedException(
                     root
-                            + ": \"omerta node create\", \"init\" or \"join\" has not finished here; if it does not run any more, run it again");
+                            + ": \"omerta node create\" or \"join\" has not finished here; if it does not run any more, run it again");
         }
         if (!Files.exists(chain())) {
             throw new NodeRefusedException(

@@ -2,13 +2,17 @@ package io.omerta.scenarios.run.execute;
 
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.workload.Capabilities;
 import io.omerta.scenarios.workload.HeapEstimator;
 import java.util.Locale;
 import java.util.Optional;
 
-/** Refuses a run whose workload knows that it cannot fit the heap, which may take hours to fill. {@link HeapWatch} ends the others. */
+/** Refuses a run whose workload or economy knows that it cannot fit the heap, which may take hours to fill. {@link HeapWatch} ends the others. */
 public final class HeapEstimate {
+    /** Of an economy; half of what a rental takes, since not every job that is wanted is served. */
+    private static final double RENTAL_BYTES = 750;
+
     private HeapEstimate() {}
 
     /** Why the scenario, or one of its variants, cannot fit the heap of this process; empty if it may. */
@@ -48,6 +52,13 @@ public final class HeapEstimate {
     }
 
     public static Optional<HeapEstimator.Need> of(Scenario scenario) {
+        if (scenario.subject() instanceof Subject.Economy economy) {
+            double rentals = economy.study().paidRentalsKept();
+            return Optional.of(new HeapEstimator.Need(
+                    RENTAL_BYTES * rentals,
+                    String.format(Locale.ROOT, "the ledger keeps the history of about %,.0f rentals", rentals),
+                    "fewer members, jobs or days"));
+        }
         return Capabilities.of(scenario, HeapEstimator.class).flatMap(workload -> workload.heap(scenario));
     }
 }

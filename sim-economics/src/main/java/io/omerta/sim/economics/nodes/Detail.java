@@ -5,7 +5,7 @@ import io.omerta.sim.schema.Key;
 import io.omerta.sim.schema.ListSchema;
 import java.util.List;
 
-/** Behaviour of live networks that a scenario adds to the model, to measure what leaving it out costs. The key documents each. */
+/** Assumptions about attackers, and the behaviour of live nodes that the frozen economy of protocol v2 has only on request. */
 enum Detail {
     AWAY_CONSUMERS,
     AWAY_WITNESSES,
@@ -19,14 +19,13 @@ enum Detail {
             "details",
             new ListSchema<>("details", ChoiceSchema.of(Detail.class), 0, values().length),
             "none",
-            "Behaviour of live networks that the model otherwise leaves out."
-                    + " away-consumers: a node that is away loses its rentals and postpones its jobs."
-                    + " away-witnesses: it signs nothing."
-                    + " blind-renewals: a session that would break off later is renewed early too."
-                    + " seamless-renewals: a VM runs on while its renewal waits."
-                    + " late-closings: a lock stays open while its provider is offline, at most for its grace period."
-                    + " lasting-links: neighbours are mutual, and no newcomer displaces one."
-                    + " attackers-everywhere: each member of an attacking group connects to everybody.");
+            "Assumptions about attackers. attackers-everywhere: each member of an attacking group connects to everybody."
+                    + " The other values are for protocol v2; under v3 members always behave as live nodes do.");
+
+    /** Whether members of a protocol v3 economy always behave so. */
+    boolean isOfLiveNodes() {
+        return this != AWAY_WITNESSES && this != ATTACKERS_EVERYWHERE;
+    }
 
     boolean needsNodes() {
         return this != LASTING_LINKS && this != ATTACKERS_EVERYWHERE;

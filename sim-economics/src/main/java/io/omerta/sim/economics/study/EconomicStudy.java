@@ -22,6 +22,11 @@ public interface EconomicStudy {
         return List.of();
     }
 
+    /** About how many paid rentals one replication keeps in memory, so that a run which cannot fit is refused before it starts. */
+    default double paidRentalsKept() {
+        return 0;
+    }
+
     /** The model of one replication; everything in it follows from this study and the streams. */
     ReplicationModel model(EventKernel kernel, RandomStreams streams);
 }
