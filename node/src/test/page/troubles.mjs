@@ -16,8 +16,8 @@ const admin = (user, request) => new Promise(answered => {
 });
 
 await tell([ann, bob, eve], async () => {
-  await step('two commands at once start one node of protocol v2, and print its address without a desktop', async () => {
-    await ann.omerta('node', 'init', '--name', 'ann', '--money', '100');
+  await step('two commands at once start one node, and print its address without a desktop', async () => {
+    await ann.omerta('node', 'create', '--name', 'ann');
     const both = await Promise.all([ann.omerta('open'), ann.omerta('open')]);
     assert.match(both[0], ADDRESS);
     assert.equal(ADDRESS.exec(both[0])?.[0], ADDRESS.exec(both[1])?.[0]);
@@ -31,7 +31,7 @@ await tell([ann, bob, eve], async () => {
     await sees(page, 'The invite was not used');
     await press(page, 'Start lending');
     await sees(page, 'Offered to members');
-    await look(page, 'home-v2');
+    await look(page, 'home-lending');
     await press(page, 'Invite someone');
     await press(page, 'Ask my router to open a port');
     await page.locator('#reach .hint').waitFor();
@@ -40,7 +40,7 @@ await tell([ann, bob, eve], async () => {
     await press(page, 'Close');
     await go(page, 'Money');
     await sees(page, 'You can spend');
-    await look(page, 'money-v2');
+    await look(page, 'money-founder');
   });
 
   await step('the first screen names a router that opens no port and an image that was not built, and tries that again', async () => {

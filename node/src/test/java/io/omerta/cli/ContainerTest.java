@@ -30,7 +30,7 @@ class ContainerTest {
 
     @Test
     void aUserWithoutANameHasItsNodeAtHome() throws Exception {
-        run(0, "-Duser.home=?", "node", "init");
+        run(0, "-Duser.home=?", "node", "create");
 
         assertTrue(Files.exists(folder.resolve("home/.omerta/identity.key")));
         assertFalse(Files.exists(folder.resolve("?")));

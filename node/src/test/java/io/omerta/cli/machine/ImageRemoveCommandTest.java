@@ -28,7 +28,7 @@ class ImageRemoveCommandTest {
 
     @Test
     void partsGoWithTheLastImageThatUsesThem() throws IOException {
-        assertEquals(0, run("node init"));
+        assertEquals(0, run("node create"));
         ImageStore store = new ImageStore(new NodeFolder(folder.resolve("node")).images());
         List<Image.Part> parts = new ArrayList<>();
         for (Image.Role role : List.of(Image.Role.KERNEL, Image.Role.INITRAMFS, Image.Role.ROOT)) {

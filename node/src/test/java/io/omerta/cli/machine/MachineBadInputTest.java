@@ -377,7 +377,7 @@ class MachineBadInputTest {
                     .setExecutable(true));
         }
         Path node = programs.resolve("node");
-        output(node, "node init");
+        output(node, "node create");
         Files.writeString(node.resolve("omerta.yaml"), config);
         List<String> words = new ArrayList<>(ThisProgram.words());
         words.add(1, "-XX:TieredStopAtLevel=1");

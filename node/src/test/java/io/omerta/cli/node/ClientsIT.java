@@ -27,11 +27,12 @@ class ClientsIT {
     void start(@TempDir Path folder) throws Exception {
         Guests.qemu();
         network = new LocalNetwork(folder);
-        network.create("ann", "init");
+        network.found("ann");
         network.configure("ann", "{kind: qemu, count: 2, price: 0}");
         Guests.copyImage(network.folder("ann").images()); // with it, the provider notices a KVM that boots nothing
         network.start("ann");
         network.join("bob", "ann");
+        network.admit("ann", "bob");
         TestImage withoutShell = new TestImage(
                 Map.of("User", "77", "WorkingDir", "/app", "Env", List.of("MODE=batch")),
                 "gz",

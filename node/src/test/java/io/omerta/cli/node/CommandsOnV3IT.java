@@ -8,6 +8,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
+import io.omerta.node.peer.GracePeriod;
+import io.omerta.node.service.V2Folder;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.io.InputStream;
@@ -21,6 +23,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.MatchResult;
@@ -85,10 +88,16 @@ class CommandsOnV3IT {
         assertEquals(Set.of(), missing, "never called on protocol v3");
     }
 
+    /** A script that reads these answers goes on working after its network has migrated. */
     @Test
     void theAnswersHaveEveryKeyOfProtocolV2() throws Exception {
-        List<JsonNode> old = answers("old", "init", "--grant", "160");
-        List<JsonNode> current = answers("new", "create");
+        long grantMicros = 160_000_000;
+        V2Folder.found(
+                network.folder("old"), 10 * grantMicros, Map.of(), 9 * grantMicros, grantMicros, GracePeriod.DEFAULT);
+        network.configure("old", "{kind: process}");
+        List<JsonNode> old = answers("old");
+        network.found("new");
+        List<JsonNode> current = answers("new");
 
         for (int i = 0; i < old.size(); i++) {
             Set<String> missing = keys(old.get(i));
@@ -145,9 +154,9 @@ class CommandsOnV3IT {
         assertEquals("9.998", network.credits("bob", "free"));
     }
 
-    private List<JsonNode> answers(String founder, String... founding) throws Exception {
+    private List<JsonNode> answers(String founder) throws Exception {
         String member = founder + "-member";
-        network.create(founder, founding);
+
         network.start(founder);
         network.join(member, founder);
         network.await(

@@ -82,10 +82,11 @@ class ContainerMachineIT {
         Image small = Guests.image(Guests.store());
         String busybox = text(Guests.firstFile(Guests.store(), small, "bin/busybox"));
         try (LocalNetwork network = new LocalNetwork(folder)) {
-            network.create("ann", "init");
+            network.found("ann");
             network.configure("ann", "{kind: qemu, count: 2, price: 0}");
             network.start("ann");
             network.join("bob", "ann");
+            network.admit("ann", "bob");
             ImageStore images = new ImageStore(network.folder("bob").images());
             ClientTools.addSmallImage(network.folder("bob"));
             machine("run").refused("COMMAND is missing");

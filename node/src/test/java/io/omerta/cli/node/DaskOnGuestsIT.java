@@ -27,7 +27,7 @@ class DaskOnGuestsIT {
         Guests.qemu();
         run(folder, python("python"), PYTHON_SOURCE.resolve("tests/guest_root.py"), folder.resolve("root"));
         try (LocalNetwork network = new LocalNetwork(folder)) {
-            network.create("consumer", "init");
+            network.found("consumer");
             ClientTools.addImage(network.folder("consumer"), "dask", "--root", folder.resolve("root"));
             network.start("consumer");
             for (String name : List.of("victim", "survivor")) {
@@ -36,6 +36,7 @@ class DaskOnGuestsIT {
             }
             network.start("survivor");
             network.spawn("victim");
+            network.admit("consumer", "victim", "survivor");
             FutureTask<String> script = new FutureTask<>(() -> run(
                     folder,
                     "env",

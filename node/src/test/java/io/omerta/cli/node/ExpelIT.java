@@ -1,6 +1,9 @@
 package io.omerta.cli.node;
 
+import static io.omerta.cli.node.LocalNetwork.FEE_MICROS;
+import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
@@ -8,29 +11,19 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.NetworkKey;
-import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.RunningNode;
-import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.money.node.RestoredAccount;
-import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.rental.Parting;
-import io.omerta.protocol.session.SessionCommand;
-import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
-import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
@@ -41,7 +34,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Expulsion and handover on live nodes. */
@@ -62,10 +54,6 @@ class ExpelIT {
         network.close();
     }
 
-    private String shortId(String node) {
-        return ShortPeerId.of(network.id(node)).hex();
-    }
-
     private String status(String node, String field) {
         JsonNode value = network.ask(node, "status").path(field);
         return value.isValueNode() ? value.asText() : value.toString();
@@ -84,36 +72,21 @@ class ExpelIT {
 
     /** Ann founds a network and admits the others. */
     private void found(String... members) throws Exception {
-        network.create("ann", "init");
+        network.found("ann");
         Files.writeString(network.folder("ann").config(), "recording: {enabled: true}\n", StandardOpenOption.APPEND);
         network.start("ann");
         for (String member : members) {
             network.join(member, "ann");
-            network.run("ann", "admit", network.key(member)).succeeded();
-        }
-        for (String member : members) {
-            await(member, "member_list", "number " + members.length);
+            network.admit("ann", member);
         }
     }
 
     /** Returns the consumer's metering of a paid rental that runs. */
     private SessionKey rent(String consumer, String provider) throws InterruptedException {
         LivePeer peer = network.running(consumer).peer();
-        ByteString salt = ByteString.of(new byte[16]);
-        Hash session = SessionId.of(network.id(consumer), salt, new Sha256Hasher());
+        Hash session = SessionRental.begin(network.running(consumer), network.id(provider))
+                .session();
         SessionKey metering = new SessionKey(ShippedTransactions.METERING.id(), session, "Consumer");
-        network.passUntil("both are online", () -> Stream.of(consumer, provider).allMatch(node -> network.running(node)
-                .look(own -> ProtocolV2.money(own).orElseThrow().isAwake())));
-        peer.command(new SessionCommand.Trigger(
-                new SessionKey("00@2", session, "Consumer"),
-                "lock",
-                List.of(
-                        salt,
-                        network.id(provider),
-                        new Value.Int(10_000_000),
-                        new Value.Int(10_000_000),
-                        new Value.Timestamp(peer.nowMillis() + 3_600_000),
-                        ValueList.of())));
         network.await("the VM runs", () -> peer.book()
                 .machine(metering)
                 .filter(machine -> machine.state().name().equals("METERED"))
@@ -144,7 +117,7 @@ class ExpelIT {
         String backup = temporary.resolve("backup").toString();
         network.run("lap", "backup", backup).succeeded();
         network.stop("lap");
-        network.run("bob", "expel", network.key("eve")).refused("only the steward " + shortId("ann"));
+        network.run("bob", "expel", network.key("eve")).refused("only the steward " + network.shortId("ann"));
         network.run("ann", "expel", network.key("ann")).refused("omerta node handover");
         network.run("ann", "handover", network.key("lap")).refused("nothing was handed over");
 
@@ -168,7 +141,7 @@ class ExpelIT {
 
         network.run("ann", "handover", network.key("bob")).succeeded();
         await("bob", "steward", "this node");
-        network.run("ann", "expel").refused("only the steward " + shortId("bob"));
+        network.run("ann", "expel").refused("only the steward " + network.shortId("bob"));
         network.run("bob", "expel", network.key("ann")).succeeded();
         await("ann", "troubles", "was expelled");
         network.stop("ann");
@@ -177,25 +150,24 @@ class ExpelIT {
 
         network.start("lap");
         awaitKeyOf("bob", "lap");
-        assertEquals(List.of(), network.running("lap").look(peer -> ProtocolV2.money(peer)
-                .orElseThrow()
-                .jurors()));
+        network.awaitSteward("bob", "lap");
+        assertEquals(network.shortId("bob"), status("lap", "witnesses"));
         network.stop("lap");
         Files.move(network.folder("lap").root(), temporary.resolve("lost"));
         network.run("lap", "restore", backup).succeeded();
         network.start("lap");
         network.passUntil(
                 "the backup has the key", () -> status("lap", "network").equals(status("bob", "network")));
-        assertTrue(status("lap", "steward").startsWith(shortId("bob")));
+        assertTrue(status("lap", "steward").startsWith(network.shortId("bob")));
 
         network.run("bob", "trust", network.key("lap") + "=20").succeeded();
         network.join("new", "bob");
         assertEquals(
                 List.of(network.key("lap")),
                 Files.readAllLines(network.folder("new").root().resolve("anchors")));
-        network.passUntil("the newcomer trusts those that stay", () -> Set.copyOf(network.running("new")
-                        .look(peer -> peer.money().orElseThrow().anchors()))
-                .equals(Set.of(network.id("bob"), network.id("lap"))));
+        network.passUntil("the newcomer trusts those that stay", () -> Set.copyOf(
+                        network.ask("new", "wallet").path("trust").findValuesAsText("peer"))
+                .equals(Set.of(network.shortId("bob"), network.shortId("lap"))));
     }
 
     @Test
@@ -203,7 +175,8 @@ class ExpelIT {
         found("bob", "lap");
         network.stop("lap");
         network.stop("ann");
-        byte[] beforeHandover = Files.readAllBytes(network.folder("ann").root().resolve("journal"));
+        String beforeHandover = temporary.resolve("backup").toString();
+        network.run("ann", "backup", beforeHandover).succeeded();
         network.start("ann");
         network.passUntil(
                 "the steward hands over",
@@ -211,16 +184,11 @@ class ExpelIT {
         await("bob", "steward", "this node");
         network.stop("ann");
         network.stop("bob");
-        Files.write(network.folder("ann").root().resolve("journal"), beforeHandover);
+        Files.move(network.folder("ann").root(), temporary.resolve("honest"));
+        network.run("ann", "restore", beforeHandover).succeeded();
         network.start("lap");
         network.start("ann");
-        network.passUntil(
-                "the former steward acts",
-                () -> network.running("ann").peer().listening().isEmpty());
         network.run("ann", "restore", "--confirm").succeeded();
-        network.await("it stops asking", () -> !network.running("ann")
-                .look(peer ->
-                        RestoredAccount.of(ProtocolV2.money(peer).orElseThrow()).isAsking()));
         network.run("ann", "expel", network.key("bob")).succeeded();
         awaitKeyOf("ann", "lap");
         network.stop("ann");
@@ -230,7 +198,7 @@ class ExpelIT {
         await("bob", "warnings", "a former steward has signed conflicting lists");
 
         network.run("lap", "rekey", network.invite("bob")).succeeded();
-        await("lap", "steward", shortId("bob"));
+        await("lap", "steward", network.shortId("bob"));
         network.await("both warnings end", () -> !(network.warnings("lap") + network.warnings("bob"))
                 .contains("conflicting"));
     }
@@ -240,17 +208,15 @@ class ExpelIT {
         found("bob");
         String leaked = network.invite("bob");
         network.join("guest", "bob");
-        assertTrue(status("ann", "waiting_for_admission").contains(shortId("guest")));
-        assertTrue(network.run("bob", "admit", network.key("guest"))
-                .field("warning")
-                .contains("unchanged"));
+        assertTrue(status("ann", "waiting_for_admission").contains(network.shortId("guest")));
+        network.run("bob", "admit", network.key("guest")).refused("nobody was admitted");
         network.run("bob", "admit", "--no-grant", network.key("guest")).refused("nobody was admitted");
         network.run("ann", "handover", network.key("guest")).refused("not on the member list");
-        network.run("ann", "expel").refused(shortId("guest"), "--drop-unlisted");
+        network.run("ann", "expel").refused(network.shortId("guest"), "--drop-unlisted");
         network.run("ann", "pay", network.key("guest"), "5").succeeded();
 
         assertTrue(
-                network.run("ann", "expel", "--drop-unlisted").field("dropped").contains(shortId("guest")));
+                network.run("ann", "expel", "--drop-unlisted").field("dropped").contains(network.shortId("guest")));
         awaitKeyOf("ann", "bob");
         await("guest", "troubles", "omerta node rekey INVITE");
         network.run("guest", "rekey", leaked).refused("revoked");
@@ -267,7 +233,7 @@ class ExpelIT {
         await("ann", "warnings", "back with a new invite");
         network.run("ann", "admit", network.key("guest")).succeeded();
         await("guest", "listed", "true");
-        assertEquals("5", network.credits("guest", "earned"));
+        network.awaitBalance("guest", GRANT_MICROS + 5_000_000, "guest");
 
         network.run("ann", "expel", "--drop-unlisted", network.key("bob")).succeeded();
         await("bob", "troubles", "was expelled");
@@ -298,33 +264,35 @@ class ExpelIT {
         assertEquals(next, status("bob", "network"));
     }
 
-    /** The folder is a built checkout of 656e286f, which has no member lists. */
     @Test
-    @EnabledIfSystemProperty(named = "omerta.previous.build", matches = ".+")
-    void anOlderProgramStaysConnectedAndIsNamedUntilItHasDroppedTheFormerKey() throws Exception {
-        String jar = System.getProperty("omerta.previous.build") + "/node/target/omerta.jar";
-        String data = network.folder("old").root().toString();
-        found("eve");
-        assertEquals(
-                0,
-                new ProcessBuilder(
-                                LocalNetwork.java("-jar", jar, "node", "join", network.invite("ann"), "--data", data))
-                        .start()
-                        .waitFor());
-        network.configure("old", "{kind: process}");
-        network.spawn("old", LocalNetwork.java("-jar", jar, "node", "start", "--data", data));
-        network.run("ann", "admit", network.key("old")).succeeded();
-        network.run("ann", "handover", network.key("old")).refused("older program");
-        network.run("ann", "expel", network.key("eve")).succeeded();
-        await("ann", "warnings", "through them: " + shortId("old"));
-        network.run("ann", "pay", network.key("old"), "5").succeeded();
+    void anExpelledWitnessIsReplacedAndASuccessorCreatesGrants() throws Exception {
+        found("bob", "lab", "eve", "kim");
+        network.run("eve", "pay", network.key("bob"), "20").succeeded();
+        network.awaitBalance("bob", GRANT_MICROS + 20_000_000, "ann");
 
-        network.run("old", "rekey", network.invite("ann")).succeeded();
-        Thread.sleep(Duration.ofMinutes(4).toMillis()); // outlasts every session under the former key
-        assertTrue(network.warnings("ann").contains("through them: " + shortId("old")));
-        network.run("old", "rekey", "done").succeeded();
-        Thread.sleep(Duration.ofMinutes(1).toMillis());
-        network.await("the warning ends", () -> !network.warnings("ann").contains("through them"));
-        assertEquals("1", status("ann", "peers_connected"));
+        LocalNetwork.Result expulsion = network.run("ann", "expel", network.key("eve"));
+
+        assertTrue(expulsion.field("new witnesses").startsWith(network.shortId("kim")), expulsion.out());
+        assertFalse(expulsion.field("witnesses").contains(network.shortId("eve")), expulsion.out());
+        network.await(
+                "eve is out",
+                () -> network.ask("eve", "status").path("troubles").toString().contains("was expelled"));
+        network.run("eve", "pay", network.key("bob"), "1").refused("expelled");
+        network.stop("eve");
+
+        network.await(
+                "the handover is accepted",
+                () -> network.run("ann", "handover", network.key("bob")).status() == 0);
+        network.awaitSteward("bob", "ann", "bob", "lab", "kim");
+        String key = network.ask("ann", "status").path("network").asText();
+        network.await(
+                "bob has the new key",
+                () -> network.ask("bob", "status").path("network").asText().equals(key));
+        network.join("new", "bob");
+        network.run("bob", "admit", network.key("new")).succeeded();
+
+        network.awaitBalance("new", GRANT_MICROS, "ann", "lab", "new");
+        network.awaitBalance("bob", GRANT_MICROS + 20_000_000, "ann", "lab", "new");
+        assertEquals(GRANT_MICROS - 20_000_000 - FEE_MICROS, network.balanceMicros("new", "eve"));
     }
 }

@@ -33,11 +33,12 @@ class ExpelledProviderIT {
     @Test
     void theJobNamesTheExpulsionAndTheOfferIsWithdrawn() throws Exception {
         try (LocalNetwork network = new LocalNetwork(temporary)) {
-            network.create("ann", "init");
+            network.found("ann");
             network.start("ann");
             network.create("bob", "join", network.invite("ann"));
             Files.writeString(network.folder("bob").config(), "name: bob\n", StandardOpenOption.APPEND);
             network.start("bob");
+            network.admit("ann", "bob");
             Path socket = network.folder("ann").machineSocket();
             network.await(
                     "ann knows bob and takes jobs",

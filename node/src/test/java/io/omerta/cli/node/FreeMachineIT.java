@@ -14,7 +14,7 @@ import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Two friends without any money: one lends the other a real VM, pauses, resumes, and is killed. */
+/** Ann lends a real VM to a friend who is not admitted and has no money, pauses, resumes, and is killed. */
 class FreeMachineIT {
     @TempDir
     Path folder;
@@ -37,7 +37,7 @@ class FreeMachineIT {
         Guests.qemu();
 
         try (LocalNetwork network = new LocalNetwork(folder)) {
-            network.create("ann", "init");
+            network.found("ann");
             network.configure("ann", "{kind: qemu, count: 2, hours: 2, free_for: [bob]}");
             network.spawn("ann");
             network.join("bob", "ann");

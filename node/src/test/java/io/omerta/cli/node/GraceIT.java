@@ -1,26 +1,21 @@
 package io.omerta.cli.node;
 
+import static io.omerta.cli.node.LocalNetwork.FEE_MICROS;
+import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import io.omerta.node.identity.ShortPeerId;
-import io.omerta.node.peer.LivePeer;
-import io.omerta.protocol.wire.PeerId;
+import io.omerta.node.wallet.Amount;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
-import java.util.List;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The grace period as operators meet it. */
 @Timeout(600)
@@ -40,101 +35,61 @@ class GraceIT {
         network.close();
     }
 
-    @ParameterizedTest
-    @CsvSource({
-        "--grace, 31, 0 to 30 whole days",
-        "--grace, -1, 0 to 30 whole days",
-        "--grace, 1.5, 0 to 30 whole days",
-        "--grace, 12h, 0 to 30 whole days",
-        "--reserve, 1000001, more than the 1000000"
-    })
-    void aValueOutOfRangeFoundsNothing(String option, String value, String reason) {
-        network.run("founder", "init", option, value).refused(option, reason);
-        assertFalse(Files.exists(network.folder("founder").root()));
+    @Test
+    void aPaymentBeforeAWeekendReachesItsPayeeAfterIt() throws Exception {
+        network.foundWith("ann", "bob");
+        assertEquals("14 days", network.run("bob", "status").field("grace period"));
+        network.stop("bob");
+        network.run("ann", "pay", network.key("bob"), "5").succeeded();
+        network.stop("ann");
+        skipDays(3);
+
+        network.start("ann");
+        network.start("bob");
+
+        network.await(
+                "the payment is firm", () -> network.credits("bob", "firm").equals("325"));
+        assertEquals(
+                "firm", network.ask("bob", "wallet").at("/payments/0/state").asText());
     }
 
     @Test
-    void aPaymentBeforeAWeekendIsConfirmedAfterItAndTheWalletNamesDatesAndAnchors() throws Exception {
-        network.create("founder", "init");
-        network.start("founder");
-        network.join("member", "founder");
-        assertEquals("14 days", network.run("member", "status").field("grace period"));
-        network.run("founder", "money", "--grace", "7").refused("already has a grace period");
-        network.run("founder", "pay", network.key("member"), "5").succeeded();
-        network.stop("founder");
-        network.passUntil("the anchor is named", () -> network.warnings("member")
-                .contains("its anchor " + ShortPeerId.of(network.id("founder"))));
-        assertTrue(network.run("member", "wallet").field("note").contains("omerta node trust PEER=20"));
+    void theLockOfAVanishedProviderIsReleasedAtTheDateInTheWalletAndItsWorkIsPaid() throws Exception {
+        network.found("ann", "--grace", "7");
+        network.start("ann");
+        network.create("lab", "join", network.invite("ann"));
+        network.configure("lab", "{kind: process, price: 36}");
+        network.start("lab");
+        network.admit("ann", "lab");
+        SessionRental.begin(network.running("ann"), network.id("lab"));
+        network.await("a receipt", () -> !network.credits("lab", "incoming").equals("0"));
+        network.running("lab").halt();
+        network.stop("lab");
+        network.pass(Duration.ofMinutes(10));
 
-        network.stop("member");
-        for (int day = 0; day < 3; day++) {
+        JsonNode rental = network.ask("ann", "wallet").at("/payments/0");
+        Duration locked = Duration.between(
+                Instant.parse(rental.path("since").asText()),
+                Instant.parse(rental.path("locked_until").asText()));
+        assertEquals(7, locked.toDays(), rental.toString());
+        long rentMicros = Amount.micros(network.credits("ann", "spent"));
+        skipDays(6);
+        network.pass(Duration.ofMinutes(10));
+        assertEquals(GRANT_MICROS - 10_000_000 - FEE_MICROS, network.balanceMicros("ann", "ann"));
+
+        skipDays(3);
+        network.passUntil(
+                "the lock is released", () -> network.credits("ann", "locked").equals("0"));
+
+        assertTrue(rentMicros > 0);
+        network.start("lab");
+        network.awaitBalance("ann", GRANT_MICROS - rentMicros - FEE_MICROS, "ann", "lab");
+        network.awaitBalance("lab", GRANT_MICROS + rentMicros, "ann", "lab");
+    }
+
+    private void skipDays(int days) {
+        for (int day = 0; day < days; day++) {
             network.skipToNextDay();
         }
-        network.start("founder");
-        network.start("member");
-        network.pass(Duration.ofHours(1));
-        network.passUntil("the payment is confirmed", () -> network.credits("member", "free")
-                .equals("5"));
-        assertEquals(
-                "counts",
-                network.ask("member", "wallet").at("/payments/0/state").asText());
-        String wallet = network.run("member", "wallet").succeeded();
-        assertTrue(wallet.contains("  confirmed") && !wallet.contains("counts"), wallet);
-
-        network.stop("member");
-        LivePeer founder = network.running("founder").peer();
-        founder.command(founder.gift(network.id("member"), 1_000_000).command());
-        JsonNode gift = network.ask("founder", "wallet").at("/payments/0");
-        Duration locked = Duration.between(
-                Instant.parse(gift.path("since").asText()),
-                Instant.parse(gift.path("locked_until").asText()));
-        assertEquals(15 * 24 + 2, locked.toHours()); // a day to take it, the grace, and just under three hours
-    }
-
-    @Test
-    void aMemberThatMissedTheSwitchIsToldAndCatchesUpWithoutLoss() throws Exception {
-        network.create("founder", "init", "--grace", "0");
-        network.start("founder");
-        network.join("prompt", "founder");
-        network.join("late", "founder");
-        String earlierInvite = network.invite("late");
-        network.run("founder", "money", "--grace", "0").refused("1 to 30 days");
-        network.run("founder", "money", "--grace", "14", "--hours", "1").succeeded();
-        assertTrue(network.warnings("founder").contains("restart it"), network.warnings("founder"));
-        network.stop("founder");
-        network.start("founder");
-        String invite = network.invite("founder");
-        network.run("prompt", "money", invite).refused("stop it first");
-        network.stop("prompt");
-        network.run("prompt", "money", invite).succeeded();
-        network.run("prompt", "money", earlierInvite).refused("older terms");
-        network.start("prompt");
-        network.run("founder", "pay", network.key("late"), "1").succeeded();
-
-        network.pass(Duration.ofMinutes(65));
-        network.run("founder", "pay", network.key("late"), "2")
-                .refused("nothing was paid", "its owner must", "omerta node money INVITE");
-        network.run("late", "pay", network.key("founder"), "0.5").refused("nothing was paid", "stop this node");
-        network.run("founder", "pay", network.key("prompt"), "4").succeeded();
-        network.passUntil("the warning", () -> network.warnings("late").contains("has missed a switch"));
-
-        network.stop("late");
-        network.run("late", "money", invite).succeeded();
-        network.start("late");
-        network.pass(Duration.ofMinutes(5));
-        network.run("founder", "pay", network.key("late"), "8").succeeded();
-        network.pass(Duration.ofHours(1));
-        for (String node : List.of("founder", "prompt", "late")) {
-            network.passUntil(
-                    node + " has the true balances",
-                    () -> balance(node, "late") == 9_000_000 && balance(node, "prompt") == 4_000_000);
-        }
-        assertEquals("[]", network.warnings("late"));
-    }
-
-    private long balance(String node, String account) {
-        PeerId id = network.id(account);
-        return network.running(node)
-                .look(peer -> peer.money().orElseThrow().counted().freeMicros(id));
     }
 }

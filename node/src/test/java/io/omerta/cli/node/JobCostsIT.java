@@ -34,12 +34,13 @@ class JobCostsIT {
     void start() throws Exception {
         Guests.qemu();
         network = new LocalNetwork(folder);
-        network.create("ann", "init");
+        network.found("ann");
         network.configure("ann", "{kind: qemu, count: 1, price: 0, memory: 5GiB}");
         network.spawn("ann", omerta("node start --data " + folder.resolve("ann")));
         network.create("bob", "join", network.invite("ann"));
         ClientTools.addSmallImage(network.folder("bob"));
         network.spawn("bob", omerta("node start --data " + folder.resolve("bob")));
+        network.admit("ann", "bob");
     }
 
     @AfterEach

@@ -24,8 +24,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** Bob changes what his running node lends, and reads what it has earned. Ann is the steward. */
 @Timeout(900)
@@ -45,8 +43,8 @@ class LendingIT {
         network.close();
     }
 
-    private Lending found(String command) throws Exception {
-        network.create("ann", command.split(" "));
+    private Lending found() throws Exception {
+        network.found("ann");
         network.start("ann");
         String invite = network.invite("ann");
         network.run("bob", "join", invite, "bob").refused("words after the invite");
@@ -79,12 +77,11 @@ class LendingIT {
                         && !rental.path("running").asBoolean()));
     }
 
-    @ParameterizedTest
+    @Test
     @EnabledIfSystemProperty(named = "omerta.machines", matches = "all")
-    @ValueSource(strings = {"create", "init --money 1000 --grant 160"})
-    void aRunningNodeBeginsToLendAndItsEarningsOutlastARestart(String founding) throws Exception {
+    void aRunningNodeBeginsToLendAndItsEarningsOutlastARestart() throws Exception {
         Guests.qemu();
-        Lending lending = found(founding);
+        Lending lending = found();
         Guests.copyImage(network.folder("ann").images());
         network.run("bob", "trust", "ann=50").succeeded();
         network.passUntil(
@@ -142,7 +139,7 @@ class LendingIT {
 
     @Test
     void theTrustInMembersAndTheAllowanceFollowANewPrice() throws Exception {
-        Lending lending = found("create");
+        Lending lending = found();
         network.await(
                 "bob has the list",
                 () -> !earnings("bob").path("grants_and_gifts_credits").asText().equals("0"));
@@ -170,7 +167,7 @@ class LendingIT {
 
     @Test
     void aWrongOrStaleFormChangesNothingAndARepeatedOneIsHarmless() throws Exception {
-        Lending lending = found("create");
+        Lending lending = found();
         Path file = network.folder("bob").config();
         ObjectNode stale = lending.read().put("price", "5");
         String text = Files.readString(Files.writeString(file, "# edited\n", StandardOpenOption.APPEND));

@@ -10,10 +10,13 @@ import io.omerta.cli.Transcript;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.RunningNode;
+import io.omerta.protocol.peer.ProtocolV3;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -29,10 +32,17 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Live nodes on loopback, known by name and operated through the command line. They share one clock. */
 final class LocalNetwork implements AutoCloseable {
+    /** What an admission creates, unless the network was founded with another {@code --grant}. */
+    static final long GRANT_MICROS = 320_000_000;
+
+    /** What each payment or rental costs its payer. */
+    static final long FEE_MICROS = 1_000;
+
     private static final JsonMapper JSON = new JsonMapper();
     private static final Duration STEP = Duration.ofSeconds(20);
     private static final Duration PATIENCE = Duration.ofSeconds(Long.getLong("omerta.patience.seconds", 180));
@@ -79,6 +89,10 @@ final class LocalNetwork implements AutoCloseable {
 
     String key(String name) {
         return id(name).toHex();
+    }
+
+    String shortId(String name) {
+        return ShortPeerId.of(id(name)).hex();
     }
 
     RunningNode running(String name) {
@@ -132,7 +146,7 @@ final class LocalNetwork implements AutoCloseable {
         }
     }
 
-    /** The export of a node of protocol v3, once the Python checker has confirmed its ledgers. */
+    /** The export of a node, once the Python checker has confirmed its ledgers. */
     JsonNode checkedHistory(String name) throws Exception {
         Path file = Files.writeString(
                 root.resolve(name + "-history.json"),
@@ -143,6 +157,34 @@ final class LocalNetwork implements AutoCloseable {
 
     String credits(String name, String field) {
         return ask(name, "wallet").path(field + "_credits").asText();
+    }
+
+    /** Reads the history of a node in this process. */
+    <T> T read(String name, Function<History, T> question) {
+        return running(name)
+                .look(peer -> question.apply(
+                        ProtocolV3.ledger(peer).orElseThrow().node().history()));
+    }
+
+    /** The balance of {@code account}, as the node {@code at} counts it. */
+    long balanceMicros(String at, String account) {
+        PeerId id = id(account);
+        return read(at, history -> history.ledger().balanceMicros(id));
+    }
+
+    void awaitBalance(String account, long micros, String... at) throws InterruptedException {
+        for (String node : at) {
+            await(node + " counts " + micros + " for " + account, () -> balanceMicros(node, account) == micros);
+        }
+    }
+
+    void awaitSteward(String steward, String... at) throws InterruptedException {
+        PeerId id = id(steward);
+        for (String node : at) {
+            await(
+                    node + " follows " + steward,
+                    () -> read(node, history -> history.members().steward()).equals(id));
+        }
     }
 
     String warnings(String name) {
@@ -156,6 +198,45 @@ final class LocalNetwork implements AutoCloseable {
                         + "\n");
     }
 
+    /** Founds a network with {@code create}. Its steward does not run yet. */
+    void found(String steward, String... options) throws IOException {
+        create(steward, Stream.concat(Stream.of("create"), Stream.of(options)).toArray(String[]::new));
+    }
+
+    /** Founds a network, starts its steward, and has the members join and be admitted one by one. */
+    void foundWith(String steward, String... members) throws IOException, InterruptedException {
+        found(steward);
+        start(steward);
+        for (String member : members) {
+            join(member, steward);
+            admit(steward, member);
+        }
+    }
+
+    /** Admits running members, and waits until each has its grant and every running node has the list. */
+    void admit(String steward, String... members) throws InterruptedException {
+        run(
+                        "node",
+                        steward,
+                        Stream.concat(Stream.of("admit"), Stream.of(members).map(this::key))
+                                .toList())
+                .succeeded();
+        String list = listNumber(steward);
+        for (String name : names()) {
+            await(name + " has the list " + list, () -> listNumber(name).equals(list));
+        }
+        for (String member : members) {
+            await(
+                    member + " has its grant",
+                    () -> ask(member, "wallet").path("grant_credits").asDouble() > 0);
+        }
+    }
+
+    private String listNumber(String name) {
+        return ask(name, "status").path("member_list").asText().replaceFirst(" with .*", "");
+    }
+
+    /** Makes a node's folder by a command such as {@code join}, for loopback and with processes in place of VMs. */
     void create(String name, String... words) throws IOException {
         run(name, words).succeeded();
         configure(name, "{kind: process}");

@@ -1,12 +1,13 @@
 package io.omerta.cli.node;
 
+import static io.omerta.cli.node.LocalNetwork.FEE_MICROS;
+import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
@@ -19,7 +20,6 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.condition.EnabledIfSystemProperty;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The member list and names as operators meet them. */
@@ -40,17 +40,13 @@ class MembersIT {
         network.close();
     }
 
-    private String shortId(String node) {
-        return ShortPeerId.of(network.id(node)).hex();
-    }
-
     private void create(String node, String name, String... words) throws IOException {
         network.create(node, words);
         Files.writeString(network.folder(node).config(), "name: " + name + "\n", StandardOpenOption.APPEND);
     }
 
     private void found() throws Exception {
-        create("ann", "ann", "init");
+        create("ann", "ann", "create");
         network.start("ann");
     }
 
@@ -76,70 +72,37 @@ class MembersIT {
     }
 
     @Test
-    void admittedMembersConfirmPaymentsWhileTheFounderIsOffline() throws Exception {
+    void admittedMembersPayEachOtherWhileTheFounderIsOffline() throws Exception {
         found();
         join("bob", "bob", "ann");
         join("lab", "lab", "ann");
         awaitName("bob");
         awaitName("lab");
         network.run("ann", "pay", "bob", "5").succeeded();
+        network.awaitBalance("bob", 5_000_000, "bob");
         network.stop("ann");
-        awaitWarning("bob", "omerta node admit PEER");
-        network.pass(Duration.ofMinutes(70));
-        assertEquals("0", network.credits("bob", "free"));
-        assertTrue(network.warnings("bob").contains("omerta node trust"));
-        assertTrue(network.run("bob", "admit", network.key("lab"))
-                .field("member list")
-                .startsWith("unchanged, because only the steward " + shortId("ann")));
+        network.run("lab", "pay", network.key("bob"), "1").refused("omerta node admit " + network.shortId("lab"));
+        network.run("bob", "admit", network.key("lab")).refused("only the steward " + network.shortId("ann"));
 
         network.start("ann");
         network.run("ann", "admit", "bob", "nobody").refused("no peer \"nobody\"");
         assertTrue(
-                network.run("ann", "admit", "bob", "lab").field("member list").startsWith("number 1 with "));
+                network.run("ann", "admit", "bob", "lab").field("member list").startsWith("number 2 with "));
         awaitListed("bob", true);
         awaitListed("lab", true);
+        network.awaitBalance("bob", GRANT_MICROS + 5_000_000, "bob", "lab");
         network.stop("ann");
         network.stop("bob");
         network.start("bob");
-        network.pass(Duration.ofMinutes(62));
-        network.passUntil(
-                "the gift is confirmed", () -> network.credits("bob", "free").equals("5"));
+
+        network.run("bob", "pay", network.key("lab"), "324").succeeded();
+        network.awaitBalance("lab", GRANT_MICROS + 324_000_000, "bob", "lab");
         assertEquals("[]", network.warnings("bob"));
 
         join("guest", "guest", "lab");
         network.passUntil("the list reaches an unlisted newcomer", () -> network.ask("guest", "members")
                 .findValuesAsText("listed")
                 .equals(List.of("false", "true", "true", "true", "false")));
-    }
-
-    @Test
-    void anExistingNetworkGetsAStewardByRekeyAndCanReplaceIt() throws Exception {
-        create("ann", "ann", "init");
-        Files.delete(network.folder("ann").root().resolve("steward"));
-        network.start("ann");
-        join("bob", "bob", "ann");
-        assertTrue(network.run("ann", "admit", network.key("bob"))
-                .field("member list")
-                .contains("omerta node rekey"));
-
-        assertEquals("this node", network.run("ann", "rekey").field("steward"));
-        awaitWarning("bob", "omerta node rekey INVITE");
-        assertEquals("none", network.run("bob", "status").field("steward"));
-        network.run("bob", "rekey", network.invite("ann")).succeeded();
-        awaitListed("bob", true);
-        network.run("bob", "rekey", network.invite("ann")).refused("key already");
-        for (String node : List.of("ann", "bob")) {
-            assertTrue(network.warnings(node).contains("former network key"));
-            network.run(node, "rekey", "done").succeeded();
-            assertFalse(network.warnings(node).contains("former network key"));
-        }
-
-        assertTrue(network.run("bob", "rekey").field("no longer listed").contains(shortId("ann")));
-        network.run("ann", "rekey", network.invite("bob")).succeeded();
-        network.run("bob", "admit", network.key("ann")).succeeded();
-        awaitListed("ann", true);
-        network.run("bob", "admit", "--undo", network.key("ann")).succeeded();
-        awaitListed("ann", false);
     }
 
     @Test
@@ -152,7 +115,7 @@ class MembersIT {
         network.run("ann", "admit", network.key("lab")).succeeded();
         network.passUntil(
                 "bob has the list",
-                () -> network.run("bob", "status").field("member list").startsWith("number 1"));
+                () -> network.run("bob", "status").field("member list").startsWith("number 2"));
         List.of("ann", "lab", "bob").forEach(network::stop);
         Files.move(network.folder("ann").root(), temporary.resolve("lost"));
         network.run("ann", "restore", backup).succeeded();
@@ -160,19 +123,19 @@ class MembersIT {
         network.start("ann");
         network.passUntil(
                 "ann has the list",
-                () -> network.run("ann", "status").field("member list").startsWith("number 1"));
+                () -> network.run("ann", "status").field("member list").startsWith("number 2"));
         network.pass(Duration.ofMinutes(10));
-        assertTrue(network.run("ann", "admit", network.key("bob"))
-                .field("member list")
-                .contains("was restored"));
-        awaitWarning("ann", "not on the member list: " + shortId("bob"));
+        network.run("ann", "admit", network.key("bob")).refused("was restored", "restore --confirm");
+        awaitWarning("ann", network.shortId("lab"));
 
         network.start("lab");
-        network.passUntil("ann signs", () -> network.run("ann", "admit", network.key("bob"))
-                .field("member list")
-                .startsWith("number 2"));
+        network.passUntil(
+                "ann signs",
+                () -> network.run("ann", "admit", network.key("bob")).status() == 0);
         awaitListed("bob", true);
-        assertTrue(network.run("bob", "status").field("member list").contains(shortId("lab")));
+        assertTrue(network.run("bob", "status").field("member list").contains(network.shortId("lab")));
+        network.awaitBalance("lab", GRANT_MICROS, "ann", "bob", "lab");
+        network.awaitBalance("bob", GRANT_MICROS, "ann", "bob", "lab");
     }
 
     @Test
@@ -186,7 +149,7 @@ class MembersIT {
         network.stop("ann");
         network.start("ann");
 
-        String[] both = {shortId("stolen"), shortId("new"), "omerta node name ID=bob"};
+        String[] both = {network.shortId("stolen"), network.shortId("new"), "omerta node name ID=bob"};
         for (String line : List.of(
                 "pay bob 50",
                 "trust bob=9",
@@ -203,44 +166,71 @@ class MembersIT {
             request.putArray("from").add("bob");
             String why = assertThrows(RentException.class, () -> desk.ask(request, line -> {}))
                     .getMessage();
-            assertTrue(why.contains(shortId("new")), why);
+            assertTrue(why.contains(network.shortId("new")), why);
         }
-        assertEquals("0", network.credits("ann", "locked"));
+        assertEquals(GRANT_MICROS, network.balanceMicros("ann", "ann"));
 
-        network.run("ann", "name", shortId("new") + "=bob").succeeded();
+        network.run("ann", "name", network.shortId("new") + "=bob").succeeded();
         network.run("ann", "pay", "bob", "50").succeeded();
-        network.passUntil("the new computer is paid", () -> network.credits("new", "earned")
+        network.passUntil("the new computer is paid", () -> network.credits("new", "gifts_received")
                 .equals("50"));
     }
 
-    /** The folder is a built checkout of 656e286f, which has no member lists. */
     @Test
-    @EnabledIfSystemProperty(named = "omerta.previous.build", matches = ".+")
-    void anOlderProgramJoinsInvitesAndFollowsTheListAfterItsUpgrade() throws Exception {
-        String jar = System.getProperty("omerta.previous.build") + "/node/target/omerta.jar";
-        String data = network.folder("old").root().toString();
-        found();
-        assertEquals(
-                0,
-                new ProcessBuilder(
-                                LocalNetwork.java("-jar", jar, "node", "join", network.invite("ann"), "--data", data))
-                        .start()
-                        .waitFor());
-        network.configure("old", "{kind: process}");
-        network.spawn("old", LocalNetwork.java("-jar", jar, "node", "start", "--data", data));
-        join("bob", "bob", "old");
-        network.run("ann", "admit", network.key("old"), network.key("bob")).succeeded();
-        network.run("ann", "pay", network.key("old"), "5").succeeded();
-        network.await("the older program is paid", () -> network.credits("old", "earned")
-                .equals("5"));
+    void aMemberThatAppointsItselfKeepsAllBalancesAndPaysNoGrantTwice() throws Exception {
+        network.foundWith("ann", "bob", "lab");
+        network.run("lab", "pay", network.key("bob"), "7").succeeded();
+        network.awaitBalance("bob", GRANT_MICROS + 7_000_000, "bob");
+        network.stop("ann");
 
-        network.stop("old");
-        network.start("old");
-        for (String node : List.of("old", "bob")) {
-            awaitWarning(node, "omerta node rekey INVITE");
-            network.run(node, "rekey", network.invite("ann")).succeeded();
-            awaitListed(node, true);
-            assertEquals("[]", network.warnings(node));
+        assertEquals("this node", network.run("bob", "rekey").field("steward"));
+        network.run("lab", "rekey", network.invite("bob")).succeeded();
+        assertTrue(
+                network.run("bob", "admit", network.key("lab")).field("grant").startsWith("none"));
+
+        network.awaitSteward("bob", "bob", "lab");
+        network.awaitBalance("bob", GRANT_MICROS + 7_000_000, "bob", "lab");
+        network.awaitBalance("lab", GRANT_MICROS - 7_000_000 - FEE_MICROS, "bob", "lab");
+        network.awaitBalance("ann", GRANT_MICROS, "bob", "lab");
+    }
+
+    @Test
+    void aStewardThatChangesTheKeyKeepsItsMembersAndCanBeReplaced() throws Exception {
+        network.foundWith("ann", "bob");
+
+        assertTrue(network.run("ann", "rekey").field("admitted").startsWith(network.shortId("bob")));
+        network.run("bob", "rekey", network.invite("ann")).succeeded();
+
+        awaitListed("bob", true);
+        network.awaitBalance("bob", GRANT_MICROS, "ann", "bob");
+        network.run("bob", "rekey", network.invite("ann")).refused("key already");
+        for (String node : List.of("ann", "bob")) {
+            assertTrue(network.warnings(node).contains("former network key"));
+            network.run(node, "rekey", "done").succeeded();
+            assertFalse(network.warnings(node).contains("former network key"));
         }
+
+        assertTrue(network.run("bob", "rekey").field("no longer listed").contains(network.shortId("ann")));
+        network.run("ann", "rekey", network.invite("bob")).succeeded();
+        network.run("bob", "admit", network.key("ann")).succeeded();
+        awaitListed("ann", true);
+        network.run("bob", "admit", "--undo", network.key("ann")).succeeded();
+        awaitListed("ann", false);
+        network.awaitBalance("ann", GRANT_MICROS, "ann", "bob");
+    }
+
+    @Test
+    void theInviteOfAnotherNetworkChangesNothing() throws Exception {
+        network.found("far");
+        network.launch("far");
+        String foreign = network.invite("far");
+        network.stop("far");
+        network.foundWith("ann", "bob");
+        String before = network.ask("bob", "status").path("network").asText();
+
+        network.run("bob", "rekey", foreign).refused("another network", "omerta node join");
+
+        assertEquals(before, network.ask("bob", "status").path("network").asText());
+        assertEquals(GRANT_MICROS, network.balanceMicros("bob", "bob"));
     }
 }

@@ -29,8 +29,6 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The calls of Ann's page on live nodes, without a browser. */
 @Timeout(300)
@@ -66,10 +64,9 @@ class PageCallsIT {
                 .thenApply(HttpResponse::body);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"init", "create"})
-    void aFormPaysOnceHoweverOftenItIsSentAlsoAfterARestart(String founding) throws Exception {
-        network.create("ann", founding);
+    @Test
+    void aFormPaysOnceHoweverOftenItIsSentAlsoAfterARestart() throws Exception {
+        network.found("ann");
         network.start("ann");
         network.join("bob", "ann");
         network.run("ann", "admit", network.key("bob")).succeeded();
@@ -77,13 +74,13 @@ class PageCallsIT {
         Map<String, String> form = Map.of("id", new UUID(0, 1).toString(), "peer", network.key("bob"), "amount", "7");
 
         for (var click : Stream.generate(() -> send("pay", form)).limit(4).toList()) {
-            assertTrue(JSON.readTree(click.get()).path("state").asText().matches("signed|paid"), click.get());
+            assertTrue(JSON.readTree(click.get()).path("state").asText().equals("paid"), click.get());
         }
         network.stop("ann");
         network.start("ann");
         String again = send("pay", form).get();
 
-        assertTrue(JSON.readTree(again).path("state").asText().matches("signed|paid"), again);
+        assertTrue(JSON.readTree(again).path("state").asText().equals("paid"), again);
         JsonNode payments = network.ask("ann", "wallet").path("payments");
         assertEquals(
                 1,
@@ -95,7 +92,7 @@ class PageCallsIT {
 
     @Test
     void anInviteTakesNoAddressThatCannotBeAHost() throws Exception {
-        network.create("ann", "create");
+        network.found("ann");
         network.start("ann");
         assertTrue(send("invite", Map.of("address", "<b>x")).get().contains("an address is written HOST:PORT"));
         assertTrue(send("invite", Map.of("address", "[::1]:9")).get().contains("omerta://join/"));
@@ -103,7 +100,7 @@ class PageCallsIT {
 
     @Test
     void aBackupPutsNothingButAPrivateFolderAmongTheTemporaryFiles() throws Exception {
-        network.create("ann", "init");
+        network.found("ann");
         Path shared = Files.createDirectory(root.resolve("tmp"));
         try (WatchService watch = shared.getFileSystem().newWatchService()) {
             WatchKey made = shared.register(watch, StandardWatchEventKinds.ENTRY_CREATE);

@@ -23,7 +23,6 @@ import java.net.ServerSocket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.time.ZonedDateTime;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -49,7 +48,7 @@ class ProvidingIT {
     void found() throws IOException {
         Guests.qemu();
         network = new LocalNetwork(folder);
-        network.create("ann", "init");
+        network.found("ann");
     }
 
     @AfterEach
@@ -110,7 +109,7 @@ class ProvidingIT {
                 machine("ann", "request --allow none --price-max 0").succeeded().strip();
 
         assertEquals(architecture.kernelName(), inVm(id, "uname -m"));
-        assertTrue(network.running("ann").peer().listening().isPresent(), "its peer still signs nothing");
+        assertEquals(LocalNetwork.GRANT_MICROS, network.balanceMicros("ann", "ann"));
         offer("price: 5");
         assertFalse(machine("ann", "offers --json").succeeded().contains(network.key("ann")));
     }
@@ -137,10 +136,7 @@ class ProvidingIT {
         machine("bob", "request --time 2h").refused("closes in");
 
         offer("consumers: [bob]");
-        network.pass(Duration.ofMinutes(3));
-        network.run("ann", "pay", "bob", "20").succeeded();
-        network.passUntil(
-                "bob is told when", () -> machine("bob", "request").err().contains("20 credits will be confirmed at"));
+        machine("bob", "request").refused("0 are spendable", "omerta node admit " + network.shortId("bob"));
         try (Stream<Path> parts = Files.list(folder.resolve("ann/images/parts"))) {
             assertEquals(List.of(), parts.toList());
         }
@@ -210,7 +206,7 @@ class ProvidingIT {
         Guests.program("chromium", "chromium");
         network.start("ann");
         network.create("bob", "join", network.invite("ann"));
-        network.configure("bob", "{kind: qemu, price: 0, price_per_cpu: 2, price_per_gib: 4}");
+        network.configure("bob", "{kind: qemu, price: 0, price_per_cpu: 2, price_per_gib: 4, pricing: fixed}");
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
@@ -220,6 +216,7 @@ class ProvidingIT {
         Files.writeString(
                 folder.resolve("bob/names"), ShortPeerId.of(network.id("ann")).hex() + " <i>ann</i>&amp;\n");
         spawnBob();
+        network.admit("ann", "bob");
         network.await("bob offers", () -> machine("ann", "offers").out().contains("0+2/cpu+4/GiB"));
         machine("ann", "image fetch " + network.key("bob")).succeeded();
         assertTrue(new ImageStore(network.folder("ann").images()).isSound(Guests.image(Guests.store())));
@@ -289,16 +286,16 @@ class ProvidingIT {
 
     @Test
     void wrongFirstSettingsCreateNoNodeAndRightOnesAreReadBack() throws Exception {
-        network.run("bob", "init", "--name", "<b>").refused("--name", "letters");
-        network.run("bob", "init", "--name", "3fa9").refused("hexadecimal id");
-        network.run("bob", "init", "--share", "0,5").refused("--share", "comma");
+        network.run("bob", "create", "--name", "<b>").refused("--name", "letters");
+        network.run("bob", "create", "--name", "3fa9").refused("hexadecimal id");
+        network.run("bob", "create", "--share", "0,5").refused("--share", "comma");
         assertFalse(Files.exists(folder.resolve("bob")));
         network.start("ann");
         network.run("ann", "start", "--detach").refused("running already");
 
         network.run("bob", "join", "--share", network.invite("ann"), "--name", "null")
                 .succeeded();
-        network.run("eve", "init", "--share", "0.5").succeeded();
+        network.run("eve", "create", "--share", "0.5").succeeded();
 
         NodeConfig bob = NodeConfig.read(network.folder("bob").config());
         assertTrue(bob.get(ConfigKey.MACHINES_OWN_USE));

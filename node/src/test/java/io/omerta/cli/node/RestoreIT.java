@@ -1,14 +1,16 @@
 package io.omerta.cli.node;
 
+import static io.omerta.cli.node.LocalNetwork.FEE_MICROS;
+import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.service.NodeExamination;
-import io.omerta.protocol.peer.V2Reserve;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -16,68 +18,108 @@ import org.junit.jupiter.api.io.TempDir;
 /** What the owner of a restored node reads and types. */
 @Timeout(600)
 class RestoreIT {
+    @TempDir
+    private Path temporary;
+
+    private LocalNetwork network;
+    private String backup;
+
+    @BeforeEach
+    void open() throws IOException {
+        network = new LocalNetwork(temporary);
+        backup = temporary.resolve("backup").toString();
+    }
+
+    @AfterEach
+    void stop() {
+        network.close();
+    }
+
+    private void loseDisk(String name) throws IOException {
+        network.stop(name);
+        Files.move(network.folder(name).root(), temporary.resolve("lost"));
+    }
+
+    private void pay(String payer, String payee, int credits) {
+        network.run(payer, "pay", network.key(payee), Integer.toString(credits)).succeeded();
+    }
+
     @Test
-    void aStaleBackupBesideAnOfflinePeerPaysOnlyAfterItsOwnerConfirms(@TempDir Path temporary) throws Exception {
-        try (LocalNetwork network = new LocalNetwork(temporary)) {
-            String backup = temporary.resolve("backup").toString();
-            network.create("founder", "init");
-            network.start("founder");
-            network.run("founder", "supply", "--reserve", "500").succeeded();
-            network.run("founder", "backup", backup).succeeded();
-            network.join("server", "founder");
-            network.join("laptop", "founder");
-            String server = network.key("server");
-            network.run("founder", "pay", server, "12", "--from-reserve").succeeded();
-            network.stop("laptop");
-            network.run("founder", "admit", network.key("laptop")).succeeded();
-            network.passUntil(
-                    "the list has spread",
-                    () -> network.running("server").look(peer -> peer.members().number()) > 0);
-            List.of("founder", "server").forEach(network::stop);
-            Files.move(network.folder("founder").root(), temporary.resolve("lost"));
-            network.start("server");
+    void aStaleStewardBesideAnOfflineMemberPaysAtOnceAndAdmitsOnlyAfterItsOwnerConfirms() throws Exception {
+        network.foundWith("founder");
+        network.run("founder", "backup", backup).succeeded();
+        network.join("server", "founder");
+        network.join("laptop", "founder");
+        network.admit("founder", "laptop");
+        network.stop("laptop");
+        pay("founder", "server", 12);
+        network.awaitBalance("server", 12_000_000, "server");
+        loseDisk("founder");
 
-            network.run("founder", "restore", backup, "--confirm").refused("a later step");
-            network.run("backup", "restore", "--confirm").refused("this is a file; --data takes");
-            network.run("founder", "restore", backup, "--invite", network.invite("server"))
-                    .succeeded();
-            network.start("founder");
-            network.run("founder", "restore", "--confirm").refused("signs nothing yet");
-            network.passUntil(
-                    "it acts",
-                    () -> network.running("founder").peer().listening().isEmpty());
+        network.run("founder", "restore", backup, "--confirm").refused("a later step");
+        network.run("backup", "restore", "--confirm").refused("this is a file; --data takes");
+        network.run("founder", "restore", backup, "--invite", network.invite("server"))
+                .succeeded();
+        network.start("founder");
+        network.awaitBalance("server", 12_000_000, "founder");
 
-            String silent = "has not heard from " + ShortPeerId.of(network.id("laptop"));
-            network.run("founder", "pay", server, "1")
-                    .refused(silent, "12 credits", "double spend", "restore --confirm");
-            assertTrue(network.warnings("founder").contains(silent));
+        String silent = network.shortId("laptop");
+        pay("founder", "server", 1);
+        network.run("founder", "admit", network.key("server")).refused("was restored", "restore --confirm");
+        assertTrue(network.warnings("founder").contains(silent), network.warnings("founder"));
+        assertTrue(signing().contains(silent), signing());
+        network.stop("founder");
+        assertTrue(signing().contains("restore"), signing());
+        network.start("founder");
 
-            assertTrue(signing(network).contains(silent));
-            network.stop("founder");
-            assertTrue(signing(network).contains(silent));
-            network.start("founder");
+        assertEquals("true", network.run("founder", "restore", "--confirm").field("confirmed"));
+        network.admit("founder", "server");
+        assertEquals("", signing());
+        assertEquals("false", network.run("founder", "restore", "--confirm").field("confirmed"));
+        network.awaitBalance("server", GRANT_MICROS + 13_000_000, "founder", "server");
+        network.awaitBalance("laptop", GRANT_MICROS, "founder", "server");
+        assertEquals(
+                "held",
+                network.run("server", "supply", "--audit", network.key("founder"))
+                        .field("verdict"));
+    }
 
-            assertEquals("true", network.run("founder", "restore", "--confirm").field("confirmed"));
-            assertTrue(network.run("founder", "pay", server, "1").succeeded().startsWith("paid"));
-            assertEquals("", signing(network));
-            assertEquals("false", network.run("founder", "restore", "--confirm").field("confirmed"));
+    /** The backup holds two of six payments with one date, and Bob has seen four. The payer's seventh is a rival of its fifth. */
+    @Test
+    void paymentsOfOneSecondThatABackupLacksAndTheNextOneAllCountOnce() throws Exception {
+        network.foundWith("ann", "payer", "bob");
+        network.holdClock();
+        pay("payer", "ann", 1);
+        pay("payer", "ann", 2);
+        network.run("payer", "backup", backup).succeeded();
+        pay("payer", "ann", 3);
+        pay("payer", "bob", 4);
+        network.awaitBalance("bob", GRANT_MICROS + 4_000_000, "bob");
+        network.stop("bob");
+        pay("payer", "ann", 5);
+        pay("payer", "ann", 6);
+        network.releaseClock();
+        network.awaitBalance("ann", GRANT_MICROS + 17_000_000, "ann");
+        loseDisk("payer");
+        network.stop("ann");
 
-            assertTrue(network.warnings("founder").contains("supply --confirm"));
-            network.run("founder", "supply", "--confirm").succeeded();
-            assertEquals(
-                    "488",
-                    network.ask("founder", "supply").path("reserve_credits").asText());
-            assertEquals(
-                    List.of(network.id("laptop")),
-                    network.running("founder").look(peer -> V2Reserve.of(peer).admitted()));
-            LocalNetwork.Result audit = network.run("server", "supply", "--audit", network.key("founder"));
-            assertEquals(2, audit.status(), audit.toString());
-            assertTrue(audit.out().contains("gap from a restore"), audit.out());
-        }
+        network.run("payer", "restore", backup).succeeded();
+        network.start("bob");
+        network.start("payer");
+        network.awaitBalance("bob", GRANT_MICROS + 4_000_000, "payer");
+        pay("payer", "bob", 7);
+        network.start("ann");
+
+        network.passUntil(
+                "all is firm",
+                () -> network.credits("ann", "firm").equals("337")
+                        && network.credits("bob", "firm").equals("331"));
+        network.awaitBalance("payer", GRANT_MICROS - 28_000_000 - 7 * FEE_MICROS, "ann", "bob", "payer");
+        assertEquals("[]", network.warnings("payer"));
     }
 
     /** What doctor finds wrong with the founder's signing. */
-    private static String signing(LocalNetwork network) {
+    private String signing() {
         return NodeExamination.of(network.folder("founder"), null).stream()
                 .filter(finding -> finding.what().equals("signing"))
                 .findFirst()

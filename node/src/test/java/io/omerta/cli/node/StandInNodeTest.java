@@ -38,7 +38,7 @@ class StandInNodeTest {
     @BeforeEach
     void makeNode() {
         folder = new NodeFolder(temporary.resolve("node"));
-        assertEquals(0, run("node", "init"));
+        assertEquals(0, run("node", "create"));
     }
 
     private int run(String group, String command, String... more) {

@@ -1,17 +1,18 @@
 package io.omerta.cli.node;
 
+import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.peer.Gift;
+import io.omerta.node.peer.LinkTraffic;
 import io.omerta.node.peer.LivePeer;
-import io.omerta.node.supply.Steward;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.peer.Traffic;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
-import io.omerta.protocol.steward.SupplyBlocks;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Text;
@@ -29,7 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A steward on live nodes. What was paid is read from the receivers, never from the steward. */
+/** The grants and seals of a steward, on live nodes. What a member has is read from members too. */
 @Timeout(600)
 class StewardIT {
     @TempDir
@@ -38,10 +39,8 @@ class StewardIT {
     private LocalNetwork network;
 
     @BeforeEach
-    void found() throws IOException {
+    void open() throws IOException {
         network = new LocalNetwork(temporary);
-        network.skipToNextDay();
-        network.create("steward", "init", "--money", "1000", "--reserve", "990");
     }
 
     @AfterEach
@@ -49,165 +48,170 @@ class StewardIT {
         network.close();
     }
 
-    private List<String> received(String... members) {
+    @Test
+    void theFounderHasOneGrantAndEachAdmissionCreatesAnotherThatAllSee() throws Exception {
+        network.foundWith("ann", "bob", "lab");
+        network.join("eve", "bob");
+        network.join("nas", "ann");
+        assertEquals(0, network.balanceMicros("eve", "eve"));
+
+        LocalNetwork.Result fourth = network.run("ann", "admit", network.key("eve"));
+
+        assertEquals("320 credits created for " + network.shortId("eve"), fourth.field("grant"));
+        assertTrue(fourth.field("new witnesses").contains("while 3 of 4 are online"), fourth.out());
+        network.awaitBalance("eve", GRANT_MICROS, "ann", "bob", "lab", "eve", "nas");
+        assertEquals(GRANT_MICROS, network.balanceMicros("eve", "ann"));
+        assertTrue(
+                network.run("ann", "admit", network.key("eve")).field("grant").startsWith("none"));
+        assertTrue(network.run("ann", "admit", "--no-grant", network.key("nas"))
+                .field("no grant")
+                .startsWith(network.shortId("nas")));
+        network.run("bob", "admit", network.key("nas"))
+                .refused("nobody was admitted", "only the steward " + network.shortId("ann"));
+        assertEquals(GRANT_MICROS, network.balanceMicros("ann", "eve"));
+        assertEquals(0, network.balanceMicros("ann", "nas"));
+    }
+
+    @Test
+    void createRefusesAPremineAndWhatProtocolV3CannotDo() {
+        network.run("ann", "create", "--money", "1000").refused("--grant");
+        network.run("ann", "create", "--grant", "0").refused("--grant must be above 0");
+        network.run("ann", "create", "--grace", "3").refused("7 to 30");
+        assertFalse(Files.exists(network.folder("ann").root()));
+
+        LocalNetwork.Result made = network.run("ann", "create", "--grant", "50", "--grace", "7");
+
+        assertTrue(made.field("grant").startsWith("50 credits"), made.out());
+        assertEquals("", made.err());
+        network.run("ann", "create").refused("there is a node already");
+    }
+
+    private List<String> granted(String... members) {
         return Stream.of(members)
-                .map(member -> network.credits(member, "earned"))
+                .map(member -> network.credits(member, "grant"))
                 .toList();
     }
 
-    /** Gives the steward time for more steps, in which it must pay nothing. */
-    private void idle() throws InterruptedException {
-        network.passUntil(
-                "the steward is online", () -> !network.ask("steward", "wallet").has("note"));
-        Thread.sleep(Steward.PERIOD.toMillis() * 3 / 2);
-    }
-
     @Test
-    void aKilledStewardPaysNoPortionTwiceAndNoneToAStranger() throws Exception {
-        network.spawn("steward");
+    void aKilledStewardCreatesNoGrantTwiceAndNoneForAStrangerOrAFormerMember() throws Exception {
+        network.found("ann", "--grant", "20");
+        network.spawn("ann");
         for (String member : List.of("first", "second", "stranger")) {
-            network.join(member, "steward");
+            network.join(member, "ann");
         }
-        network.run("steward", "admit", network.key("first")).succeeded();
-        network.run("steward", "admit", network.key("second")).succeeded();
+        network.run("ann", "admit", network.key("first"), network.key("second")).succeeded();
+        network.kill("ann");
+        network.start("ann");
+        network.await("both have a grant", () -> !granted("first", "second").contains("0"));
 
-        network.passUntil("a portion is signed", () -> !network.credits("steward", "reserve")
-                .equals("990"));
-        network.kill("steward");
-        network.spawn("steward");
-        network.passUntil("both are paid", () -> !received("first", "second").contains("0"));
-        network.kill("steward");
-        Files.delete(network.folder("steward").root().resolve("supply"));
-        network.start("steward");
-        idle();
-        assertEquals(List.of("20", "20", "0"), received("first", "second", "stranger"));
+        assertTrue(network.run("ann", "admit", network.key("second"))
+                .field("grant")
+                .startsWith("none"));
+        assertEquals(List.of("20", "20", "0"), granted("first", "second", "stranger"));
 
-        network.run("steward", "admit", "--undo", network.key("first")).succeeded();
-        network.skipToNextDay();
-        network.passUntil("the next day's portion", () -> !received("second").contains("20"));
-        idle();
-        assertEquals(List.of("20", "40", "0"), received("first", "second", "stranger"));
-        LocalNetwork.Result audit = network.run("stranger", "supply", "--audit", network.key("steward"));
-        assertEquals("held", audit.field("verdict"));
-        assertEquals("930", audit.field("reserve credits"));
-        assertTrue(network.warnings("steward").contains("930 credits lasts 31 days"), network.warnings("steward"));
+        network.run("ann", "admit", "--undo", network.key("first")).succeeded();
+        network.run("ann", "supply", "--grant", "45").succeeded();
 
-        // The control: a steward that pays a stranger is found out.
-        LivePeer steward = network.running("steward").peer();
-        Gift gift = steward.gift(network.id("stranger"), 20_000_000);
-        steward.command(
-                new SessionCommand.Record(SupplyBlocks.portion(gift.receiver(), gift.micros(), gift.session())));
-        steward.command(gift.command());
-        audit = network.run("first", "supply", "--audit", network.key("steward"));
-        assertEquals(1, audit.status(), audit.out());
-        assertTrue(audit.out().contains("the receiver was not admitted"), audit.out());
-    }
-
-    @Test
-    void portionsEarnNoTrustStopAtTheTargetAndWaitForTheOwnerAfterARestore() throws Exception {
-        network.start("steward");
-        network.join("member", "steward");
-        network.run("steward", "supply", "--target", "30").succeeded();
-        network.run("steward", "admit", network.key("member")).succeeded();
-        network.run("steward", "pay", network.key("member"), "3").succeeded();
-        network.passUntil("a portion", () -> received("member").contains("23"));
-        network.pass(Duration.ofMinutes(65));
-        network.passUntil(
-                "it is confirmed", () -> network.credits("member", "free").equals("23"));
+        network.awaitBalance("second", 45_000_000, "first", "second", "stranger");
+        assertEquals(List.of("20", "45", "0"), granted("first", "second", "stranger"));
         assertEquals(
-                "3",
-                network.ask("steward", "wallet")
-                        .at("/trust/0/trusted_for_credits")
-                        .asText());
-
-        Path backup = temporary.resolve("backup");
-        network.run("steward", "backup", backup.toString()).succeeded();
-        network.stop("steward");
-        Files.move(network.folder("steward").root(), temporary.resolve("lost"));
-        network.run("steward", "restore", backup.toString()).succeeded();
-        network.skipToNextDay();
-        network.start("steward");
-        idle();
-        assertEquals(List.of("23"), received("member"));
-        assertTrue(network.warnings("steward").contains("supply --confirm"), network.warnings("steward"));
-        network.run("steward", "supply", "--confirm").succeeded();
-        network.passUntil("the next portion", () -> received("member").contains("43"));
-
-        // The last portion is not confirmed yet, and counts all the same.
-        network.skipToNextDay();
-        network.passUntil(
-                "the day's decision",
-                () -> network.ask("steward", "supply").path("today").asText().startsWith("money is not short"));
-        assertEquals(List.of("43"), received("member"));
+                "held",
+                network.run("stranger", "supply", "--audit", network.key("ann")).field("verdict"));
     }
 
     @Test
-    void neitherARentalNorAMistakeTouchesTheReserve() throws Exception {
-        network.start("steward");
-        network.join("member", "steward");
-        String member = network.key("member");
-        network.run("steward", "supply", "--reserve", "1000.01").refused("--reserve", "more than the 1000");
-        network.run("steward", "supply", "--reserve", "-1").refused("--reserve", "not below 0");
-        network.run("steward", "supply", "--portion", "0").refused("--portion must be above 0");
-        network.run("steward", "supply", "--audit", member, "--reserve", "1").refused("separate command");
-        network.run("steward", "admit", "nobody").refused("omerta node peers");
-        network.run("steward", "admit", network.key("steward")).refused("this node itself");
-        network.run("steward", "admit", "--undo", member).refused("is not admitted");
-        network.run("steward", "pay", member, "11").refused("can spend 9.99", "--from-reserve");
-        network.run("steward", "pay", member, "991", "--from-reserve").refused("the reserve can pay 990");
-        assertEquals(2, network.run("steward", "supply", "--audit", member).status());
+    void aSuccessorThatRaisesTheGrantCreatesOnlyTheRest() throws Exception {
+        network.foundWith("ann", "bob", "lab");
+        network.run("ann", "handover", network.key("bob")).succeeded();
+        network.awaitSteward("bob", "ann", "bob", "lab");
 
-        assertEquals(new Text("the account cannot spend so much"), rent(11).variable("reason"));
-        assertEquals("10", network.credits("steward", "free"));
-        rent(9);
-        network.await(
-                "the rental's lock", () -> network.credits("steward", "free").equals("0.99"));
-        assertEquals("990", network.credits("steward", "reserve"));
+        network.run("ann", "supply", "--grant", "900").refused("only the steward");
+        network.run("bob", "supply", "--grant", "400").succeeded();
 
-        network.run("steward", "pay", member, "400", "--from-reserve").succeeded();
-        assertEquals("590", network.credits("steward", "reserve"));
-        network.run("steward", "supply", "--reserve", "0").succeeded();
-        assertEquals("590.98", network.credits("steward", "free"));
-    }
-
-    @Test
-    void aPortionThatIsNeverTakenReturnsToTheReserve() throws Exception {
-        network.start("steward");
-        network.join("member", "steward");
-        network.run("gone", "identity").succeeded();
-        LivePeer steward = network.running("steward").peer();
-        Gift gift = steward.gift(network.id("gone"), 20_000_000);
-        steward.command(
-                new SessionCommand.Record(SupplyBlocks.portion(gift.receiver(), gift.micros(), gift.session())));
-        steward.command(gift.command());
-        network.pass(Duration.ofMinutes(70));
-        assertEquals("970", network.credits("steward", "reserve"));
-
-        for (int day = 0; day < 16; day++) {
-            network.skipToNextDay();
+        for (String member : List.of("ann", "bob", "lab")) {
+            network.awaitBalance(member, 400_000_000, "ann", "bob", "lab");
         }
-        network.pass(Duration.ofHours(1));
+    }
+
+    @Test
+    void aGrantOrAGiftEarnsNoTrustAndThePriceFollowsTheBalance() throws Exception {
+        network.foundWith("ann", "bob");
+        String trusted =
+                network.ask("ann", "wallet").at("/trust/0/trusted_for_credits").asText();
+        assertEquals("72", trusted);
+        assertEquals("open, at 1 credits an hour", network.run("bob", "status").field("offer"));
+
+        network.run("bob", "pay", network.key("ann"), "300").succeeded();
+
+        network.await("the gift is firm", () -> network.credits("ann", "firm").equals("620"));
+        assertEquals(
+                trusted,
+                network.ask("ann", "wallet").at("/trust/0/trusted_for_credits").asText());
         network.passUntil(
-                "the refund", () -> network.credits("steward", "reserve").equals("990"));
+                "bob is cheaper",
+                () -> network.run("bob", "status").field("offer").contains("at 0.9"));
+    }
+
+    @Test
+    void aMistakeMovesNoMoneyAndNoRentalLocksMoreThanTheBalance() throws Exception {
+        network.found("ann", "--grant", "10");
+        network.start("ann");
+        network.join("bob", "ann");
+        String bob = network.key("bob");
+
+        network.run("ann", "supply", "--audit", bob, "--grant", "11").refused("separate command");
+        network.run("ann", "admit", "nobody").refused("omerta node peers");
+        network.run("ann", "admit", network.key("ann")).refused("this node itself");
+        network.run("ann", "admit", "--undo", bob).refused("is not admitted");
+        network.run("ann", "pay", bob, "11").refused("can spend 9.989");
+        assertEquals(new Text("the account cannot spend so much"), rent(11).variable("reason"));
+        assertEquals("10", network.credits("ann", "free"));
+
+        rent(9);
+        network.await("the rental's lock", () -> network.credits("ann", "free").equals("0.999"));
     }
 
     private Configuration rent(long credits) {
-        LivePeer peer = network.running("steward").peer();
+        LivePeer peer = network.running("ann").peer();
         ByteString salt = ByteString.of(new byte[] {(byte) credits});
         SessionKey key = new SessionKey(
                 ShippedTransactions.MONEY_LOCK.id(),
-                SessionId.of(network.id("steward"), salt, new Sha256Hasher()),
+                SessionId.of(network.id("ann"), salt, new Sha256Hasher()),
                 "Consumer");
         peer.command(new SessionCommand.Trigger(
                 key,
                 "lock",
                 List.of(
                         salt,
-                        network.id("member"),
+                        network.id("bob"),
                         new Value.Int(credits * 1_000_000),
                         new Value.Int(1_000_000),
                         new Value.Timestamp(peer.nowMillis() + 3_600_000),
                         ValueList.of())));
-        return network.running("steward").look(after -> peer.book().machine(key).orElseThrow());
+        return network.running("ann").look(after -> peer.book().machine(key).orElseThrow());
+    }
+
+    /** The seal and the reconciliation that follow a payment take about 2 kB. */
+    @Test
+    void anIdleLinkCarriesNothingOnceTheLastPaymentIsSealed() throws Exception {
+        network.foundWith("ann", "bob");
+        network.run("bob", "pay", network.key("ann"), "1").succeeded();
+        long before = bytesBetweenAnnAndBob();
+
+        network.skipToNextDay();
+        network.skipToNextDay();
+        network.pass(Duration.ofHours(1));
+        long settled = bytesBetweenAnnAndBob();
+        network.pass(Duration.ofHours(1));
+
+        assertTrue(settled > before && settled - before < 16_000, "" + (settled - before));
+        assertEquals(settled, bytesBetweenAnnAndBob());
+    }
+
+    private long bytesBetweenAnnAndBob() {
+        LinkTraffic link = network.running("bob").peer().traffic();
+        return Stream.of(Traffic.Kind.values())
+                .mapToLong(kind -> link.sent().bytes(kind) + link.received().bytes(kind))
+                .sum();
     }
 }

@@ -36,7 +36,7 @@ class TakingBackIT {
     @BeforeEach
     void found() throws IOException {
         network = new LocalNetwork(folder);
-        network.create("ann", "init");
+        network.found("ann");
     }
 
     @AfterEach
@@ -122,6 +122,7 @@ class TakingBackIT {
                         "node",
                         "start",
                         "--data=" + folder.resolve("bob")));
+        network.admit("ann", "bob");
         network.run("bob", "name", network.key("ann") + "=ann").succeeded();
         network.await("bob offers", () -> machine("ann", "offers --json").out().contains(network.key("bob")));
 
@@ -140,13 +141,13 @@ class TakingBackIT {
         network.run("bob", "resume").succeeded();
 
         String displaced = rent("ann", "");
-        offer("notice: 3 s");
+        offer("notice: 3 s, owner_first: false");
         machine("bob", "request").refused("all matching VMs are taken");
-        offer("notice: 3 s, owner_first: true");
+        offer("notice: 3 s");
         String own = rent("bob", "");
         awaitText("ann", displaced, "/problem", "the provider's owner needs a VM");
 
-        offer("turns: 1 s, turn_notice: 3 s");
+        offer("turns: 1 s, turn_notice: 3 s, owner_first: false");
         String last = rent("ann", " --wait 5min");
         awaitText("bob", own, "/problem", "another member waits for its turn");
 

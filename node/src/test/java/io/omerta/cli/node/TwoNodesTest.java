@@ -14,15 +14,14 @@ class TwoNodesTest {
     @Test
     void aFounderInvitesAMemberAndPaysIt(@TempDir Path folder) throws Exception {
         try (LocalNetwork network = new LocalNetwork(folder)) {
-            network.create("founder", "init", "--money", "100");
+            network.found("founder");
             network.start("founder");
             network.join("member", "founder");
 
             network.run("founder", "pay", network.key("member"), "12.5").succeeded();
 
-            network.await(
-                    "the payment", () -> network.credits("member", "incoming").equals("12.5"));
-            assertEquals("12.5", network.credits("founder", "spent"));
+            network.await("the payment", () -> network.credits("member", "free").equals("12.5"));
+            assertEquals("12.5", network.credits("founder", "gifts_given"));
 
             String version = BuildInfo.ofProcess().version();
             assertEquals(version, network.run("founder", "status").field("version"));

@@ -31,7 +31,7 @@ class UnconfinedProviderIT {
                 LocalNetwork.class.getName(),
                 folder.resolve("ann").toString()));
         try (LocalNetwork network = new LocalNetwork(folder)) {
-            network.create("ann", "init");
+            network.found("ann");
             network.configure("ann", "{kind: qemu}");
             Process refused = new ProcessBuilder(start)
                     .redirectInput(new File("/dev/null"))

@@ -55,7 +55,7 @@ class SwarmCommandsTest {
 
     @BeforeEach
     void open() throws IOException {
-        assertEquals(0, run("node init"));
+        assertEquals(0, run("node create"));
         for (String name : List.of("0.out", "0.err", "0/a", "logs/0.1.out", "logs/1.2.out", "logs/1.10.out")) {
             write("results/" + name, name + "\n");
         }

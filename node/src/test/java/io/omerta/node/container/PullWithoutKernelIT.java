@@ -19,7 +19,7 @@ class PullWithoutKernelIT {
     @Test
     void aConsumerThatCannotBuildTheSmallImageIsToldToFetchIt(@TempDir Path folder) throws Exception {
         String data = "--data=" + folder.resolve("node");
-        assertEquals(0, Omerta.run(Transcript.ofFiles().terminal(), "node", "init", data));
+        assertEquals(0, Omerta.run(Transcript.ofFiles().terminal(), "node", "create", data));
         TestImage image = new TestImage(Map.of(), "", TestImage.tar("a=1"));
         HttpServer registry = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
         registry.createContext("/v2/app/", exchange -> {

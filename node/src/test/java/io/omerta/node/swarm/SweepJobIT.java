@@ -97,7 +97,7 @@ class SweepJobIT {
                         "#!/bin/sh\nexec " + RentedMachines.line(program) + " \"$@\"\n")
                 .toFile()
                 .setExecutable(true);
-        omerta("node init --data ~/node");
+        omerta("node create --data ~/node");
         ShellFleet fleet = new ShellFleet(folder.resolve("vms"));
         fleet.add(1, 2);
         try (Jobs jobs = Jobs.open(folder.resolve("jobs"), order -> fleet, System.err::println);
