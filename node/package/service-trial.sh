@@ -13,7 +13,7 @@ dpkg -i /root/omerta.deb >/dev/null
 systemctl is-enabled --quiet omerta
 chown omerta:omerta $data
 shows ActiveState inactive
-as omerta omerta node init --data $data >/dev/null # only protocol v2 refuses a late clock, as is tried below
+as omerta omerta node create --data $data >/dev/null
 systemctl start omerta
 await "it runs" runs
 
@@ -53,11 +53,9 @@ Environment=FAKETIME_DONT_FAKE_MONOTONIC=1 FAKETIME_FORCE_MONOTONIC_FIX=0
 END_OF_UNIT
 echo -1h >/etc/clock
 systemctl daemon-reload
+before=$(systemctl show omerta --property MainPID --value)
 systemctl restart omerta
-await "it has given up for now" ended_with 75
-journalctl -u omerta -n 20 -o cat | grep 'the clock says' | tail -n 1
-echo +0 >/etc/clock
-await "it is back" runs
+await "it runs all the same" runs_anew
 rm -r /etc/systemd/system/omerta.service.d
 systemctl daemon-reload
 

@@ -4,7 +4,7 @@
 # has left. The container has a loopback interface and nothing else.
 #
 # usage: service.sh FOLDER           a new root is made there, or the one that is there is used again
-#        service.sh FOLDER OLD.deb   instead, upgrades that package of 0.3 or later while a VM is rented
+#        service.sh FOLDER upgrade   instead, upgrades the package while a VM is rented
 set -eu
 
 here=$(CDPATH='' cd -- "$(dirname -- "$0")" && pwd)
@@ -19,8 +19,7 @@ omerta=$root/root/unpacked/usr/share/omerta/omerta
 [ -d "$root/root/prepared" ] || "$omerta" node create --data "$root/root/prepared" >/dev/null
 "$omerta" machine image make --data "$root/root/prepared"
 cp "$here/trial-steps.sh" "$root/root"
-if [ $# -gt 1 ]; then
-    cp "$2" "$root/root/old.deb"
+if [ "${2-}" = upgrade ]; then
     cp "$here/upgrade-trial.sh" "$root/root/trial.sh"
 else
     cp "$here/service-trial.sh" "$root/root/trial.sh"

@@ -1,6 +1,6 @@
 #!/bin/sh
-# Upgrades /root/old.deb to /root/omerta.deb during a paid rental, and then moves the network to v3. service.sh runs it inside its container.
-# The consumer is started by hand from the old package, so its jars are replaced while it runs.
+# Installs /root/omerta.deb over itself during a paid rental, which dpkg does as an upgrade. service.sh runs it inside its container.
+# The consumer is started by hand, so its jars are replaced while it runs.
 set -eu
 
 # shellcheck source=SCRIPTDIR/trial-steps.sh
@@ -8,14 +8,12 @@ set -eu
 unit=omerta-provider
 
 provider() { as omerta env OMERTA_DATA=$data omerta "$@"; }
-consumer() { as guest env SHELL=/bin/sh OMERTA_DATA=/tmp/consumer omerta "$@"; } # ssh in 0.3 needs a shell
+consumer() { as guest env OMERTA_DATA=/tmp/consumer omerta "$@"; }
 field() { sed -n "s/^$1: //p"; }
 in_vm() { consumer machine exec "$vm" -- "$@"; }
 is_connected() { consumer node status 2>/dev/null | grep -q 'peers connected: 1'; }
 is_settled() { [ "$(consumer node wallet | field 'spent credits')" = "$(provider node wallet | field 'earned credits')" ]; }
-is_on_v3() { "$1" node status 2>/dev/null | grep -qx 'protocol: v3'; }
-# True if node $1 can spend $2 credits, an expression. Each of the three rentals may have cost v3's fee of 0.001.
-can_spend() { "$1" node wallet | field 'free credits' | awk "{ lost = $2 - \$1 } END { exit !(NR && lost > -1e-7 && lost < 0.0031) }"; }
+has_grant() { [ "$(consumer node wallet | field 'free credits')" = 100 ]; }
 has_ended() { ! kill -0 "$upgrade" 2>/dev/null; }
 
 begin_upgrade() {
@@ -25,11 +23,11 @@ begin_upgrade() {
     await "dpkg waits" grep -q 'rentals left: 1' $log
 }
 
-say "a rental between two old nodes"
+say "a rental between two nodes"
 dpkg --purge omerta >/dev/null 2>&1 || :
-dpkg -i /root/old.deb >/dev/null
+dpkg -i /root/omerta.deb >/dev/null
 id guest >/dev/null 2>&1 || adduser --system --group --quiet --no-create-home guest
-provider node init --share 3.6 --money 100 --founder "$(consumer node identity | field peer)=100" >/dev/null
+provider node create --share 3.6 --grant 100 >/dev/null
 cp -r /root/prepared/images $data
 chown -R omerta:omerta $data/images
 systemctl enable --quiet --now $unit
@@ -40,7 +38,8 @@ printf 'listen: {address: 127.0.0.1, port: 9998}\nadmin: {http: off}\n' >>/tmp/c
 consumer node start 2>/tmp/consumer.log &
 await "they are connected" is_connected
 identity=$(provider node status | field peer)
-provider node trust "$(consumer node status | field peer)=50" >/dev/null
+provider node admit "$(consumer node status | field peer)" >/dev/null
+await "the consumer has its grant" has_grant
 vm=$(consumer machine request --allow none)
 in_vm sh -c 'echo work >/tmp/result'
 before=$(systemctl show $unit --property MainPID --value)
@@ -72,10 +71,10 @@ version=$(dpkg-deb --field /root/omerta.deb Version)
 await "both agree on the bill" is_settled
 provider node wallet | tee $log
 field 'earned credits' <$log | grep -q '[1-9]'
-[ "$(field 'free credits' <$log)" = 100 ]
+[ "$(field 'grant credits' <$log)" = 100 ]
 provider node peers
 
-say "the old consumer rents from the new provider, and keeps that VM through its own upgrade"
+say "the consumer rents from the upgraded provider, and keeps that VM through its own restart"
 vm=$(consumer machine request --allow none)
 in_vm sh -c 'echo more >/tmp/result'
 consumer node stop
@@ -93,20 +92,9 @@ wait "$upgrade"
 has_no_vm
 await "the provider is back" runs_anew
 
-say "the network moves to protocol v3, with identity and money"
+say "the network trades on"
 await "they are connected" is_connected
 await "both agree on the bill" is_settled
-bill=$(provider node wallet | field 'earned credits')
-provider node admit "$(consumer node status | field peer)"
-provider node migrate --yes
-await "the provider has switched" is_on_v3 provider
-await "the consumer has switched" is_on_v3 consumer
-[ "$(provider node status | field peer)" = "$identity" ]
-provider node wallet
-consumer node wallet
-await "the provider has its money" can_spend provider "100 + $bill"
-await "the consumer has its money" can_spend consumer "100 - $bill"
-await "they are connected" is_connected
 [ "$(consumer machine run --allow none -- uname -s)" = Linux ]
 systemctl disable --quiet --now $unit
 say "all of it works"

@@ -29,8 +29,7 @@ class PackageTest {
     }
 
     @Test
-    @EnabledIfSystemProperty(named = "omerta.packages.old", matches = ".+")
     void anUpgradeWaitsForARental() throws Exception {
-        run("service.sh", System.getProperty("omerta.packages.old"));
+        run("service.sh", "upgrade");
     }
 }

@@ -9,23 +9,19 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
-import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
-import io.omerta.node.peer.NetworkTerms;
-import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.chain.ChainGap;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerHead;
-import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -43,12 +39,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
@@ -68,16 +62,13 @@ class RunningNodeTest {
     /** Only a failure takes that long, on however slow a machine. */
     private static final long PATIENCE_NANOS = 300_000_000_000L;
 
-    private static final NetworkKey NETWORK = new NetworkKey(new byte[NetworkKey.BYTES]);
+    private final MemberFolders members = new MemberFolders();
 
     @TempDir
     Path temporary;
 
     private NodeFolder made(String name) {
-        NodeFolder folder = new NodeFolder(temporary.resolve(name));
-        Signer signer = folder.create(NETWORK, null, new SecureRandom());
-        folder.found(Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()), NetworkTerms.usual());
-        return folder;
+        return members.make(temporary.resolve(name), System.currentTimeMillis());
     }
 
     private static NodeConfig config() {
@@ -195,11 +186,14 @@ class RunningNodeTest {
     }
 
     @Test
-    void aClockThatIsAnHourBehindIsRefused() {
+    void aNodeStartsAndKeepsItsChainWhileItsClockIsAnHourBehind() {
         NodeFolder folder = made("node");
-        String message = refusal(folder, config(), -HOUR_NANOS);
-        assertTrue(message.startsWith("the clock says"), message);
-        start(folder, config(), 0).close();
+        try (RunningNode node = start(folder, config(), -HOUR_NANOS)) {
+            appendBlock(node);
+        }
+        try (RunningNode node = start(folder, config(), 0)) {
+            assertEquals(1, height(node));
+        }
     }
 
     @Test
@@ -248,64 +242,71 @@ class RunningNodeTest {
         assertTrue(message.contains("omerta node create"), message);
     }
 
-    /** As after a backup that was put back: neighbours have what is missing. */
+    /** The copy knows neither its grant nor the original's payment. */
     @Test
-    void aNodeWhoseFolderWasPutBackGetsItsBlocksFromNeighboursAndGoesOn() throws Exception {
-        NodeFolder one = made("one");
-        NodeFolder other = made("other");
+    @Timeout(300)
+    void aNodeWhoseFolderWasPutBackGetsItsHistoryFromNeighboursAndGoesOn() throws Exception {
         NodeFolder backup = new NodeFolder(temporary.resolve("backup"));
-        long known;
-        try (RunningNode witness = start(other, config(), 0)) {
-            one.introduce(List.of(new BootstrapPeer(witness.peerId().toHex(), "127.0.0.1", witness.port())));
+        try (RunningNode steward = start(made("steward"), config(), 0)) {
+            NodeFolder one = made("one");
+            one.introduce(List.of(TestNodes.address(steward)));
             copy(one.root(), backup.root());
             try (RunningNode original = start(one, config(), 0)) {
-                appendBlock(original);
-                appendBlock(original);
-                known = height(original);
-                awaitHeight(witness, original, known);
+                MemberFolders.admit(steward, List.of(original));
+                awaitCredits(original, "320");
+                pay(original, steward, "5");
+                awaitCredits(steward, "325");
             }
-            try (RunningNode restored = start(backup, config().with(ConfigKey.LISTENING_MILLIS, 100L), 0)) {
-                assertEquals(0, height(restored));
-                awaitNoTrouble(restored);
-                appendBlock(restored);
-                awaitHeight(witness, restored, height(restored));
-                assertEquals(0, witness.peer().book().proofs());
+            try (RunningNode restored = start(backup, config(), 0)) {
+                awaitCredits(restored, "314.999");
+                pay(restored, steward, "7");
+                awaitCredits(steward, "332");
             }
-            // It is an original again.
             try (RunningNode again = start(backup, config(), 0)) {
-                assertTrue(height(again) > known, height(again) + " blocks");
+                awaitCredits(again, "307.998");
+                awaitNoTrouble(again);
             }
         }
     }
 
+    private static ObjectNode request(String command) {
+        return JsonNodeFactory.instance.objectNode().put("command", command);
+    }
+
+    private static void pay(RunningNode payer, RunningNode payee, String credits) {
+        JsonNode answer = new NodeAdmin(payer)
+                .answer(request("pay").put("peer", payee.peerId().toHex()).put("amount", credits));
+        assertEquals("paid", answer.path("state").asText(), answer::toString);
+    }
+
+    private static void awaitCredits(RunningNode node, String credits) throws InterruptedException {
+        TestNodes.await(() -> new NodeAdmin(node)
+                .answer(request("wallet"))
+                .path("free_credits")
+                .asText()
+                .equals(credits));
+    }
+
     @Test
-    void aNewcomerAmongMoreMembersThanNeighboursMeetsThoseWhomItBelieves() throws Exception {
-        List<NodeFolder> folders = new ArrayList<>();
-        List<Signer> signers = new ArrayList<>();
-        for (int i = 0; i < 4; i++) {
-            folders.add(new NodeFolder(temporary.resolve("node" + i)));
-            signers.add(folders.get(i).create(NETWORK, null, new SecureRandom()));
-        }
-        Map<PeerId, Long> founders = signers.stream().limit(3).collect(Collectors.toMap(Signer::peerId, each -> 1L));
+    @Timeout(300)
+    void aNewcomerAmongMoreMembersThanNeighboursMeetsTheWitnesses() throws Exception {
         NodeConfig lonely = config().with(ConfigKey.NEIGHBOURS, 1);
         List<RunningNode> nodes = new ArrayList<>();
         try {
-            for (int i = 0; i < folders.size(); i++) {
-                Chain chain = Chain.begin(System.currentTimeMillis(), signers.get(i), new Sha256Hasher());
-                folders.get(i).found(chain, NetworkTerms.founded(founders));
+            for (int i = 0; i < 5; i++) {
+                NodeFolder folder = made("node" + i);
                 if (i > 0) {
-                    RunningNode inviter = nodes.get(0);
-                    folders.get(i)
-                            .introduce(
-                                    List.of(new BootstrapPeer(inviter.peerId().toHex(), "127.0.0.1", inviter.port())));
+                    folder.introduce(List.of(TestNodes.address(nodes.get(0))));
                 }
-                nodes.add(start(folders.get(i), lonely, 0));
+                if (i == 4) {
+                    MemberFolders.admit(nodes.get(0), nodes.subList(1, 4));
+                }
+                nodes.add(start(folder, lonely, 0));
             }
-            assertTimeoutPreemptively(Duration.ofNanos(PATIENCE_NANOS), () -> {
-                while (!connected(nodes.get(3)).containsAll(founders.keySet())) {
-                    Thread.sleep(50);
-                }
-            });
+            List<PeerId> witnesses =
+                    nodes.stream().limit(4).map(RunningNode::peerId).toList();
+
+            TestNodes.await(() -> connected(nodes.get(4)).containsAll(witnesses));
         } finally {
             nodes.forEach(RunningNode::close);
         }
@@ -318,63 +319,10 @@ class RunningNodeTest {
                 .toList();
     }
 
-    @Test
-    void aCopyThatNoNeighbourKnowsSaysWhatItWaitsFor() throws Exception {
-        NodeFolder copy = new NodeFolder(temporary.resolve("copy"));
-        copy(made("one").root(), copy.root());
-        try (RunningNode stranger = start(made("other"), config(), 0)) {
-            copy.introduce(List.of(new BootstrapPeer(stranger.peerId().toHex(), "127.0.0.1", stranger.port())));
-            try (RunningNode node = start(copy, config().with(ConfigKey.LISTENING_MILLIS, 50L), 0)) {
-                assertTimeoutPreemptively(Duration.ofNanos(PATIENCE_NANOS), () -> {
-                    while (node.troubles().stream().noneMatch(line -> line.contains("no neighbour knows its chain"))) {
-                        Thread.sleep(10);
-                    }
-                });
-            }
-        }
-    }
-
-    @Test
-    void aNodeWithAnotherHistoryThanItsNeighboursKnowContinuesAboveBothWithoutProvingAFork() throws Exception {
-        NodeFolder one = made("one");
-        NodeFolder other = made("other");
-        NodeFolder copy = new NodeFolder(temporary.resolve("copy"));
-        try (RunningNode witness = start(other, config(), 0)) {
-            copy(one.root(), copy.root());
-            one.introduce(List.of(new BootstrapPeer(witness.peerId().toHex(), "127.0.0.1", witness.port())));
-            try (RunningNode original = start(one, config(), 0)) {
-                appendBlock(original);
-                awaitHeight(witness, original, 1);
-            }
-            Files.delete(copy.root().resolve("origin")); // a node of the first version, which asks nobody
-            try (RunningNode alone = start(copy, config(), 0)) {
-                alone.peer()
-                        .command(new SessionCommand.Record(
-                                new PeerHead(alone.look(peer -> peer.chain().checkpoint()), 2).toBody()));
-                assertEquals(1, height(alone));
-            }
-            copy.introduce(List.of(new BootstrapPeer(witness.peerId().toHex(), "127.0.0.1", witness.port())));
-            try (RunningNode second = start(copy, config().with(ConfigKey.LISTENING_MILLIS, 100L), 0)) {
-                awaitNoTrouble(second);
-                appendBlock(second);
-                awaitHeight(witness, second, ChainGap.SKIPPED + 2);
-            }
-            assertEquals(0, witness.peer().book().proofs());
-        }
-    }
-
     private static void awaitNoTrouble(RunningNode node) throws InterruptedException {
         long until = System.nanoTime() + PATIENCE_NANOS;
         while (!node.troubles().isEmpty()) {
             assertTrue(System.nanoTime() < until, () -> node.troubles().toString());
-            Thread.sleep(20);
-        }
-    }
-
-    private static void awaitHeight(RunningNode witness, RunningNode of, long height) throws InterruptedException {
-        long until = System.nanoTime() + PATIENCE_NANOS;
-        while (witness.look(peer -> peer.knows(of.peerId())) < height) {
-            assertTrue(System.nanoTime() < until, "the chain did not get there");
             Thread.sleep(20);
         }
     }

@@ -2,16 +2,17 @@ package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.host.HostClock;
-import io.omerta.node.identity.NetworkKey;
-import io.omerta.node.peer.NetworkTerms;
-import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.peer.Traffic;
-import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.session.SessionId;
+import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.wire.ByteString;
+import io.omerta.protocol.wire.Value;
+import io.omerta.protocol.wire.ValueList;
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.RunCommandLine;
@@ -29,7 +30,6 @@ import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.security.SecureRandom;
 import java.time.Clock;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -44,30 +44,29 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three founders send the same in an idle hour, whether a run reports it or {@code /metrics} does. */
+/** Three members send the same for a rental and the idle time after it, whether a run reports it or {@code /metrics} does. */
 @Timeout(300)
 class TrafficByKindIT {
     private static final int NODES = 3;
-    private static final long SECONDS = 9_030;
+    private static final long SECONDS = 3_000;
 
-    /** Left out, because only live nodes listen before they act, and so compare their first balances in another order. */
-    private static final long START_SECONDS = 5_430;
+    /** The time before the rental is left out, because only live nodes begin without the member list and the admissions. */
+    private static final long START_SECONDS = 900;
 
     private static final long STEP_SECONDS = 5;
 
     private static final String SCENARIO =
             """
-            schema_version: 2
-            name: founders
+            schema_version: 3
+            name: members
             replications: 1
             network: {preset: omerta, nodes: %d, loss: off, overlay: {type: complete}}
             workload:
               type: sessions
               signer: ed25519
-              locks: [{at: 1 d, consumer: node_0, provider: node_1, amount: 1 cr}]
-              metered: {founders: all, gossip: live}
+              locks: [{at: %d s, consumer: node_1, provider: node_2, amount: 1 cr}]
             """
-                    .formatted(NODES);
+                    .formatted(NODES, START_SECONDS + 1);
 
     private static final Pattern SENT =
             Pattern.compile("omerta_(?:message_)?(messages|bytes)_total\\{direction=\"sent\",kind=\"(\\w+)\"} (\\S+)");
@@ -100,23 +99,31 @@ class TrafficByKindIT {
     }
 
     private void found() throws IOException {
-        Map<PeerId, Long> balances = new TreeMap<>();
-        List<Signer> signers = new ArrayList<>();
+        MemberFolders members = new MemberFolders();
         for (int i = 0; i < NODES; i++) {
-            signers.add(folder(i).create(new NetworkKey(new byte[NetworkKey.BYTES]), null, new SecureRandom()));
-            balances.put(signers.get(i).peerId(), 100_000_000L);
+            start(members.make(root.resolve("node" + i), SessionWorkload.clockMillis(0)));
         }
-        for (int i = 0; i < NODES; i++) {
-            folder(i)
-                    .found(
-                            Chain.begin(SessionWorkload.clockMillis(0), signers.get(i), new Sha256Hasher()),
-                            NetworkTerms.founded(balances));
-            start(folder(i));
-        }
+        MemberFolders.admit(nodes.get(0), nodes.subList(1, NODES));
     }
 
-    private NodeFolder folder(int node) {
-        return new NodeFolder(root.resolve("node" + node));
+    /** As the scenario's: one credit, which lasts ten minutes, locked for two hours. */
+    private void rent() {
+        RunningNode consumer = nodes.get(1);
+        ByteString salt = ByteString.of(new byte[32]);
+        consumer.peer()
+                .command(new SessionCommand.Trigger(
+                        new SessionKey(
+                                ShippedTransactions.MONEY_LOCK.id(),
+                                SessionId.of(consumer.peerId(), salt, new Sha256Hasher()),
+                                "Consumer"),
+                        "lock",
+                        List.of(
+                                salt,
+                                nodes.get(2).peerId(),
+                                new Value.Int(1_000_000),
+                                new Value.Int(6_000_000),
+                                new Value.Timestamp(consumer.peer().nowMillis() + 7_200_000),
+                                ValueList.of())));
     }
 
     private void start(NodeFolder folder) throws IOException {
@@ -124,7 +131,10 @@ class TrafficByKindIT {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             http = "127.0.0.1:" + free.getLocalPort();
         }
-        Files.writeString(folder.config(), "listen: {address: 127.0.0.1, port: 0}\nadmin: {http: '" + http + "'}\n");
+        Files.writeString(
+                folder.config(),
+                "listen: {address: 127.0.0.1, port: 0}\nadmin: {http: '" + http
+                        + "'}\nmachines: {kind: process, price: 6, pricing: fixed}\n");
         folder.introduce(nodes.stream().map(TestNodes::address).toList());
         nodes.add(TestNodes.start(folder, clock));
         pages.add(URI.create("http://" + http + "/metrics"));
@@ -156,9 +166,6 @@ class TrafficByKindIT {
                 waits < 1_000 && (!isAllDelivered() || nodes.stream().anyMatch(TrafficByKindIT::awaitsAnswers));
                 waits++) {
             Thread.sleep(2);
-        }
-        if (nodes.stream().anyMatch(node -> node.peer().listening().isPresent())) {
-            Thread.sleep(500); // a node begins to act on another thread
         }
     }
 
@@ -192,10 +199,10 @@ class TrafficByKindIT {
     private Map<String, Double> simulated(long untilSeconds) {
         Map<String, Double> simulated = new TreeMap<>();
         Scenario scenario =
-                ScenarioLoader.loadText("founders.yaml", SCENARIO, root, List.of("duration=" + untilSeconds + " s"));
+                ScenarioLoader.loadText("members.yaml", SCENARIO, root, List.of("duration=" + untilSeconds + " s"));
         RunContext context = new RunContext(
                 1,
-                new RunCommandLine(List.of(), "founders.yaml", "", List.of()),
+                new RunCommandLine(List.of(), "members.yaml", "", List.of()),
                 "",
                 false,
                 Clock.systemUTC(),
@@ -216,13 +223,15 @@ class TrafficByKindIT {
         Map<String, Double> simulated = simulated(SECONDS);
         found();
         Map<String, Double> liveAtStart = live(START_SECONDS);
+        rent();
         Map<String, Double> live = live(SECONDS);
+        System.out.println(simulatedAtStart + "\n" + simulated + "\n" + liveAtStart + "\n" + live);
 
         assertEquals(2 * Traffic.Kind.values().length, live.size());
         assertEquals(simulated.keySet(), live.keySet());
         assertAll(simulated.keySet().stream().map(name -> () -> {
-            assertTrue(simulated.get(name) > 0 && live.get(name) > 0, name);
             double expected = simulated.get(name) - simulatedAtStart.get(name);
+            assertEquals(name.matches(".*\\.(session|statements)"), expected > 0, name);
             assertEquals(expected, live.get(name) - liveAtStart.get(name), expected / 10, name);
         }));
     }
