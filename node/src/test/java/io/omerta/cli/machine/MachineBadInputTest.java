@@ -44,7 +44,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 class MachineBadInputTest {
     private static final String OFFER = "kind: qemu, count: 1, memory: 512 MiB, disk: 64 MiB, price: 2";
-    private static final long FEES_MICROS = 11_000;
+    private static final long FEE_MICROS = 1_000;
     private static final long PATIENCE_NANOS = 120_000_000_000L;
 
     /**
@@ -134,7 +134,7 @@ class MachineBadInputTest {
         return run(consumer, "machine offers --json") == 0 && transcript.out().contains("\"free\" : 1");
     }
 
-    /** Every lock is closed without a claim, and has cost its fees alone. */
+    /** Every lock is closed without a claim, and has cost its fee alone. */
     private boolean nothingIsPaid() throws IOException {
         JsonNode wallet = new JsonMapper().readTree(output(consumer, "node wallet --json"));
         long micros = 0;
@@ -142,7 +142,7 @@ class MachineBadInputTest {
             if (!payment.required("for").asText().startsWith("nothing was served")) {
                 return false;
             }
-            micros += FEES_MICROS;
+            micros += FEE_MICROS;
         }
         for (String part : List.of("free_credits", "locked_credits")) {
             micros += new BigDecimal(wallet.required(part).asText())

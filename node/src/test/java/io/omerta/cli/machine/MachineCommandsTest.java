@@ -283,10 +283,10 @@ class MachineCommandsTest {
     void theWalletAccountsForAllThatTheConsumerBeganWith() throws IOException {
         JsonNode wallet = new JsonMapper().readTree(output(consumer, "node", "wallet", "--json"));
 
-        assertEquals("0.01", wallet.path("deposit_credits").asText());
+        assertEquals("0.001", wallet.path("fees_paid_credits").asText());
         assertEquals(
                 1_000 * Credits.MICROS,
-                Stream.of("free", "locked", "deposit", "spent", "fees_paid")
+                Stream.of("free", "locked", "spent", "fees_paid")
                         .mapToLong(part ->
                                 Amount.micros(wallet.path(part + "_credits").asText()))
                         .sum(),

@@ -13,8 +13,6 @@ import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.node.MissingWitnesses;
-import io.omerta.protocol.peer.ProtocolV2;
 import io.omerta.protocol.wire.Value;
 import java.nio.file.Path;
 import java.time.Instant;
@@ -168,18 +166,6 @@ class MachineRenewalIT {
                     paidSeconds >= Math.min(CUT_SECONDS, 60) && paidSeconds <= mostSeconds,
                     paidSeconds + " s paid of " + mostSeconds);
             assertTrue(omerta(3, "machine extend " + id + " --time 1h").contains("is over"));
-
-            devnet.stop(2);
-            devnet.stop(3);
-            devnet.stop(4); // at least two of these three are witnesses
-
-            await(() -> devnet.members()
-                    .get(CONSUMER)
-                    .peer()
-                    .look(peer ->
-                            ProtocolV2.money(peer).flatMap(MissingWitnesses::of).isPresent())
-                    .get());
-            assertTrue(omerta(3, "machine request").contains("five witnesses; not connected: "));
         }
     }
 }

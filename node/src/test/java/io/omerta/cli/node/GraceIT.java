@@ -65,7 +65,7 @@ class GraceIT {
         network.await("a receipt", () -> !network.credits("lab", "incoming").equals("0"));
         network.running("lab").halt();
         network.stop("lab");
-        network.pass(Duration.ofMinutes(10));
+        network.pass(Duration.ofMinutes(62)); // the consumer waits for its VM until the hour of the lock is over
 
         JsonNode rental = network.ask("ann", "wallet").at("/payments/0");
         Duration locked = Duration.between(

@@ -81,7 +81,7 @@ class MembersIT {
         network.run("ann", "pay", "bob", "5").succeeded();
         network.awaitBalance("bob", 5_000_000, "bob");
         network.stop("ann");
-        network.run("lab", "pay", network.key("bob"), "1").refused("omerta node admit " + network.shortId("lab"));
+        network.run("lab", "pay", network.key("bob"), "1").refused("can spend 0 credits", "omerta node admit");
         network.run("bob", "admit", network.key("lab")).refused("only the steward " + network.shortId("ann"));
 
         network.start("ann");

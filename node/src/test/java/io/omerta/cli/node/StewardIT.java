@@ -147,9 +147,10 @@ class StewardIT {
         assertEquals(
                 trusted,
                 network.ask("ann", "wallet").at("/trust/0/trusted_for_credits").asText());
+        network.skipToNextDay();
         network.passUntil(
                 "bob is cheaper",
-                () -> network.run("bob", "status").field("offer").contains("at 0.9"));
+                () -> network.ask("bob", "status").path("offer").asText().equals("open, at 0.97 credits an hour"));
     }
 
     @Test
@@ -162,7 +163,7 @@ class StewardIT {
         network.run("ann", "supply", "--audit", bob, "--grant", "11").refused("separate command");
         network.run("ann", "admit", "nobody").refused("omerta node peers");
         network.run("ann", "admit", network.key("ann")).refused("this node itself");
-        network.run("ann", "admit", "--undo", bob).refused("is not admitted");
+        network.run("ann", "admit", "--undo", bob).refused("not admitted: " + network.shortId("bob"));
         network.run("ann", "pay", bob, "11").refused("can spend 9.989");
         assertEquals(new Text("the account cannot spend so much"), rent(11).variable("reason"));
         assertEquals("10", network.credits("ann", "free"));

@@ -15,7 +15,6 @@ import io.omerta.node.swarm.JobFolder;
 import io.omerta.node.swarm.JobPolicy;
 import io.omerta.node.swarm.TaskPlan;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -80,7 +79,7 @@ class SwarmCommandsTest {
 
     @Test
     void flagsOverrideAJobFileWhosePathsStartAtItsFolder() throws IOException {
-        Files.writeString(folder.resolve("args"), "a b\r\n\r\nc\r\n", StandardCharsets.UTF_16);
+        Files.writeString(folder.resolve("args"), "\uFEFFa b\r\n\r\nc\r\n");
         write(
                 "job.yaml",
                 "\uFEFFrun: |\r\n  ./work\r\nargs_from: args\nin: args\nenv: {A: 1.10, B: no}\ncpus: 2\ntries: 9\nout: got\n");

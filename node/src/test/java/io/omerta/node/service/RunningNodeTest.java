@@ -116,8 +116,9 @@ class RunningNodeTest {
         node.peer().command(new SessionCommand.Record(head.toBody()));
     }
 
-    private static long height(RunningNode node) {
-        return node.look(peer -> peer.chain().height());
+    /** The steward's first block is its member list. */
+    private static long appended(RunningNode steward) {
+        return steward.look(peer -> peer.chain().height()) - 1;
     }
 
     @Test
@@ -127,12 +128,12 @@ class RunningNodeTest {
             appendBlock(node);
         }
         RunningNode again = start(folder, config(), 0);
-        assertEquals(1, height(again));
+        assertEquals(1, appended(again));
         appendBlock(again);
-        assertEquals(2, height(again));
+        assertEquals(2, appended(again));
         again.halt();
         try (RunningNode third = start(folder, config(), 0)) {
-            assertTrue(height(third) >= 1);
+            assertTrue(appended(third) >= 1);
         }
     }
 
@@ -146,7 +147,7 @@ class RunningNodeTest {
         }
         byte[] before = Files.readAllBytes(folder.journal());
         try (RunningNode node = start(folder, config().with(ConfigKey.JOURNAL_BYTES, 1_000L), 0)) {
-            assertEquals(50, height(node));
+            assertEquals(50, appended(node));
             assertArrayEquals(before, Arrays.copyOf(Files.readAllBytes(folder.journal()), before.length));
         }
     }
@@ -156,7 +157,7 @@ class RunningNodeTest {
         NodeFolder folder = made("node");
         try (RunningNode node = start(folder, config(), 0)) {
             assertTrue(refusal(folder, config(), 0).contains("in use by another node"));
-            assertEquals(0, height(node));
+            assertEquals(0, appended(node));
         }
     }
 
@@ -181,7 +182,7 @@ class RunningNodeTest {
         damaged[40] ^= 1;
         Files.write(folder.journal(), damaged);
         String message = refusal(folder, config(), 0);
-        assertTrue(message.contains("journal: damaged at byte 22"), message);
+        assertTrue(message.contains("journal: damaged at byte 8"), message);
         assertTrue(Arrays.equals(damaged, Files.readAllBytes(folder.journal())));
     }
 
@@ -192,7 +193,7 @@ class RunningNodeTest {
             appendBlock(node);
         }
         try (RunningNode node = start(folder, config(), 0)) {
-            assertEquals(1, height(node));
+            assertEquals(1, appended(node));
         }
     }
 

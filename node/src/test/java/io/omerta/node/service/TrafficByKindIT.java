@@ -107,7 +107,7 @@ class TrafficByKindIT {
     }
 
     /** As the scenario's: one credit, which lasts ten minutes, locked for two hours. */
-    private void rent() {
+    private void rent() throws InterruptedException {
         RunningNode consumer = nodes.get(1);
         ByteString salt = ByteString.of(new byte[32]);
         consumer.peer()
@@ -124,6 +124,9 @@ class TrafficByKindIT {
                                 new Value.Int(6_000_000),
                                 new Value.Timestamp(consumer.peer().nowMillis() + 7_200_000),
                                 ValueList.of())));
+        // The clock waits for the process that stands for the VM.
+        TestNodes.await(() -> consumer.peer().book().machines().values().stream()
+                .anyMatch(machine -> machine.state().name().equals("METERED")));
     }
 
     private void start(NodeFolder folder) throws IOException {

@@ -68,9 +68,8 @@ class JobOnGuestsIT {
             port = free.getLocalPort();
         }
         for (NodeFolder node : nodes) {
-            String config = Files.readString(node.config())
-                    .replace("witnesses: {enabled: true", "witnesses: {enabled: auto")
-                    .replaceAll("gossip:.*", "");
+            String config = Files.readString(node.config()).replaceAll("gossip:.*", "");
+
             if (node.equals(nodes.get(0))) {
                 config = config.replace("port: 0", "port: " + port).replaceAll("machines:.*", "");
             } else {
