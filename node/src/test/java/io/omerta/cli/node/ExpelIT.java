@@ -15,7 +15,6 @@ import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.RunningNode;
-import io.omerta.protocol.rental.Parting;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
@@ -81,8 +80,8 @@ class ExpelIT {
         }
     }
 
-    /** Returns the consumer's metering of a paid rental that runs. */
-    private SessionKey rent(String consumer, String provider) throws InterruptedException {
+    /** Returns when the VM of a paid rental runs. */
+    private void rent(String consumer, String provider) throws InterruptedException {
         LivePeer peer = network.running(consumer).peer();
         Hash session = SessionRental.begin(network.running(consumer), network.id(provider))
                 .session();
@@ -91,7 +90,6 @@ class ExpelIT {
                 .machine(metering)
                 .filter(machine -> machine.state().name().equals("METERED"))
                 .isPresent());
-        return metering;
     }
 
     /** The names of a node's files that contain a key, in any usual encoding. */
@@ -121,11 +119,11 @@ class ExpelIT {
         network.run("ann", "expel", network.key("ann")).refused("omerta node handover");
         network.run("ann", "handover", network.key("lap")).refused("nothing was handed over");
 
-        SessionKey closing = Parting.closing(rent("ann", "eve"), ShippedTransactions.CLOSING);
+        rent("ann", "eve");
         network.run("ann", "expel", network.key("eve")).succeeded();
         network.await(
                 "both sides end the rental",
-                () -> network.running("ann").peer().book().machine(closing).isPresent()
+                () -> network.credits("ann", "locked").equals("0")
                         && network.ask("eve", "drain").path("rentals").asInt(-1) == 0);
 
         awaitKeyOf("ann", "bob");

@@ -3,9 +3,9 @@ package io.omerta.cli.node;
 import static io.omerta.cli.node.LocalNetwork.FEE_MICROS;
 import static io.omerta.cli.node.LocalNetwork.GRANT_MICROS;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.service.NodeExamination;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -67,14 +67,14 @@ class RestoreIT {
         pay("founder", "server", 1);
         network.run("founder", "admit", network.key("server")).refused("was restored", "restore --confirm");
         assertTrue(network.warnings("founder").contains(silent), network.warnings("founder"));
-        assertTrue(signing().contains(silent), signing());
         network.stop("founder");
-        assertTrue(signing().contains("restore"), signing());
+        network.run("founder", "doctor").succeeded();
         network.start("founder");
+        network.run("founder", "admit", network.key("server")).refused(silent);
 
         assertEquals("true", network.run("founder", "restore", "--confirm").field("confirmed"));
         network.admit("founder", "server");
-        assertEquals("", signing());
+        assertFalse(network.warnings("founder").contains("restored"), network.warnings("founder"));
         assertEquals("false", network.run("founder", "restore", "--confirm").field("confirmed"));
         network.awaitBalance("server", GRANT_MICROS + 13_000_000, "founder", "server");
         network.awaitBalance("laptop", GRANT_MICROS, "founder", "server");
@@ -116,14 +116,5 @@ class RestoreIT {
                         && network.credits("bob", "firm").equals("331"));
         network.awaitBalance("payer", GRANT_MICROS - 28_000_000 - 7 * FEE_MICROS, "ann", "bob", "payer");
         assertEquals("[]", network.warnings("payer"));
-    }
-
-    /** What doctor finds wrong with the founder's signing. */
-    private String signing() {
-        return NodeExamination.of(network.folder("founder"), null).stream()
-                .filter(finding -> finding.what().equals("signing"))
-                .findFirst()
-                .orElseThrow()
-                .problem();
     }
 }

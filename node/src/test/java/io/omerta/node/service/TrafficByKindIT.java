@@ -27,6 +27,7 @@ import java.io.InputStream;
 import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.net.URI;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -39,19 +40,23 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.regex.Pattern;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three members send the same for a rental and the idle time after it, whether a run reports it or {@code /metrics} does. */
+/** Three members send the same for three rentals and the idle time after each, whether a run reports it or {@code /metrics} does. */
 @Timeout(300)
 class TrafficByKindIT {
     private static final int NODES = 3;
-    private static final long SECONDS = 3_000;
+    private static final int RENTALS = 3;
+    private static final long PERIOD_SECONDS = 900;
 
-    /** The time before the rental is left out, because only live nodes begin without the member list and the admissions. */
-    private static final long START_SECONDS = 900;
+    /** The time before the rentals is left out, because only live nodes begin without the member list and the admissions. */
+    private static final long START_SECONDS = 300;
+
+    private static final long SECONDS = START_SECONDS + RENTALS * PERIOD_SECONDS;
 
     private static final long STEP_SECONDS = 5;
 
@@ -64,9 +69,14 @@ class TrafficByKindIT {
             workload:
               type: sessions
               signer: ed25519
-              locks: [{at: %d s, consumer: node_1, provider: node_2, amount: 1 cr}]
+              locks: %s
             """
-                    .formatted(NODES, START_SECONDS + 1);
+                    .formatted(
+                            NODES,
+                            IntStream.range(0, RENTALS)
+                                    .mapToObj(i -> "{at: %d s, consumer: node_1, provider: node_2, amount: 1 cr}"
+                                            .formatted(START_SECONDS + 1 + i * PERIOD_SECONDS))
+                                    .toList());
 
     private static final Pattern SENT =
             Pattern.compile("omerta_(?:message_)?(messages|bytes)_total\\{direction=\"sent\",kind=\"(\\w+)\"} (\\S+)");
@@ -107,9 +117,9 @@ class TrafficByKindIT {
     }
 
     /** As the scenario's: one credit, which lasts ten minutes, locked for two hours. */
-    private void rent() throws InterruptedException {
+    private void rent(int number) throws InterruptedException {
         RunningNode consumer = nodes.get(1);
-        ByteString salt = ByteString.of(new byte[32]);
+        ByteString salt = ByteString.of(ByteBuffer.allocate(32).putInt(number).array());
         consumer.peer()
                 .command(new SessionCommand.Trigger(
                         new SessionKey(
@@ -226,9 +236,11 @@ class TrafficByKindIT {
         Map<String, Double> simulated = simulated(SECONDS);
         found();
         Map<String, Double> liveAtStart = live(START_SECONDS);
-        rent();
+        for (int i = 0; i < RENTALS; i++) {
+            live(START_SECONDS + i * PERIOD_SECONDS);
+            rent(i);
+        }
         Map<String, Double> live = live(SECONDS);
-        System.out.println(simulatedAtStart + "\n" + simulated + "\n" + liveAtStart + "\n" + live);
 
         assertEquals(2 * Traffic.Kind.values().length, live.size());
         assertEquals(simulated.keySet(), live.keySet());
