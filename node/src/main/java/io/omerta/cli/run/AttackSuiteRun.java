@@ -62,11 +62,22 @@ final class AttackSuiteRun {
         this.baseline = baseline;
     }
 
-    CliExit call() throws IOException {
-        List<Entry> all;
+    private List<Entry> load() {
         try (ProgressLine progress = new ProgressLine(series.terminal())) {
-            all = AttackFolder.load(folder, series.overrides(), only, file -> progress.update(() -> "reading " + file));
+            return AttackFolder.load(
+                    folder, series.overrides(), only, file -> progress.update(() -> "reading " + file));
         }
+    }
+
+    /** Tries mutants on the attacks, in place of reporting these. */
+    CliExit mutate(MutatedSuiteRun mutation) throws IOException {
+        List<Entry> entries = current(load());
+        entries.forEach(entry -> series.check(entry.scenario()));
+        return mutation.call(AttackFolder.suite(folder, entries), items(entries));
+    }
+
+    CliExit call() throws IOException {
+        List<Entry> all = load();
         List<Entry> entries = current(all);
         entries.forEach(entry -> series.check(entry.scenario()));
         AttackRecord before = baseline == null ? null : AttackRecord.read(baseline);

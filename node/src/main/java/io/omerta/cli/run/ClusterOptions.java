@@ -93,7 +93,7 @@ final class ClusterOptions {
     boolean run(Terminal terminal, RunOptions runOptions, SharedStudy study, StudyHeader header, Path folder) {
         Cluster cluster = cluster();
         StudyFiles.keep(folder, Path.of(""), study.files());
-        int parts = Math.min(shards > 0 ? shards : Cluster.SHARDS, study.plan().size());
+        int parts = Math.min(shards > 0 ? shards : Cluster.SHARDS, study.size());
         int cores = runOptions.threadsGiven() > 0 ? runOptions.threadsGiven() : cluster.cores();
         List<String> arguments = new ArrayList<>(header.command());
         arguments.addAll(List.of(

@@ -66,18 +66,14 @@ record PartRun(
         Path file = folder.resolve(part.fileName());
         ShardRun.Result result;
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            result = ShardRun.run(
-                    study.plan(),
+            String prefix = "shard " + part + ": ";
+            RunContext context = runOptions.context(
+                    command, BuildInfo.ofProcess(), progress, told -> prefix + told, cancellation, traces(file));
+            result = study.run(
                     part,
                     header.of(part),
                     file,
-                    runOptions.context(
-                            command,
-                            BuildInfo.ofProcess(),
-                            progress,
-                            told -> "shard " + part + ": " + told,
-                            cancellation,
-                            traces(file)));
+                    study.mutation() == null ? context : context.with(MutatedSuiteRun.progress(progress, prefix)));
         }
         tell(part, result, file);
         return result.complete() ? CliExit.HELD : CliExit.INTERRUPTED;
@@ -106,7 +102,7 @@ record PartRun(
         }
         terminal.out()
                 .println("shard " + part + ": " + NumberText.count(result.found()) + " of "
-                        + NumberText.count(result.replications()) + " replications"
+                        + NumberText.count(result.replications()) + " " + header.tasks()
                         + (result.before() == 0
                                 ? ""
                                 : ", " + NumberText.count(result.before()) + " of them from an earlier run"));

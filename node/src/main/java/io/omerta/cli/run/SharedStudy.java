@@ -6,8 +6,14 @@ import io.omerta.scenarios.load.plugin.PluginFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Scenario.InputFile;
+import io.omerta.scenarios.mutate.MutantShards;
+import io.omerta.scenarios.mutate.MutationRun;
 import io.omerta.scenarios.run.KnownReplications;
+import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.folder.ReplicationLogs;
+import io.omerta.scenarios.shard.Shard;
+import io.omerta.scenarios.shard.ShardRun;
+import io.omerta.scenarios.shard.StudyHeader;
 import io.omerta.scenarios.shard.StudyPlan;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -30,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  * @param files those of the user, as this process finds them
  * @param plan its replications
  * @param watched the scenario whose events or rentals are kept as well, or null
+ * @param mutation whose mutants are divided in place of the replications, or null
  */
 record SharedStudy(
         String name,
@@ -38,7 +45,8 @@ record SharedStudy(
         Map<String, String> inputs,
         List<String> files,
         StudyPlan plan,
-        @Nullable Watched watched) {
+        @Nullable Watched watched,
+        @Nullable MutationRun mutation) {
     record Watched(Scenario scenario, ReplicationLogs logs) {}
 
     /** One scenario, at one or at many settings. */
@@ -50,13 +58,37 @@ record SharedStudy(
                 inputs(List.of(scenario)),
                 files(List.of(scenario)),
                 plan,
+                null,
                 null);
     }
 
     /** The same with every event or rental of a scenario: parts that kept none are no parts of it. */
     SharedStudy with(Scenario scenario, ReplicationLogs logs) {
         String kept = (logs.events() ? " with events" : "") + (logs.rentals() ? " with rentals" : "");
-        return new SharedStudy(name, file, identity + kept, inputs, files, plan, new Watched(scenario, logs));
+        return new SharedStudy(name, file, identity + kept, inputs, files, plan, new Watched(scenario, logs), mutation);
+    }
+
+    /**
+     * The mutants of these scenarios in place of their replications.
+     *
+     * @param further files that the report needs
+     */
+    SharedStudy with(MutationRun mutants, List<String> further) {
+        List<String> all = new ArrayList<>(files);
+        all.addAll(further);
+        return new SharedStudy(name, file, identity + " " + mutants.identity(), inputs, all, plan, null, mutants);
+    }
+
+    /** How many tasks are divided. */
+    int size() {
+        return mutation == null ? plan.size() : mutation.size();
+    }
+
+    /** Runs what is missing of a part. */
+    ShardRun.Result run(Shard part, StudyHeader header, Path place, RunContext context) {
+        return mutation == null
+                ? ShardRun.run(plan, part, header, place, context)
+                : MutantShards.run(mutation, part, header, place, context);
     }
 
     /**
@@ -78,6 +110,7 @@ record SharedStudy(
                 inputs(scenarios),
                 files,
                 StudyPlan.of(scenarios),
+                null,
                 null);
     }
 

@@ -87,6 +87,12 @@ final class StudyOptions {
         return !parts.header().program().equals(ProgramIdentity.of(BuildInfo.ofProcess()));
     }
 
+    /** What other processes have found, or null. */
+    @Nullable
+    FoundParts parts() {
+        return parts;
+    }
+
     /** What need not be run any more. */
     KnownReplications known() {
         return parts == null ? KnownReplications.NONE : parts;
@@ -105,7 +111,7 @@ final class StudyOptions {
             SharedStudy study,
             List<String> arguments,
             RunCommandLine command) {
-        if (parts != null && isOfAnotherProgram(parts)) {
+        if (parts != null && isOfAnotherProgram(parts) && study.mutation() == null) {
             requireSameFiles(study, parts.header());
             parts.assignTo(study.plan(), line -> terminal.err().println(line));
             terminal.err()
@@ -157,7 +163,7 @@ final class StudyOptions {
                 study.file(),
                 Path.of("").toAbsolutePath().toString(),
                 study.inputs(),
-                study.plan().size());
+                study.size());
     }
 
     /** Parts of different studies never share a folder. */

@@ -82,6 +82,18 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
             description = "Compare with an earlier run: its results folder or its attacks.json.")
     private @Nullable Path baseline;
 
+    @Option(
+            names = "--mutate",
+            description =
+                    "Remove each condition of the .omt files' guards in turn, and list those whose removal no scenario notices.")
+    private boolean mutate;
+
+    @Option(
+            names = "--mutants",
+            paramLabel = "TEXT",
+            description = "With --mutate: try only the mutants whose name contains this text; may be repeated.")
+    private List<String> mutants = new ArrayList<>();
+
     @Mixin
     private RunOptions runOptions = new RunOptions();
 
@@ -106,11 +118,17 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
             throw new InvalidInputException("there is no folder or suite file " + path
                     + "; the built-in attacks are in scenarios/attacks and scenarios/attacks-v3");
         }
+        if (!mutate && !mutants.isEmpty()) {
+            throw new InvalidInputException("--mutants selects among the mutants of --mutate; add that option");
+        }
+        if (mutate && baseline != null) {
+            throw new InvalidInputException(
+                    "--baseline compares attacks, and --mutate reports mutants: give only one of them");
+        }
         if (Files.isDirectory(path)) {
-            return new AttackSuiteRun(
-                            series, path, protocols.isEmpty() ? only : AttackFolder.onFullNodes(path, only), baseline)
-                    .call()
-                    .code();
+            AttackSuiteRun attacks = new AttackSuiteRun(
+                    series, path, protocols.isEmpty() ? only : AttackFolder.onFullNodes(path, only), baseline);
+            return (mutate ? attacks.mutate(mutation(series)) : attacks.call()).code();
         }
         if (!only.isEmpty() || baseline != null || !protocols.isEmpty()) {
             throw new InvalidInputException(
@@ -119,6 +137,9 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
         }
         Suite suite = SuiteLoader.load(path);
         List<Item> items = items(suite, series);
+        if (mutate) {
+            return mutation(series).call(suite, items).code();
+        }
         CliExit part = series.runPart(suite.name(), path, items);
         if (part != null) {
             return part.code();
@@ -131,6 +152,10 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
     @Override
     public StudyOptions studyOptions() {
         return studyOptions;
+    }
+
+    private MutatedSuiteRun mutation(ScenarioSeries series) {
+        return new MutatedSuiteRun(series, path, only, mutants);
     }
 
     /** All scenarios, before time is spent on any. */

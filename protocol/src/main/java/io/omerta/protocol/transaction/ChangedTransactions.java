@@ -120,6 +120,12 @@ public final class ChangedTransactions {
         return Checker.check(current(transaction.source()), imports);
     }
 
+    /** Finds the files as they are now. */
+    @API(status = API.Status.INTERNAL)
+    public ImportSource imports() {
+        return imports;
+    }
+
     /** Names of the changed files of a version of the protocol; the versions have no file in common. */
     public List<String> filesOfVersion(int version) {
         return changed.entrySet().stream()

@@ -175,14 +175,20 @@ public record Scenario(
 
     /** The same about something else; its text does not know. */
     public Scenario with(Subject other) {
-        return with(other, resolvedYaml);
+        return with(other, resolvedYaml, variants, swarm);
+    }
+
+    /** The same with other variants and another swarm; its text does not know. */
+    @API(status = API.Status.INTERNAL)
+    public Scenario with(List<Variant> otherVariants, @Nullable Swarm otherSwarm) {
+        return with(subject, resolvedYaml, otherVariants, otherSwarm);
     }
 
     Scenario withText(String text) {
-        return with(subject, text);
+        return with(subject, text, variants, swarm);
     }
 
-    private Scenario with(Subject other, String text) {
+    private Scenario with(Subject other, String text, List<Variant> otherVariants, @Nullable Swarm otherSwarm) {
         return new Scenario(
                 schemaVersion,
                 name,
@@ -200,9 +206,9 @@ public record Scenario(
                 attack,
                 figures,
                 comparison,
-                variants,
+                otherVariants,
                 sweep,
-                swarm,
+                otherSwarm,
                 report,
                 text,
                 inputs,

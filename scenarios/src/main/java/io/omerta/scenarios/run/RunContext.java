@@ -53,6 +53,12 @@ public record RunContext(
         return new RunContext(threads, other, commit, dirty, clock, progress, cancellation, traces, known);
     }
 
+    /** The same for another listener. */
+    @API(status = API.Status.INTERNAL)
+    public RunContext with(RunProgress other) {
+        return new RunContext(threads, command, commit, dirty, clock, other, cancellation, traces, known);
+    }
+
     /** Told how far a run has come, on the thread that runs it. */
     @FunctionalInterface
     public interface RunProgress {

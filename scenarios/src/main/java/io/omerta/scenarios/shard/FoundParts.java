@@ -11,6 +11,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.Consumer;
@@ -176,8 +177,8 @@ public final class FoundParts implements KnownReplications {
                 damaged.add("\n" + part.file() + " is truncated or damaged; its intact replications will not be rerun");
             }
         }
-        throw new InvalidInputException(missing + " of " + header().replications() + " replications are missing, "
-                + named(absent, count) + String.join("", damaged));
+        throw new InvalidInputException(missing + " of " + header().replications() + " " + header().tasks()
+                + " are missing, " + named(absent, count) + String.join("", damaged));
     }
 
     private String named(SortedSet<Integer> absent, int count) {
@@ -186,6 +187,16 @@ public final class FoundParts implements KnownReplications {
                 + (absent.size() > MOST_NAMED ? " and " + (absent.size() - MOST_NAMED) + " more" : "")
                 + " of " + count + "; run them with: omerta " + String.join(" ", header().command()) + " --shard "
                 + absent.first() + "/" + count;
+    }
+
+    /** A record of a study whose tasks are no replications. It must be there: see {@link #requireAll}. */
+    public byte[] content(ReplicationKey key) {
+        PartReader part = Objects.requireNonNull(places.get(key), key::toString);
+        try {
+            return part.content(key);
+        } catch (IOException e) {
+            throw InvalidInputException.ofFile("cannot read " + part.file(), e);
+        }
     }
 
     @Override

@@ -185,11 +185,20 @@ public final class PartFile implements AutoCloseable {
      */
     public void add(ReplicationKey key, FoundReplication replication) {
         try {
+            add(key, FoundReplicationBytes.of(replication));
+        } catch (IOException e) {
+            throw unwritable(growing, e, "");
+        }
+    }
+
+    /** The same for a study whose tasks have records of their own kind. */
+    public void add(ReplicationKey key, byte[] content) {
+        try {
             ByteArrayOutputStream body = new ByteArrayOutputStream();
             DataOutputStream out = new DataOutputStream(body);
             out.writeUTF(key.run());
             out.writeInt(key.replication());
-            out.write(FoundReplicationBytes.of(replication));
+            out.write(content);
             CRC32 checksum = new CRC32();
             checksum.update(body.toByteArray());
             ByteBuffer record = ByteBuffer.allocate(PartReader.RECORD_HEAD_BYTES + body.size());

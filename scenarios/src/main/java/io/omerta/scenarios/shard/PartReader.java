@@ -116,6 +116,10 @@ final class PartReader {
     }
 
     FoundReplication read(ReplicationKey key) throws IOException {
+        return FoundReplicationBytes.read(content(key));
+    }
+
+    byte[] content(ReplicationKey key) throws IOException {
         Place place = places.get(key);
         if (place == null) {
             throw new IllegalArgumentException(file + " does not hold " + key);
@@ -124,7 +128,7 @@ final class PartReader {
             byte[] bytes = new byte[place.length()];
             in.seek(place.from());
             in.readFully(bytes);
-            return FoundReplicationBytes.read(bytes);
+            return bytes;
         }
     }
 }

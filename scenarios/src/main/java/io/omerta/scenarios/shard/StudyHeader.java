@@ -67,6 +67,11 @@ public record StudyHeader(
         return new StudyHeader(other, study, identity, program, command, asked, directory, inputs, replications);
     }
 
+    /** What its parts consist of, in the plural. */
+    public String tasks() {
+        return command.contains("--mutate") ? "mutants" : "replications";
+    }
+
     String toLine() {
         try {
             return JSON.writeValueAsString(this);

@@ -22,6 +22,7 @@ final class TermCompiler {
 
     private final Map<String, Value> parameters;
     private final Map<String, Integer> actors;
+    private final ConditionWatch watch;
     private final Map<String, FunctionBody> functions = new TreeMap<>();
 
     /** Expressions around the call of the function that is compiled: the compiler's own stack ends before it is used up. */
@@ -38,6 +39,11 @@ final class TermCompiler {
      * @param actors places of the actors by name
      */
     TermCompiler(Map<String, Value> parameters, Map<String, Integer> actors) {
+        this(parameters, actors, ConditionWatch.NONE);
+    }
+
+    TermCompiler(Map<String, Value> parameters, Map<String, Integer> actors, ConditionWatch watch) {
+        this.watch = watch;
         this.parameters = parameters;
         this.actors = actors;
     }
@@ -51,7 +57,8 @@ final class TermCompiler {
         deepest = Math.max(deepest, ++depth);
         Node node = node(term);
         depth--;
-        return node;
+        ConditionWatch.Observer observer = watch.at(term.span());
+        return observer == null ? node : new WatchedNode(node, observer);
     }
 
     Node[] compileAll(List<Term> terms) {
@@ -198,7 +205,7 @@ final class TermCompiler {
             return known;
         }
         requireHeight(above + depth, model);
-        TermCompiler inner = new TermCompiler(parameters, actors);
+        TermCompiler inner = new TermCompiler(parameters, actors, watch);
         inner.above = above + depth;
         inner.functions.putAll(functions);
         Instruction[] body = inner.instructions(model.body());

@@ -83,12 +83,16 @@ public final class TransactionSpec {
      *     exceeds a limit of the engine: 64 timeouts and 64 compositions of an actor
      */
     public static TransactionSpec compile(ProtocolModel model, Map<String, Value> overrides) {
+        return compile(model, overrides, ConditionWatch.NONE);
+    }
+
+    private static TransactionSpec compile(ProtocolModel model, Map<String, Value> overrides, ConditionWatch watch) {
         Map<String, Value> parameters = parameters(model, overrides);
         Map<String, Integer> places = new LinkedHashMap<>();
         for (ActorModel actor : model.actors()) {
             places.put(actor.name(), places.size());
         }
-        TermCompiler terms = new TermCompiler(parameters, places);
+        TermCompiler terms = new TermCompiler(parameters, places, watch);
         Map<String, TypedCodec> codecs = codecs(model);
         Map<String, MachineSpec> machines = new LinkedHashMap<>();
         for (ActorModel actor : model.actors()) {
@@ -100,6 +104,18 @@ public final class TransactionSpec {
             properties.add(PropertySpec.compile(property, terms, parameters, machines));
         }
         return new TransactionSpec(model, parameters, codecs, machines, properties);
+    }
+
+    /** The same transaction, which tells a watch what its conditions come to. It takes the same steps. */
+    @API(status = API.Status.INTERNAL)
+    public TransactionSpec watchedBy(ConditionWatch watch) {
+        return compile(model, parameters, watch);
+    }
+
+    /** Another text of this transaction, with the values that its parameters have here. */
+    @API(status = API.Status.INTERNAL)
+    public TransactionSpec withModel(ProtocolModel other) {
+        return compile(other, parameters);
     }
 
     /**

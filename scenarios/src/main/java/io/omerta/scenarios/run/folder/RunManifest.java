@@ -49,7 +49,11 @@ public final class RunManifest {
         return of(trace.seed(), new TreeMap<>(), context, startedMillis, 1, replay, trace.sha256(), List.of(trace));
     }
 
-    private static RunResult.Manifest of(
+    /** The manifest of work on several scenarios.
+     *
+     * @param inputs file to SHA-256, sorted
+     */
+    public static RunResult.Manifest of(
             long seed,
             Map<String, String> inputs,
             RunContext context,

@@ -91,6 +91,25 @@ public record ClubSpec(
         return ledger != null;
     }
 
+    /** The same with other transactions. */
+    public ClubSpec with(SessionProtocol other) {
+        return new ClubSpec(
+                membersMin,
+                days,
+                overlapMinutes,
+                rentalsPerDay,
+                mishaps,
+                hasMemberList,
+                ownersIntervene,
+                formerKeys,
+                graceDays,
+                without,
+                chainGossipMillis,
+                other,
+                hardships,
+                ledger);
+    }
+
     @Override
     public String type() {
         return "club";

@@ -1,5 +1,6 @@
 package io.omerta.sim.network.protocol;
 
+import io.omerta.protocol.language.check.ImportSource;
 import io.omerta.protocol.machine.TransactionSpec;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -9,8 +10,9 @@ import org.jspecify.annotations.Nullable;
  *
  * @param texts of the file and of those that it imports
  * @param parameters other values than those of the file, as written
+ * @param imports finds the imported files again, as they were read
  */
-record Program(List<String> texts, List<String> parameters, TransactionSpec transaction) {
+record Program(List<String> texts, List<String> parameters, TransactionSpec transaction, ImportSource imports) {
     Program {
         texts = List.copyOf(texts);
         parameters = List.copyOf(parameters);

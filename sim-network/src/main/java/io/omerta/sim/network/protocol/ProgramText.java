@@ -97,10 +97,20 @@ final class ProgramText implements ImportSource {
                     "remove \"composes\", or call the trigger with \"calls\"");
             return null;
         }
-        Program program =
-                new Program(text.texts, given, TransactionSpec.compile(model, ParameterText.read(model, parameters)));
+        Program program = new Program(
+                text.texts,
+                given,
+                TransactionSpec.compile(model, ParameterText.read(model, parameters)),
+                asRead(List.copyOf(text.imports)));
         COMPILED.put(named, new Compiled(List.copyOf(text.imports), program));
         return program;
+    }
+
+    private static ImportSource asRead(List<Import> imports) {
+        return asked -> imports.stream()
+                .filter(each -> each.asked().equals(asked) && !each.path().isEmpty())
+                .findFirst()
+                .map(each -> Source.of(each.path(), each.text()));
     }
 
     /** Whether imports lead to the same texts as before; reading them makes them inputs of this scenario, too. */

@@ -1,5 +1,7 @@
 package io.omerta.sim.network.protocol;
 
+import io.omerta.protocol.language.check.ImportSource;
+import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.wire.Value;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
@@ -48,6 +50,32 @@ public record ProtocolSpec(
         answers = Collections.unmodifiableMap(new LinkedHashMap<>(answers));
         lies = List.copyOf(lies);
         counts = List.copyOf(counts);
+    }
+
+    /** What honest nodes run. */
+    public TransactionSpec transaction() {
+        return program.transaction();
+    }
+
+    /** Finds the files that it imports. */
+    public ImportSource imports() {
+        return program.imports();
+    }
+
+    /** The same where honest nodes run another compilation, with the same roles, states and messages. */
+    public ProtocolSpec with(TransactionSpec other) {
+        return new ProtocolSpec(
+                new Program(program.texts(), program.parameters(), other, program.imports()),
+                roles,
+                sessions,
+                intervalNanos,
+                arrivals,
+                calls,
+                restartCalls,
+                draws,
+                answers,
+                lies,
+                counts);
     }
 
     @Override

@@ -17,6 +17,8 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * one, each timeout and each {@code APPEND} removed. Properties are left alone: they judge.
  */
 public final class Mutants {
+    private static final String DROPPED = "true";
     private static final Map<BinaryOperator, String> OFF_BY_ONE = new LinkedHashMap<>();
 
     static {
@@ -52,7 +55,7 @@ public final class Mutants {
             if (declaration instanceof Declaration.Parameters parameters) {
                 parameters.parameters().forEach(all::parameter);
             } else if (declaration instanceof Declaration.Function function) {
-                all.statements(function.body());
+                expressions(function.body()).forEach(all::within);
             } else if (declaration instanceof Declaration.Actor actor) {
                 for (ActorMember member : actor.members()) {
                     all.state = member instanceof ActorMember.Transition transition
@@ -66,6 +69,52 @@ public final class Mutants {
         return List.copyOf(all.mutants);
     }
 
+    /** Those that drop a condition of a transition's guard, or of its collect. */
+    static List<Mutant> dropping(Source source, ActorMember.Transition transition) {
+        Mutants all = new Mutants(source.name(), source);
+        guards(transition).forEach(all::guard);
+        return all.dropping();
+    }
+
+    /** Those that drop a conjunct of a function. */
+    static List<Mutant> dropping(Source source, Declaration.Function function) {
+        Mutants all = new Mutants(source.name(), source);
+        expressions(function.body()).forEach(all::within);
+        return all.dropping();
+    }
+
+    private List<Mutant> dropping() {
+        return mutants.stream()
+                .filter(mutant -> mutant.replacement().equals(DROPPED))
+                .toList();
+    }
+
+    /** What must be true for a transition to be taken. */
+    static List<Expression> guards(ActorMember.Transition transition) {
+        return Stream.of(
+                        transition.event() instanceof Event.Collect collect ? collect.condition() : null,
+                        transition.guard())
+                .filter(Objects::nonNull)
+                .toList();
+    }
+
+    /** What the statements of a function compute. */
+    static List<Expression> expressions(Body<Statement> body) {
+        List<Expression> expressions = new ArrayList<>();
+        for (Statement statement : body) {
+            if (statement instanceof Statement.Return result) {
+                expressions.add(result.value());
+            } else if (statement instanceof Statement.Assign assign) {
+                expressions.add(assign.value());
+            } else if (statement instanceof Statement.ForEach loop) {
+                expressions.addAll(expressions(loop.body()));
+            } else if (statement instanceof Statement.Block block) {
+                expressions.addAll(expressions(block.body()));
+            }
+        }
+        return expressions;
+    }
+
     private void add(Mutant.Kind kind, Span place, String replacement) {
         mutants.add(new Mutant(path, kind, place, replacement, state));
     }
@@ -77,20 +126,6 @@ public final class Mutants {
             long value = Long.parseLong(number.digits());
             add(Mutant.Kind.PARAMETER_OFF_BY_ONE, number.span(), String.valueOf(value + 1));
             add(Mutant.Kind.PARAMETER_OFF_BY_ONE, number.span(), String.valueOf(value - 1));
-        }
-    }
-
-    private void statements(Body<Statement> body) {
-        for (Statement statement : body) {
-            if (statement instanceof Statement.Return result) {
-                within(result.value());
-            } else if (statement instanceof Statement.Assign assign) {
-                within(assign.value());
-            } else if (statement instanceof Statement.ForEach loop) {
-                statements(loop.body());
-            } else if (statement instanceof Statement.Block block) {
-                statements(block.body());
-            }
         }
     }
 
@@ -164,7 +199,7 @@ public final class Mutants {
         } else if (Subexpressions.any(conjunct, Mutants::isSender)) {
             kind = Mutant.Kind.SENDER_CHECK_DROPPED;
         }
-        add(kind, conjunct.span(), "true");
+        add(kind, conjunct.span(), DROPPED);
     }
 
     private static boolean calls(Expression expression, String function) {
