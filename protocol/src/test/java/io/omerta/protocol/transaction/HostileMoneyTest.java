@@ -4,6 +4,7 @@ import static io.omerta.protocol.transaction.MoneyHarness.CONSUMER;
 import static io.omerta.protocol.transaction.MoneyHarness.CREDIT;
 import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.session.NodeIdentity;
@@ -17,6 +18,7 @@ import io.omerta.protocol.wire.ValueList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.junit.jupiter.api.Test;
 
 /** Statements that cannot be, under genuine signatures, change nothing, and each is counted. */
@@ -89,52 +91,36 @@ class HostileMoneyTest {
         forge.send("01@2", session, sender, PROVIDER, "Provider", receipt);
     }
 
-    /** Shows a lock to a witness, under the consumer's signature, in a session of its own. */
-    private void propose(NodeIdentity account, Struct lock, Struct like) {
-        ByteString salt = harness.salt(CONSUMER);
-        Hash another = SessionId.of(account.peerId(), salt, harness.hasher);
-        forge.send(
-                "00@2",
-                another,
-                account,
-                2,
-                "Witness",
-                message(
-                        "LOCK_PROPOSED",
-                        List.of("salt", "lock", "line"),
-                        salt,
-                        forge.signed(account, lock, like),
-                        ValueList.of(List.of())));
+    /** The consumer's next lock, changed. Returns whether it counts at a peer that was shown it. */
+    private static boolean counts(String field, Function<MoneyHarness, Value> value) {
+        HostileMoneyTest test = new HostileMoneyTest();
+        test.harness.runSeconds(100);
+        Struct first = test.variable("lock");
+        Struct next =
+                Forge.changed(Forge.changed(first, "before", test.forge.hash(first)), "amount", new Value.Int(CREDIT));
+        Struct lock = Forge.changed(next, field, value.apply(test.harness));
+        long free = test.harness.free(2, CONSUMER);
+
+        test.forge.show(CONSUMER, 2, test.forge.signed(test.consumer, lock, test.variable("whole")));
+
+        boolean counts = test.harness.peers.get(2).money.counted().counts(test.forge.hash(lock));
+        assertEquals(counts, test.harness.free(2, CONSUMER) != free, field);
+        test.harness.assertSound();
+        return counts;
     }
 
     @Test
-    void aWitnessSignsNoLockThatCannotBe() {
-        harness.runSeconds(100);
-        Struct whole = variable("whole");
-        Struct lock = Forge.changed(
-                Forge.changed(variable("lock"), "before", forge.hash(variable("lock"))),
-                "amount",
-                new Value.Int(CREDIT));
-        Map<String, Struct> hostile = new LinkedHashMap<>();
-        hostile.put("an amount beyond all numbers", Forge.changed(lock, "amount", new Value.Int(Long.MAX_VALUE)));
-        hostile.put("more than there is", Forge.changed(lock, "amount", new Value.Int(95 * CREDIT)));
-        hostile.put("a price beyond all numbers", Forge.changed(lock, "rate", new Value.Int(Long.MAX_VALUE)));
-        hostile.put("a start in the far future", Forge.changed(lock, "start", new Value.Timestamp(FAR)));
-        hostile.put("an end in the far future", Forge.changed(lock, "serve_until", new Value.Timestamp(FAR)));
-        hostile.put("an end before its start", Forge.changed(lock, "serve_until", new Value.Timestamp(0)));
-        hostile.put("a gap before it", Forge.changed(lock, "before", forge.hash()));
-        hostile.put("one witness", Forge.changed(lock, "witnesses", ValueList.of(harness.peer(2))));
-        hostile.forEach((what, changed) -> {
-            List<Object> before = kept(2);
-            propose(consumer, changed, whole);
-            assertEquals(before, kept(2), what);
-        });
-        propose(harness.peers.get(3).identity, Forge.changed(lock, "account", harness.peer(3)), whole);
-        assertEquals(0, harness.blocks(2, "LOCK_WITNESSED").size());
-        propose(consumer, lock, whole);
-        assertEquals(1, harness.blocks(2, "LOCK_WITNESSED").size());
-        propose(consumer, Forge.changed(lock, "amount", new Value.Int(2 * CREDIT)), whole);
-        assertEquals(1, harness.blocks(2, "LOCK_WITNESSED").size(), "it has signed another");
+    void noLockCountsThatCannotBe() {
+        assertTrue(counts("amount", any -> new Value.Int(2 * CREDIT)), "the control");
+        assertFalse(counts("amount", any -> new Value.Int(Long.MAX_VALUE)), "an amount beyond all numbers");
+        assertFalse(counts("amount", any -> new Value.Int(95 * CREDIT)), "more than there is");
+        assertFalse(counts("rate", any -> new Value.Int(Long.MAX_VALUE)), "a price beyond all numbers");
+        assertFalse(counts("start", any -> new Value.Timestamp(FAR)), "a start in the far future");
+        assertFalse(counts("serve_until", any -> new Value.Timestamp(FAR)), "an end in the far future");
+        assertFalse(counts("serve_until", any -> new Value.Timestamp(0)), "an end before its start");
+        assertFalse(counts("before", own -> new MoneyForge(own).hash()), "a gap before it");
+        assertFalse(counts("witnesses", own -> ValueList.of(own.peer(2))), "one witness");
+        assertFalse(counts("account", own -> own.peer(3)), "another's account");
     }
 
     private static Struct away(MoneyHarness harness, Hash session) {
@@ -173,9 +159,10 @@ class HostileMoneyTest {
     }
 
     @Test
-    void whatIsServedBeforeALockCanBeReliedOnIsAtRisk() {
+    void whatIsServedBeforeALockIsFirmIsAtRisk() {
+        harness.steward().isAsleep = true;
         harness.runSeconds(10);
-        Hash lock = (Hash) harness.variable(CONSUMER, "00", session, "Consumer", "lock_hash");
-        assertTrue(harness.provider().money.belief().riskOf(lock).isPresent());
+
+        assertTrue(harness.riskMicros() >= MoneyHarness.RATE / 60);
     }
 }

@@ -6,26 +6,17 @@ import static io.omerta.protocol.transaction.MoneyHarness.HOUR;
 import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
-import io.omerta.protocol.money.MoneyChoices;
-import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.node.MissingWitnesses;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Text;
-import java.util.List;
-import java.util.Optional;
+import io.omerta.protocol.wire.Value;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 class LocksWithGraceTest {
     private static final long DAY = 24 * HOUR;
 
-    private MoneyHarness harness = MoneyHarness.withGrace(2, MoneyChoices.DEFAULT);
-
-    private MoneyLock lastLock() {
-        return harness.consumer().money.books().lastLock(harness.peer(CONSUMER)).orElseThrow();
-    }
+    private final MoneyHarness harness = MoneyHarness.ofAcquaintances(1, 2, MoneyHarness.SHIPPED);
 
     private Hash lock(long credits, long hours) {
         Hash session = harness.lock(credits * CREDIT, hours, false);
@@ -34,10 +25,13 @@ class LocksWithGraceTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, 14", "60, 7"})
-    void serviceEndsAtTheOfferedTime(long credits, long graceDays) {
+    @ValueSource(longs = {10, 60})
+    void serviceEndsAtTheOfferedTime(long credits) {
         Hash session = lock(credits, 1);
-        assertEquals(graceDays * DAY, lastLock().graceSeconds());
+        Hash lock = (Hash) harness.variable(CONSUMER, "00", session, "Consumer", "lock_hash");
+        assertEquals(
+                MoneyHarness.GRACE_SECONDS,
+                harness.consumer().money.lock(lock).orElseThrow().graceSeconds());
         harness.runSeconds(HOUR - 80);
         assertEquals("METERED RUNNING", harness.states("01", session));
         harness.runSeconds(30);
@@ -59,6 +53,7 @@ class LocksWithGraceTest {
     @ParameterizedTest
     @ValueSource(strings = {"now - HOUR", "asked"})
     void anOfferWhoseEndWouldBeReadAsGraceIsNotSigned(String offered) {
+        MoneyScripts.answer(harness.provider(), "omerta.money", "would_begin", new Value.EnumMember("AT_ONCE"));
         harness.provider()
                 .turnBad(Variant.of(ShippedTransactions.MONEY_LOCK)
                         .with("MIN(asked, now + SESSION_MAX - 2 * CLOCK_SKEW)", offered)
@@ -79,54 +74,5 @@ class LocksWithGraceTest {
         harness.provider().last.clear();
         harness.provider().run(MoneyHarness.SHIPPED);
         assertEquals("EXPIRED", harness.state(PROVIDER, "00", session, "Provider"));
-    }
-
-    private void appoint(MoneyChoices.Witnesses witnesses) {
-        harness = MoneyHarness.withGrace(7, new MoneyChoices(witnesses, 10));
-        harness.runSeconds(120);
-        MoneyScripts.stop(harness, lock(1, 1));
-    }
-
-    @ParameterizedTest
-    @CsvSource({"AUTO, 0", "OFF, 0", "ON, 5"})
-    void witnessesAreAppointedOnlyOnRequest(MoneyChoices.Witnesses choice, int count) {
-        appoint(choice);
-        assertEquals(count, lastLock().witnesses().size());
-    }
-
-    @Test
-    void nothingIsSignedWhileTwoWitnessesAreAway() {
-        appoint(MoneyChoices.Witnesses.ON);
-        List<MoneyPeer> away = lastLock().witnesses().stream()
-                .map(id -> harness.peers.get(harness.address(id).orElseThrow()))
-                .filter(peer -> peer != harness.provider())
-                .limit(2)
-                .toList();
-        away.forEach(peer -> peer.isAsleep = true);
-        harness.runSeconds(400);
-        assertEquals(
-                Optional.of(new MissingWitnesses(
-                        away.stream().map(MoneyPeer::id).toList(), lastLock().aloneFromSeconds() + 60)),
-                MissingWitnesses.of(harness.consumer().money));
-        assertEquals(
-                new Text("too few witnesses are connected"),
-                harness.variable(CONSUMER, "00", lock(1, 1), "Consumer", "reason"));
-        assertEquals(1, harness.blocks(CONSUMER, "MONEY_LOCK").size());
-
-        away.get(0).wake();
-        harness.runSeconds(10);
-        assertEquals("METERED", harness.state(CONSUMER, "01", lock(1, 1), "Consumer"));
-    }
-
-    @Test
-    void aLockThatItsWitnessesNeverSignIsClosedAfterADay() {
-        appoint(MoneyChoices.Witnesses.ON);
-        MoneyScripts.lose(harness, "LOCK_SIGNED");
-        lock(20, 1);
-        harness.runSeconds(DAY + 2 * HOUR);
-        assertEquals(20 * CREDIT, lastLock().amountMicros());
-        assertEquals(
-                0, harness.consumer().money.books().own().capMicros(lastLock().id()));
-        harness.assertSound();
     }
 }

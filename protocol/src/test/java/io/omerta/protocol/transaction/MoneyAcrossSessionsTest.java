@@ -62,7 +62,7 @@ class MoneyAcrossSessionsTest {
                 struct("CLOSE", "salt lock receipt", salt, of(session, "whole"), forge.receipt(CONSUMER, lock, 1));
 
         forge.send(
-                "02@2",
+                "02@3",
                 SessionId.of(harness.peer(CONSUMER), salt, harness.hasher),
                 CONSUMER,
                 PROVIDER,
@@ -118,7 +118,7 @@ class MoneyAcrossSessionsTest {
         harness.runSeconds(60);
 
         forge.send(
-                "02@2",
+                "02@3",
                 session,
                 2,
                 CONSUMER,
@@ -149,44 +149,44 @@ class MoneyAcrossSessionsTest {
 
     @Test
     void whatARivalVoidsAfterTheClosingStaysAtRisk() {
+        MoneyPeer steward = harness.steward();
+        harness.runSeconds(HOUR);
+        MoneyScripts.silence(harness, steward.index);
         Hash session = harness.lock(10 * CREDIT, 5, false);
         harness.runSeconds(50 * 60);
         MoneyScripts.stop(harness, session);
         harness.runSeconds(60);
-        Struct other = Forge.changed((Struct) of(session, "lock"), "amount", new Value.Int(1));
-        Struct rival = forge.signed(harness.consumer().identity, other, (Struct) of(session, "whole"));
-        ByteString salt = harness.salt(CONSUMER);
-        forge.send(
-                "00@2",
-                forge.session(CONSUMER, salt),
-                CONSUMER,
-                2,
-                "Witness",
-                struct("LOCK_PROPOSED", "salt lock line", salt, rival, ValueList.of(rival)));
+        Hash lock = (Hash) of(session, "lock_hash");
+        assertTrue(harness.paid(2, lock) > 0);
+        Struct other = Forge.changed((Struct) of(session, "lock"), "amount", new Value.Int(CREDIT));
+
+        forge.show(CONSUMER, steward.index, forge.signed(harness.consumer().identity, other, (Struct)
+                of(session, "whole")));
+        harness.runSeconds(HOUR);
+        assertTrue(steward.money.firm().counts(forge.hash(other)));
+        harness.consumer().isAsleep = true; // an honest ledger would repeat the lock that has lost
+        harness.network.heal();
+        steward.meetAll();
         harness.runSeconds(3 * HOUR);
 
-        Hash lock = (Hash) of(session, "lock_hash");
         assertEquals(0, harness.paid(2, lock), "voided");
-        assertTrue(
-                harness.provider().money.belief().riskOf(lock).isPresent(),
-                "50 minutes are lost, and nothing is booked");
+        assertEquals(RATE * 50 / 60.0, harness.riskMicros(), RATE / 60.0, "50 minutes are lost");
     }
 
     @Test
-    void theSecondHourIsAtRiskTooUntilTheLockIsFirmAlsoAfterARestart() {
+    void allThatIsServedIsAtRiskUntilTheLockIsFirmAlsoAfterARestart() {
+        harness.steward().isAsleep = true;
         Hash session = harness.lock(10 * CREDIT, 5, false);
         harness.runSeconds(90 * 60);
         MoneyScripts.stop(harness, session);
         harness.runSeconds(60);
+
         harness.provider().restart();
 
-        Hash lock = (Hash) of(session, "lock_hash");
-        assertEquals(
-                1.5 * RATE,
-                harness.provider().money.belief().riskOf(lock).orElseThrow().knownMicros(),
-                RATE / 60.0);
-        harness.runSeconds(3 * HOUR);
-        assertTrue(harness.provider().money.belief().riskOf(lock).isEmpty());
+        assertEquals(1.5 * RATE, harness.riskMicros(), RATE / 60.0);
+        harness.steward().wake();
+        harness.runSeconds(HOUR);
+        assertEquals(0, harness.riskMicros());
     }
 
     @Test
@@ -220,7 +220,7 @@ class MoneyAcrossSessionsTest {
     private static void close(MoneyHarness harness, Hash session, Hash ofLock) {
         MoneyForge forge = new MoneyForge(harness);
         forge.send(
-                "02@2",
+                "02@3",
                 session,
                 CONSUMER,
                 PROVIDER,

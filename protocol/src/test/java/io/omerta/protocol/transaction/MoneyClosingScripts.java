@@ -10,7 +10,6 @@ import static io.omerta.protocol.transaction.MoneyScripts.busy;
 import static io.omerta.protocol.transaction.MoneyScripts.key;
 import static io.omerta.protocol.transaction.MoneyScripts.known;
 import static io.omerta.protocol.transaction.MoneyScripts.lose;
-import static io.omerta.protocol.transaction.MoneyScripts.silence;
 import static io.omerta.protocol.transaction.MoneyScripts.stop;
 
 import io.omerta.protocol.transaction.MoneyScripts.Script;
@@ -18,7 +17,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import java.util.Map;
 
-/** Closings (02) and kept receipts, when somebody is silent or may not sign. */
+/** Closings (02) when somebody is silent or may not sign. */
 final class MoneyClosingScripts {
     private MoneyClosingScripts() {}
 
@@ -36,44 +35,23 @@ final class MoneyClosingScripts {
             harness.provider().isAsleep = true;
             harness.runSeconds(8 * HOUR);
         }));
-        scripts.put("a provider that shows its receipt before it sleeps", known(harness -> {
+        scripts.put("a provider that rests and sleeps", known(harness -> {
             Hash session = harness.lock(10 * CREDIT, 5, false);
             harness.runSeconds(35 * MINUTE);
-            harness.trigger(PROVIDER, key("02@2", session, "Provider"), "rest");
+            harness.trigger(PROVIDER, key("02@3", session, "Provider"), "rest");
             harness.runSeconds(5);
             harness.peers.forEach(peer -> peer.isAsleep = peer.index != 2);
             harness.runSeconds(8 * HOUR);
         }));
-        scripts.put("a provider that may not sign for a while", known(harness -> {
-            Value[] closing = {Value.Absent.INSTANCE};
-            harness.provider()
-                    .lie(library -> library.changed(
-                            "omerta.money",
-                            "own_closing",
-                            honest -> (at, arguments) -> closing[0] == null ? honest.call(at, arguments) : closing[0]));
-            stop(harness, begun(harness, false));
-            harness.runSeconds(5 * MINUTE);
-            closing[0] = null;
-            harness.runSeconds(5 * MINUTE);
+        scripts.put("a busy provider that is to close", known(harness -> {
+            busy(harness, PROVIDER, PROVIDER);
+            MoneyScripts.give(harness, PROVIDER, CREDIT);
+            harness.runSeconds(15 * MINUTE);
         }));
         scripts.put("a provider that may never sign", known(harness -> {
             answer(harness.provider(), "omerta.money", "own_closing", Value.Absent.INSTANCE);
             stop(harness, begun(harness, false));
             harness.runSeconds(30 * MINUTE);
-        }));
-        scripts.put("busy keepers", known(harness -> {
-            busy(harness, 2, MoneyHarness.PEERS - 1);
-            harness.lock(CREDIT, 1, false);
-            harness.runSeconds(12 * MINUTE);
-        }));
-        scripts.put("a busy provider that is to close", known(harness -> {
-            begun(harness, false);
-            silence(harness, 2, 3);
-            harness.lock(CREDIT, 1, false);
-            harness.runSeconds(5 * MINUTE);
-            harness.network.heal();
-            busy(harness, PROVIDER, PROVIDER);
-            harness.runSeconds(15 * MINUTE);
         }));
     }
 }

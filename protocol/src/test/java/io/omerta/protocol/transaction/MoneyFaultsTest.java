@@ -17,9 +17,8 @@ import java.util.HashSet;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Sessions of version 2 whose messages are lost, repeated and late, and whose peers stop at any moment. */
+/** Sessions whose messages are lost, repeated and late, and whose peers stop at any moment. */
 class MoneyFaultsTest {
-    private static final int WITNESS = 3;
 
     private static void stop(MoneyHarness harness, Hash session) {
         harness.trigger(CONSUMER, MoneyScripts.key("01@2", session, "Consumer"), "stop", new Value.EnumMember("DONE"));
@@ -44,7 +43,7 @@ class MoneyFaultsTest {
         }
     }
 
-    /** A session with witnesses, half a minute long, and its end. */
+    /** A second session, half a minute long, and its end. */
     private static MoneyHarness lived(int peer, int crashAtEntry, boolean lucky) {
         MoneyHarness harness = MoneyHarness.ofAcquaintances(11);
         Hash first = harness.lock(CREDIT, 1, false);
@@ -78,12 +77,14 @@ class MoneyFaultsTest {
                 MoneyHarness harness = lived(peer, entry, lucky);
                 assertEquals(-1, harness.peers.get(peer).crashAtEntry, when + " was not reached");
                 assertNoContradiction(harness, "MONEY_LOCK", when, "lock", "before");
-                assertNoContradiction(harness, "LOCK_WITNESSED", when, "before");
                 assertNoContradiction(harness, "MONEY_CLOSED", when, "closing", "lock");
                 assertEquals(List.of(), harness.violations, when);
                 for (MoneyPeer each : harness.peers) {
                     assertEquals(List.of(), each.faults, when);
-                    assertTrue(!each.money.belief().isExcluded(harness.peer(peer)), when + ": a proven liar");
+                    for (Struct block : harness.blocks(CONSUMER, "MONEY_LOCK")) {
+                        Hash lock = new MoneyForge(harness).hash(Forge.field(block, "lock"));
+                        assertTrue(each.money.counted().counts(lock), when + ": a lock has lost its slot");
+                    }
                 }
                 MoneyPeer crashed = harness.peers.get(peer);
                 Chain chain = crashed.host.chain();
@@ -101,10 +102,5 @@ class MoneyFaultsTest {
     @Test
     void aProviderThatCrashesAtAnyEntryContradictsNobody() {
         crashAtEveryEntry(PROVIDER, 8);
-    }
-
-    @Test
-    void aWitnessThatCrashesAtAnyEntryContradictsNobody() {
-        crashAtEveryEntry(WITNESS, 1);
     }
 }

@@ -22,7 +22,7 @@ import io.omerta.protocol.wire.ValueList;
 import java.util.List;
 import java.util.Objects;
 
-/** Says in a session of version 2 what no honest program says, under any peer's signature. */
+/** Says in a session what no honest program says, under any peer's signature. */
 final class MoneyForge {
     private static final HashDomain TUPLE = HashDomain.of("omerta.tuple");
     private static final HashDomain STATEMENT = HashDomain.of("omerta.statement");
@@ -39,6 +39,26 @@ final class MoneyForge {
     /** As {@code HASH} of a protocol file. */
     Hash hash(Value... values) {
         return harness.hasher.hash(TUPLE, ValueList.of(values));
+    }
+
+    /** Brings a lock to a peer's ledger, as a request does that names it as its sender's last. */
+    void show(int sender, int to, Struct signedLock) {
+        ByteString salt = harness.salt(sender);
+        send("00@2", session(sender, salt), sender, to, "Provider", request(salt, ValueList.of(signedLock)));
+    }
+
+    /** For a credit and an hour. */
+    Struct request(ByteString salt, ValueList line) {
+        Value until = new Value.Timestamp(harness.nowMillis() + 1_000 * HOUR);
+        return struct(
+                "LOCK_REQUEST",
+                "salt amount serve_until meters before line",
+                salt,
+                new Value.Int(MoneyHarness.CREDIT),
+                until,
+                ValueList.of(),
+                hash(),
+                line);
     }
 
     /** As {@code SIGN} of a protocol file. */

@@ -12,15 +12,17 @@ import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.PropertySpec;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.CarriedBalances;
 import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.money.MoneyTerms;
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.peer.v3.Founding;
+import io.omerta.protocol.peer.v3.V3Setup;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.statement.Network;
+import io.omerta.protocol.v3.statement.Reader;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -42,8 +44,8 @@ import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Peers of version 2 on a simulated network: a consumer (0) with money, a provider (1) and others, who all hear each other's
- * statements. After every event the invariants of every session are evaluated over the honest peers.
+ * Peers of protocol v3 on a simulated network: a consumer (0) with money, a provider (1) and others, who are all neighbours. The
+ * last is the steward and only witness. After every event the invariants of every session are evaluated over the honest peers.
  */
 final class MoneyHarness {
     static final int CONSUMER = 0;
@@ -58,13 +60,16 @@ final class MoneyHarness {
     /** What the consumer has. */
     static final long FUNDS = 100 * CREDIT;
 
+    static final long FEE = LedgerTerms.STANDARD.feeMicros();
+
     static final long HOUR = 3_600;
+    static final long GRACE_SECONDS = 14L * MoneyTerms.DAY;
 
     private static final long NANOS_PER_MILLI = 1_000_000;
     private static final long START_MILLIS = 1_700_000_000_000L;
 
     /** The transactions as they come with the program. */
-    static final List<TransactionSpec> SHIPPED = ShippedTransactions.ofVersion(2).stream()
+    static final List<TransactionSpec> SHIPPED = ShippedTransactions.ofVersion(3).stream()
             .map(ShippedTransactions::compile)
             .toList();
 
@@ -76,11 +81,10 @@ final class MoneyHarness {
     /** How long a provider's machine takes to start. */
     long machineMillis = 100;
 
-    /** Messages of sessions and their bytes, and those of gossip. */
+    /** Messages of sessions and their bytes. */
     long messages;
 
     long bytes;
-    long gossipBytes;
 
     @Nullable
     Transcript transcript;
@@ -97,57 +101,73 @@ final class MoneyHarness {
     final TestKeys keys;
     private int salts;
 
-    /** @param believedMicros what everybody is believed for by everybody from the start */
-    MoneyHarness(long seed, int count, long believedMicros, List<TransactionSpec> transactions) {
-        this(seed, count, believedMicros, transactions, 0, MoneyChoices.DEFAULT);
-    }
-
-    /** Acquaintances under terms with 14 days of grace. */
-    static MoneyHarness withGrace(int count, MoneyChoices choices) {
-        return new MoneyHarness(1, count, 20 * CREDIT, SHIPPED, 14L * MoneyTerms.DAY, choices);
-    }
-
-    private MoneyHarness(
-            long seed,
-            int count,
-            long believedMicros,
-            List<TransactionSpec> transactions,
-            long graceSeconds,
-            MoneyChoices choices) {
+    /**
+     * @param isKnown whether the consumer is on the member list, and everybody trusts everybody from the start
+     * @param forgivenPercent see {@link MoneyChoices}
+     */
+    MoneyHarness(long seed, int count, boolean isKnown, int forgivenPercent, List<TransactionSpec> transactions) {
         this.network = new SimulatedNetwork(seed, START_MILLIS * NANOS_PER_MILLI);
         this.keys = TestKeys.simulated(seed);
         this.transactions = List.copyOf(transactions);
         List<NodeIdentity> identities =
                 IntStream.range(0, count).mapToObj(this::identity).toList();
+        List<PeerId> ids = identities.stream().map(NodeIdentity::peerId).toList();
         TreeMap<PeerId, Long> introduced = new TreeMap<>();
-        if (believedMicros > 0) {
-            identities.forEach(identity -> introduced.put(identity.peerId(), believedMicros));
+        if (isKnown) {
+            ids.forEach(id -> introduced.put(id, 20 * CREDIT));
         }
-        MoneyTerms terms =
-                MoneyTerms.of(Map.of(identities.get(CONSUMER).peerId(), FUNDS)).withGrace(graceSeconds, 0);
-        MoneySetup setup =
-                new MoneySetup(terms, introduced, 0, RATE, false, nowMillis(), CarriedBalances.NONE, 0, choices);
+        MoneyTerms locks = MoneyTerms.of(Map.of()).withGrace(GRACE_SECONDS, 0);
+        Reader reader =
+                new Reader(new Network(Hash.ofWords(1, 2, 3, 4), locks, LedgerTerms.STANDARD), hasher, keys.verifier());
+        NodeIdentity steward = identities.get(count - 1);
+        Founding founding = Founding.of(
+                reader,
+                steward,
+                ids.subList(isKnown ? CONSUMER : PROVIDER, count),
+                List.of(steward.peerId()),
+                Map.of(ids.get(CONSUMER), FUNDS));
         for (int i = 0; i < count; i++) {
-            addresses.put(identities.get(i).peerId(), i);
-            peers.add(new MoneyPeer(this, i, identities.get(i), setup));
+            addresses.put(ids.get(i), i);
+            peers.add(new MoneyPeer(
+                    this, i, identities.get(i), founding.newStore(), store -> V3Setup.of(founding, store, RATE)
+                            .withIntroduced(introduced)
+                            .withForgivenPercent(forgivenPercent)));
         }
-        peers.forEach(peer -> peer.run(transactions));
-        tick();
+        peers.forEach(peer -> peer.start(transactions));
+        peers.forEach(MoneyPeer::meetAll);
     }
 
-    /** Everybody deals with everybody, and believes it. */
+    /** All are members, and trust each other. */
     static MoneyHarness ofAcquaintances(long seed) {
-        return new MoneyHarness(seed, PEERS, 20 * CREDIT, SHIPPED);
+        return ofAcquaintances(seed, PEERS, SHIPPED);
     }
 
-    /** Nobody knows anybody. */
+    static MoneyHarness ofAcquaintances(long seed, int count, List<TransactionSpec> transactions) {
+        return new MoneyHarness(seed, count, true, MoneyChoices.DEFAULT.forgivenPercent(), transactions);
+    }
+
+    /** The consumer is no member, and nobody has dealt with anybody. */
     static MoneyHarness ofStrangers(long seed) {
-        return new MoneyHarness(seed, PEERS, 0, SHIPPED);
+        return new MoneyHarness(seed, PEERS, false, MoneyChoices.DEFAULT.forgivenPercent(), SHIPPED);
     }
 
-    private void tick() {
-        peers.forEach(MoneyPeer::tick);
-        network.after(MoneyNode.TICK_MILLIS * NANOS_PER_MILLI, this::tick);
+    /** The id of the transaction with a number, such as {@code 02@3} for {@code 02}. */
+    static String id(String number) {
+        return SHIPPED.stream()
+                .map(spec -> spec.model().id())
+                .filter(id -> id.startsWith(number))
+                .findFirst()
+                .orElseThrow();
+    }
+
+    /** While it sleeps, nothing becomes firm. */
+    MoneyPeer steward() {
+        return peers.get(peers.size() - 1);
+    }
+
+    /** What the provider has at risk with the consumer as a member. */
+    long riskMicros() {
+        return provider().money.node().serving().memberRiskMicros(peer(CONSUMER));
     }
 
     NodeIdentity identity(long number) {
@@ -183,7 +203,6 @@ final class MoneyHarness {
     }
 
     void gossip(Packet packet, Runnable delivery) {
-        gossipBytes += packet.payload().length;
         network.send(packet, delivery);
     }
 
@@ -325,7 +344,7 @@ final class MoneyHarness {
     }
 
     String state(int peer, String transaction, Hash session, String role) {
-        return peers.get(peer).state(new SessionKey(transaction + "@2", session, role));
+        return peers.get(peer).state(new SessionKey(id(transaction), session, role));
     }
 
     /** Of the consumer's and the provider's machine. */
@@ -335,7 +354,7 @@ final class MoneyHarness {
     }
 
     Value variable(int peer, String transaction, Hash session, String role, String name) {
-        Configuration configuration = peers.get(peer).last.get(new SessionKey(transaction + "@2", session, role));
+        Configuration configuration = peers.get(peer).last.get(new SessionKey(id(transaction), session, role));
         for (int i = 0; i < configuration.actor().variables().size(); i++) {
             if (configuration.actor().variables().get(i).name().equals(name)) {
                 return configuration.variable(i);
@@ -357,14 +376,14 @@ final class MoneyHarness {
         return blocks;
     }
 
-    /** What a lock has paid by one peer's books. */
+    /** What a lock has paid by one peer's ledger. */
     long paid(int peer, Hash lock) {
-        return peers.get(peer).money.books().own().paidMicros(lock);
+        return peers.get(peer).money.counted().paidMicros(lock);
     }
 
-    /** What an account can spend by one peer's books. */
+    /** What an account can spend by one peer's ledger. */
     long free(int peer, int account) {
-        return peers.get(peer).money.books().own().freeMicros(peer(account));
+        return peers.get(peer).money.counted().freeMicros(peer(account));
     }
 
     /** No invariant was violated and no step of any machine undone. */

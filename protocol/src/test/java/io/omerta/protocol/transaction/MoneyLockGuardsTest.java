@@ -3,18 +3,17 @@ package io.omerta.protocol.transaction;
 import static io.omerta.protocol.transaction.MoneyForge.struct;
 import static io.omerta.protocol.transaction.MoneyHarness.CONSUMER;
 import static io.omerta.protocol.transaction.MoneyHarness.CREDIT;
-import static io.omerta.protocol.transaction.MoneyHarness.HOUR;
 import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.wire.ByteString;
-import io.omerta.protocol.wire.Hash;
-import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
+import java.util.Collections;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 
 /** What the machines of a lock (00) refuse, beside the nearest thing that they take. */
@@ -26,49 +25,11 @@ class MoneyLockGuardsTest {
         return forge.machine(CONSUMER, "00", harness.lock(CREDIT, 1, false), "Consumer");
     }
 
-    /** A second lock, of which no witness hears. */
-    private MoneyMachine unheard() {
-        lock().await("DONE");
-        MoneyScripts.lose(harness, "LOCK_PROPOSED");
-        MoneyMachine consumer = lock();
-        consumer.await("PROPOSED");
-        return consumer;
-    }
-
-    private int signer(MoneyMachine consumer) {
-        return harness.address((PeerId) ((ValueList) consumer.get("signers")).get(0))
-                .orElseThrow();
-    }
-
-    @Test
-    void silentWitnessesAreAskedOftenAtFirstAndAreNotGivenUpWhileTheyAreInOffice() {
-        MoneyMachine consumer = unheard();
-        harness.runSeconds(25 * 60);
-        assertEquals("UNSIGNED", consumer.state());
-        assertEquals(5 + 30, consumer.number("tries"));
-    }
-
-    @Test
-    void aRefusalCountsOnlyWithGenuineLocks() {
-        MoneyMachine consumer = unheard();
-        Value forged = forge.spoiled(consumer.get("whole"));
-        assertFalse(consumer.takes(signer(consumer), struct("LOCK_REFUSED", "line", ValueList.of(forged))));
-        assertTrue(consumer.takes(signer(consumer), struct("LOCK_REFUSED", "line", ValueList.of())));
-    }
-
     @Test
     void aProviderOffersItselfNothing() {
         ByteString salt = harness.salt(CONSUMER);
-        Value until = new Value.Timestamp(harness.nowMillis() + 1_000 * HOUR);
-        Struct request = struct(
-                "LOCK_REQUEST",
-                "salt amount serve_until meters before line",
-                salt,
-                new Value.Int(CREDIT),
-                until,
-                ValueList.of(),
-                forge.hash(),
-                ValueList.of());
+        Struct request = forge.request(salt, ValueList.of());
+
         assertFalse(forge.machine(PROVIDER, "00", forge.session(PROVIDER, salt), "Provider")
                 .takes(PROVIDER, request));
         assertTrue(forge.machine(PROVIDER, "00", forge.session(CONSUMER, salt), "Provider")
@@ -76,40 +37,40 @@ class MoneyLockGuardsTest {
     }
 
     @Test
-    void theRiskIsBookedBeforeAMachineIsStarted() {
+    void aRequestShowsOnlySoManyLocks() {
         MoneyMachine consumer = lock();
-        consumer.beside(PROVIDER, "01", "Provider").await("STARTING");
-        assertTrue(harness.provider()
-                .money
-                .belief()
-                .riskOf((Hash) consumer.get("lock_hash"))
-                .isPresent());
+        consumer.await("DONE");
+        ByteString salt = harness.salt(CONSUMER);
+        MoneyMachine provider = forge.machine(PROVIDER, "00", forge.session(CONSUMER, salt), "Provider");
+        Value whole = consumer.get("whole");
+
+        assertFalse(provider.takes(CONSUMER, forge.request(salt, ValueList.of(Collections.nCopies(9, whole)))));
+        assertTrue(provider.takes(CONSUMER, forge.request(salt, ValueList.of(Collections.nCopies(8, whole)))));
     }
 
     @Test
-    void aWitnessSignsOnlyWhatTheOwnerProposesAndWhatHasBegun() {
-        MoneyMachine consumer = unheard();
-        Struct lock = (Struct) consumer.get("lock");
-        int witness = signer(consumer);
-        assertFalse(isConsidered(consumer, witness == 7 ? 6 : 7, lock));
-        assertFalse(isConsidered(
-                consumer, CONSUMER, Forge.changed(lock, "start", new Value.Timestamp(harness.nowMillis() + 1))));
-        assertTrue(isConsidered(
-                consumer, CONSUMER, Forge.changed(lock, "start", new Value.Timestamp(harness.nowMillis()))));
-        assertEquals(1, harness.blocks(witness, "LOCK_WITNESSED").size());
+    void theRiskIsBookedBeforeAMachineIsStarted() {
+        harness.steward().isAsleep = true;
+        MoneyMachine consumer = lock();
+        consumer.beside(PROVIDER, "01", "Provider").await("STARTING");
+
+        assertEquals(MoneyHarness.RATE / 60, harness.riskMicros());
     }
 
-    private boolean isConsidered(MoneyMachine consumer, int author, Struct lock) {
-        ByteString salt = harness.salt(author);
-        Struct signed = forge.signed(harness.peers.get(author).identity, lock, (Struct) consumer.get("whole"));
-        return forge.machine(signer(consumer), "00", forge.session(author, salt), "Witness")
-                .takes(
-                        author,
-                        struct(
-                                "LOCK_PROPOSED",
-                                "salt lock line",
-                                salt,
-                                signed,
-                                Forge.field(consumer.get("next"), "line")));
+    @Test
+    void aLockNeedsNoWitnessAndNoPeerSignsAsOne() {
+        lock().await("DONE");
+        MoneyMachine second = lock();
+        second.await("DONE");
+        assertEquals(ValueList.of(), second.get("signers"));
+        ByteString salt = harness.salt(CONSUMER);
+        int steward = harness.steward().index;
+        MoneyMachine witness = forge.machine(steward, "00", forge.session(CONSUMER, salt), "Witness");
+
+        assertTrue(witness.takes(
+                CONSUMER, struct("LOCK_PROPOSED", "salt lock line", salt, second.get("whole"), ValueList.of())));
+
+        assertEquals("IDLE", witness.state());
+        assertEquals(List.of(), harness.blocks(steward, "LOCK_WITNESSED"));
     }
 }

@@ -4,7 +4,6 @@ import static io.omerta.protocol.transaction.MoneyHarness.CONSUMER;
 import static io.omerta.protocol.transaction.MoneyHarness.CREDIT;
 import static io.omerta.protocol.transaction.MoneyHarness.HOUR;
 import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
-import static io.omerta.protocol.transaction.MoneyScripts.DAY;
 import static io.omerta.protocol.transaction.MoneyScripts.MINUTE;
 import static io.omerta.protocol.transaction.MoneyScripts.answer;
 import static io.omerta.protocol.transaction.MoneyScripts.begun;
@@ -14,7 +13,6 @@ import static io.omerta.protocol.transaction.MoneyScripts.give;
 import static io.omerta.protocol.transaction.MoneyScripts.known;
 import static io.omerta.protocol.transaction.MoneyScripts.lock;
 import static io.omerta.protocol.transaction.MoneyScripts.lose;
-import static io.omerta.protocol.transaction.MoneyScripts.silence;
 import static io.omerta.protocol.transaction.MoneyScripts.stop;
 
 import io.omerta.protocol.transaction.MoneyScripts.Script;
@@ -36,7 +34,7 @@ final class MoneyLockScripts {
             stop(harness, session);
             harness.runSeconds(65 * MINUTE);
         }));
-        scripts.put("a second session, with witnesses", known(harness -> {
+        scripts.put("a second session", known(harness -> {
             stop(harness, begun(harness, false));
             harness.runSeconds(MINUTE);
             stop(harness, begun(harness, false));
@@ -60,22 +58,6 @@ final class MoneyLockScripts {
             harness.lock(CREDIT, 1, false);
             harness.lock(CREDIT, 1, false);
             harness.runSeconds(2 * HOUR);
-        }));
-        scripts.put("two witnesses that come late", known(harness -> {
-            begun(harness, false);
-            silence(harness, 2, 3);
-            harness.lock(CREDIT, 1, false);
-            harness.runSeconds(15 * MINUTE);
-            harness.network.heal();
-            harness.runSeconds(HOUR);
-        }));
-        scripts.put("two witnesses that never come", known(harness -> {
-            begun(harness, false);
-            silence(harness, 2, 3);
-            harness.lock(CREDIT, 1, false);
-            harness.runSeconds(DAY + HOUR);
-            harness.lock(CREDIT, 1, false);
-            harness.runSeconds(10 * MINUTE);
         }));
         scripts.put("a provider that does not answer", known(harness -> {
             lose(harness, "LOCK_REQUEST");
@@ -125,7 +107,7 @@ final class MoneyLockScripts {
             lock(harness, CONSUMER, CONSUMER, CREDIT);
             lock(harness, PROVIDER, PROVIDER, CREDIT);
             lock(harness, CONSUMER, PROVIDER, 0);
-            long all = MoneyHarness.FUNDS - 10_000 - 5 * 200;
+            long all = harness.consumer().money.node().spendableMicros();
             lock(harness, CONSUMER, PROVIDER, all + 1);
             lock(harness, CONSUMER, PROVIDER, all);
             harness.runSeconds(MINUTE);
@@ -137,9 +119,6 @@ final class MoneyLockScripts {
             Value other = harness.peer(PROVIDER);
             foreign(harness, "00@2", "Consumer", "lock", other, amount, amount, until, nobody);
             foreign(harness, "00@2", "Consumer", "pay", other, amount);
-            foreign(harness, "03@2", "Requester", "query", ValueList.of(other), nobody, nobody);
-            foreign(harness, "03@2", "Requester", "fetch", other, other, new MoneyForge(harness).hash());
-            foreign(harness, "04@2", "Auditor", "audit", other, nobody, nobody);
             foreign(harness, "05@2", "Owner", "check", ValueList.of(other));
         }));
         scripts.put("a price that is too high", known(harness -> {
@@ -152,7 +131,17 @@ final class MoneyLockScripts {
             harness.lock(CREDIT, 1, false);
             harness.runSeconds(MINUTE);
         }));
-        scripts.put("an offer that has expired", known(harness -> {
+        scripts.put("an offer whose time of service is over", known(harness -> {
+            answer(harness.provider(), "omerta.money", "would_begin", new Value.EnumMember("AT_ONCE"));
+            harness.provider()
+                    .turnBad(Variant.of(ShippedTransactions.MONEY_LOCK)
+                            .with("expires NOW() + OFFER_LIFE", "expires NOW() - OFFER_LIFE")
+                            .with("MIN(asked, now + SESSION_MAX - 2 * CLOCK_SKEW)", "now - DURATION(1)")
+                            .compile());
+            harness.lock(CREDIT, 1, false);
+            harness.runSeconds(MINUTE);
+        }));
+        scripts.put("an offer that has expired by the consumer's clock", known(harness -> {
             harness.provider()
                     .turnBad(Variant.of(ShippedTransactions.MONEY_LOCK)
                             .with("expires NOW() + OFFER_LIFE", "expires NOW() - OFFER_LIFE")
@@ -185,21 +174,8 @@ final class MoneyLockScripts {
             harness.network.heal();
             harness.runSeconds(MINUTE);
         }));
-        scripts.put("two witnesses that refuse", known(harness -> {
-            begun(harness, false);
-            answer(harness.peers.get(2), "omerta.money", "witness_lock", Value.Absent.INSTANCE);
-            answer(harness.peers.get(3), "omerta.money", "witness_lock", Value.Absent.INSTANCE);
-            harness.lock(CREDIT, 1, false);
-            harness.runSeconds(MINUTE);
-        }));
         scripts.put("a busy provider", known(harness -> {
             busy(harness, PROVIDER, PROVIDER);
-            harness.lock(CREDIT, 1, false);
-            harness.runSeconds(MINUTE);
-        }));
-        scripts.put("busy witnesses", known(harness -> {
-            begun(harness, false);
-            busy(harness, 2, MoneyHarness.PEERS - 1);
             harness.lock(CREDIT, 1, false);
             harness.runSeconds(MINUTE);
         }));

@@ -18,13 +18,13 @@ record MoneyMachine(MoneyHarness harness, MoneyForge forge, int peer, String tra
     boolean takes(int sender, Struct message) {
         MoneyPeer own = harness.peers.get(peer);
         int taken = own.taken;
-        forge.send(transaction + "@2", session, sender, peer, role, message);
+        forge.send(MoneyHarness.id(transaction), session, sender, peer, role, message);
         assertEquals(List.of(), own.faults);
         return own.taken > taken;
     }
 
     void trigger(String name, Value... arguments) {
-        harness.trigger(peer, MoneyScripts.key(transaction + "@2", session, role), name, arguments);
+        harness.trigger(peer, MoneyScripts.key(MoneyHarness.id(transaction), session, role), name, arguments);
     }
 
     /** Lets time pass until it is in a state. */

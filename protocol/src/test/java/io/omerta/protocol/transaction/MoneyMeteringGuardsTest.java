@@ -142,11 +142,14 @@ class MoneyMeteringGuardsTest {
 
     @Test
     void aMachineThatGoesOnAfterAPauseIsAtRiskAgain() {
+        harness.steward().isAsleep = true;
         MoneyScripts.lose(harness, "RECEIPT");
         provider.await("PAUSED");
-        harness.provider().money.belief().settle(lock(), 0);
+        assertEquals(RATE / 60, harness.riskMicros());
+
         assertTrue(provider.takes(CONSUMER, receipt(CREDIT)));
-        assertTrue(harness.provider().money.belief().riskOf(lock()).isPresent());
+
+        assertEquals(CREDIT + RATE / 60, harness.riskMicros());
     }
 
     @Test
@@ -198,7 +201,7 @@ class MoneyMeteringGuardsTest {
     }
 
     @Test
-    void aMeterDoesNotWorkForALockThatItsBooksRefuse() {
+    void aMeterDoesNotWorkForALockThatItsLedgerRefuses() {
         provider.await("RUNNING");
         Struct other = Forge.changed((Struct) consumer.get("lock"), "amount", new Value.Int(CREDIT));
         Struct unsigned = Forge.changed((Struct) consumer.get("whole"), "lock", other);

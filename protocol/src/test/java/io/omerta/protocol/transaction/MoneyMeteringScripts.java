@@ -35,6 +35,7 @@ final class MoneyMeteringScripts {
             harness.runSeconds(20 * MINUTE);
         }));
         scripts.put("strangers beyond the allowance", strangers(harness -> {
+            harness.steward().isAsleep = true;
             harness.lock(10 * CREDIT, 5, false);
             harness.runSeconds(5 * MINUTE);
             harness.lock(10 * CREDIT, 5, false);

@@ -10,7 +10,6 @@ import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.catchup.Question;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import io.omerta.protocol.wire.ValueList;
@@ -24,7 +23,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 class MoneyNapsTest {
     private static final long MINUTE = 60;
 
-    private final MoneyHarness harness = MoneyHarness.ofAcquaintances(7);
+    private MoneyHarness harness = MoneyHarness.ofAcquaintances(7);
 
     /** As long as the machine really ran: its provider was awake. */
     private long servedSeconds;
@@ -329,8 +328,10 @@ class MoneyNapsTest {
         endsBeforeTheRevision(this::napsOfTheProvider);
     }
 
+    /** Their lag pauses the machine again and again. Whether it then stalls for good depends on the messages' delays. */
     @Test
     void metersThatSleptInTurnBeforeTheRevisionStillLag() {
+        harness = MoneyHarness.ofAcquaintances(1);
         endsBeforeTheRevision(session -> napsOfTheMeters(session, false));
     }
 
@@ -390,32 +391,6 @@ class MoneyNapsTest {
         run(session, 20 * MINUTE);
         long total = ((Value.Int) harness.variable(CONSUMER, "01", session, "Consumer", "total")).value();
         assertTrue(total <= RATE / 60 * 27, total + " for 26 minutes in which it was seen to run");
-    }
-
-    @Test
-    void whoHasSleptAsksAboutLocksThatItHasMissed() {
-        MoneyPeer sleeper = harness.peers.get(7);
-        Hash session = begun(false);
-        Hash lock = (Hash) harness.variable(CONSUMER, "00", session, "Consumer", "lock_hash");
-        assertTrue(sleeper.money.question().isEmpty(), "its hour is not over for anybody");
-        sleep(session, 2 * HOUR, 7);
-        harness.runSeconds(5 * MINUTE);
-        Question question = sleeper.money.question().orElseThrow();
-        assertEquals(List.of(lock, Hash.ofWords(0, 0, 0, 0)), question.locks(), "the second asks for abstentions");
-        assertEquals(List.of(harness.peer(7)), question.accounts());
-        assertEquals(7, question.witnesses().size());
-        assertTrue(!sleeper.money.mine(1).counts(lock));
-        MoneyScripts.ask(
-                harness,
-                "03@2",
-                "Requester",
-                "query",
-                ValueList.of(question.witnesses()),
-                ValueList.of(question.locks()),
-                ValueList.of(List.of()));
-        assertTrue(sleeper.money.mine(1).counts(lock), "others have told it that the lock counts");
-        harness.runSeconds(HOUR);
-        assertTrue(sleeper.money.question().isEmpty(), "it has heard of no rival for an hour");
     }
 
     @Test

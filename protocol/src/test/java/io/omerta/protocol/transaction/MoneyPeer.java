@@ -1,5 +1,7 @@
 package io.omerta.protocol.transaction;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
+
 import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.Input;
@@ -12,9 +14,9 @@ import io.omerta.protocol.machine.Surroundings;
 import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.money.MoneyEffects;
 import io.omerta.protocol.money.MoneyObserver;
-import io.omerta.protocol.money.StatementRefusal;
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.node.MoneySetup;
+import io.omerta.protocol.money.PeerLedger;
+import io.omerta.protocol.peer.v3.V3Ledger;
+import io.omerta.protocol.peer.v3.V3Setup;
 import io.omerta.protocol.session.AskedNode;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.session.NodeIdentity;
@@ -25,6 +27,8 @@ import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.session.SessionLimits;
 import io.omerta.protocol.session.SessionObserver;
 import io.omerta.protocol.session.SessionRefusal;
+import io.omerta.protocol.v3.store.HeapStore;
+import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -37,13 +41,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** A peer of a test of version 2: a session host and real books, each with its journal, on the harness's network and clock. */
+/** A session host with its journal and a v3 ledger with its store, on the harness's network and clock. */
 final class MoneyPeer {
     final int index;
     final NodeIdentity identity;
-    final MoneySetup setup;
     final TestCompute compute;
     private final Machines machines;
 
@@ -56,14 +60,14 @@ final class MoneyPeer {
     /** Whether it has a machine for somebody. */
     boolean hasRoom = true;
 
-    /** What it answers otherwise than its books do. */
+    /** What it answers otherwise than its ledger does. */
     UnaryOperator<NativeLibrary> lies = library -> library;
 
     /** Messages by which one of its machines has moved. */
     int taken;
 
     SessionHost host;
-    MoneyNode money;
+    V3Ledger money;
     private NativeLibrary natives;
 
     /** The last configuration of each machine, ended ones included. */
@@ -85,17 +89,23 @@ final class MoneyPeer {
     private final MoneyHarness harness;
     private final Chain chain;
     private final List<byte[]> journal = new ArrayList<>();
-    private final List<byte[]> books = new ArrayList<>();
+    private final Function<Store, V3Setup> setup;
+    private HeapStore store;
+
+    /** What the ledger has sent during the present input. It leaves once that is durable. */
+    private final List<Packet> outgoing = new ArrayList<>();
+
     private final TreeMap<Long, Long> timers = new TreeMap<>();
     private long timersStarted;
-    private boolean isAnnouncing;
+    private long tickMillis = PeerLedger.NO_TICK;
     private List<TransactionSpec> running = List.of();
 
     @SuppressWarnings("NullAway.Init")
-    MoneyPeer(MoneyHarness harness, int index, NodeIdentity identity, MoneySetup setup) {
+    MoneyPeer(MoneyHarness harness, int index, NodeIdentity identity, HeapStore store, Function<Store, V3Setup> setup) {
         this.harness = harness;
         this.index = index;
         this.identity = identity;
+        this.store = store;
         this.setup = setup;
         this.compute = new TestCompute(harness.identity(SessionHarness.MACHINE));
         this.machines = new Machines();
@@ -106,28 +116,29 @@ final class MoneyPeer {
         return identity.peerId();
     }
 
-    /** Starts it, or restarts it from its journals. */
+    /** Restarts it from its journal and store. */
     void run(List<TransactionSpec> transactions) {
+        start(transactions);
+        meetAll();
+    }
+
+    void start(List<TransactionSpec> transactions) {
         timers.clear();
         running = transactions;
-        money = new MoneyNode(identity, setup, new MoneyObserver() {
-            @Override
-            public void refused(StatementRefusal reason) {
-                refusals.add(reason);
-            }
-        });
+        V3Setup ofLedger = setup.apply(store);
+        money = ofLedger.open(identity, new MoneyObserver() {});
         money.writeTo(new Gossip());
-        money.start(List.copyOf(books), harness.nowMillis());
-        harness.peers.stream()
-                .filter(other -> other != this)
-                .forEach(other -> money.join(other.id(), harness.nowMillis()));
+        money.start(List.of(), harness.nowMillis());
+        money.follow(ofLedger.firstMembers());
+        money.advance(harness.nowMillis());
         NativeLibrary others = ComputeNatives.added(RequestRates.added(NativeLibrary.empty()), machines);
         natives = lies.apply(money.natives().added(others));
         host = new SessionHost(
                 new SessionHost.Setup(
                         identity,
                         chain,
-                        ShippedTransactions.withRoomForLocks(Programs.of(transactions, identity)),
+                        ShippedTransactions.withRoomForLocks(Programs.of(transactions, identity))
+                                .withSuccessor(ShippedTransactions.CLOSING.id(), ShippedTransactions.CLOSING_V3.id()),
                         harness::address,
                         new TestPeerKnowledge(identity),
                         TestNode.EVERYBODY_TRUSTED,
@@ -162,6 +173,7 @@ final class MoneyPeer {
     /** Its lid is opened: what its timers and its owner wanted meanwhile comes now; what others sent is lost. */
     void wake() {
         isAsleep = false;
+        meetAll();
         List<Input> due = List.copyOf(missed);
         missed.clear();
         due.forEach(this::take);
@@ -174,38 +186,68 @@ final class MoneyPeer {
             }
             return;
         }
+        int entries = journal.size();
+        HeapStore before = crashAtEntry < 0 ? store : store.copy();
         money.advance(harness.nowMillis());
         host.on(harness.network.nowNanos(), input, new HostEffects());
         if (crashed) {
+            if (!crashIsLucky) {
+                // An input is one commit of journal and store.
+                journal.subList(entries, journal.size()).clear();
+                store = before;
+            }
             crashed = false;
+            outgoing.clear();
             last.clear();
             restart();
         }
         afterInput();
     }
 
-    private void hear(PeerId from, byte[] payload) {
-        if (!isAsleep) {
-            money.receive(from, payload, harness.nowMillis());
-            afterInput();
+    /** Its links come up anew, as a transport tells both ends after a restart or a sleep. */
+    void meetAll() {
+        for (MoneyPeer other : harness.peers) {
+            if (other != this) {
+                meet(other);
+                other.meet(this);
+            }
         }
     }
 
-    void tick() {
+    private void meet(MoneyPeer other) {
+        atLedger(() -> {
+            money.leave(other.id());
+            money.join(other.id(), harness.nowMillis());
+        });
+    }
+
+    private void atLedger(Runnable input) {
         if (!isAsleep) {
-            money.tick(harness.nowMillis());
+            money.advance(harness.nowMillis());
+            input.run();
             afterInput();
         }
     }
 
     private void afterInput() {
-        money.books().requireInvariants("a peer");
-        if (money.hasNews() && !isAnnouncing) {
-            isAnnouncing = true;
-            harness.network.after(MoneyNode.NEWS_MILLIS * 1_000_000, () -> {
-                isAnnouncing = false;
-                if (!isAsleep) {
-                    money.announce(harness.nowMillis());
+        if (!outgoing.isEmpty()) {
+            assertEquals(List.of(), money.checkInvariants());
+        }
+        for (Packet packet : outgoing) {
+            MoneyPeer to = harness.peers.get(packet.to());
+            harness.gossip(
+                    packet,
+                    () -> to.atLedger(
+                            () -> to.money.receive(id(), new Parcel.Bytes(packet.payload()), harness.nowMillis())));
+        }
+        outgoing.clear();
+        long dueMillis = money.tickDueMillis();
+        if (dueMillis != tickMillis && dueMillis != PeerLedger.NO_TICK) {
+            tickMillis = dueMillis;
+            harness.network.after(Math.max(0, dueMillis - harness.nowMillis()) * 1_000_000, () -> {
+                if (tickMillis == dueMillis) {
+                    tickMillis = PeerLedger.NO_TICK;
+                    atLedger(() -> money.tick(harness.nowMillis()));
                 }
             });
         }
@@ -267,16 +309,12 @@ final class MoneyPeer {
     private final class Gossip implements MoneyEffects {
         @Override
         public void send(PeerId to, Parcel parcel) {
-            byte[] payload = parcel.bytes();
-            int recipient = harness.address(to).orElseThrow();
-            harness.gossip(
-                    new Packet(index, recipient, payload),
-                    () -> harness.peers.get(recipient).hear(id(), payload));
+            outgoing.add(new Packet(index, harness.address(to).orElseThrow(), parcel.bytes()));
         }
 
         @Override
         public void append(byte[] entry) {
-            books.add(entry);
+            throw new AssertionError("the ledger writes only to its store");
         }
 
         @Override
@@ -319,9 +357,6 @@ final class MoneyPeer {
             if (journal.size() == crashAtEntry) {
                 crashAtEntry = -1;
                 crashed = true;
-                if (!crashIsLucky) {
-                    return;
-                }
             }
             journal.add(entry);
         }

@@ -23,7 +23,7 @@ import java.util.List;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
 
-/** The functions of the transactions of version 2 at their limits. */
+/** The functions of the built-in transactions at their limits. */
 class MoneyRulesTest {
     private static final long SECOND = 1_000;
     private static final long HOUR = 3_600 * SECOND;
@@ -56,9 +56,9 @@ class MoneyRulesTest {
                 List.of(
                         "{" + shared + "RETRIES=5, SOON_RETRIES=30, LINE_MAX=4, REQUESTS=30}",
                         "{" + shared + "MISSES_MAX=10, AWAY_RETRIES=6, REQUESTS=30}",
-                        "{" + shared + "SHOW_ROUNDS=6, SIGN_RETRIES=20, RETRIES=5, REQUESTS=30}",
-                        "{" + shared + "RETRIES=5, ASKED_MAX=64, LINE_MAX=16, PAGES_MAX=256, REQUESTS=30}",
-                        "{" + shared + "RETRIES=5, HELD_MAX=32, REQUESTS=10}",
+                        "{" + shared + "RETRIES=5, REQUESTS=30}",
+                        "{" + shared + "RETRIES=5, ENTRIES_MAX=16, STATEMENTS_MAX=512, PAGES_MAX=256, REQUESTS=30}",
+                        "{" + shared + "RETRIES=5, STATEMENTS_MAX=6, REQUESTS=10}",
                         "{" + shared + "RETRIES=3, MISSES_MAX=3, REQUESTS=10}"),
                 counts);
     }

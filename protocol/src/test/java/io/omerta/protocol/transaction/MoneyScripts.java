@@ -17,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
 
-/** Sessions of version 2 in which somebody is silent, lies, sleeps or has too little, and the steps that they share. */
+/** Sessions in which somebody is silent, lies, sleeps or has too little, and the steps that they share. */
 final class MoneyScripts {
     static final long MINUTE = 60;
     static final long DAY = 24 * HOUR;
@@ -25,7 +25,7 @@ final class MoneyScripts {
     /**
      * A session, and what happens in it.
      *
-     * @param isKnown whether all peers believe each other from the start
+     * @param isKnown whether the consumer is a member, and all trust each other
      */
     record Script(boolean isKnown, Consumer<MoneyHarness> events) {
         MoneyHarness harness(long seed) {
@@ -40,8 +40,6 @@ final class MoneyScripts {
         MoneyLockScripts.addTo(scripts);
         MoneyMeteringScripts.addTo(scripts);
         MoneyClosingScripts.addTo(scripts);
-        MoneyQueryScripts.addTo(scripts);
-        MoneyAuditScripts.addTo(scripts);
         MoneyHealthScripts.addTo(scripts);
         return scripts;
     }
@@ -59,14 +57,6 @@ final class MoneyScripts {
         for (int peer = from; peer <= to; peer++) {
             answer(harness.peers.get(peer), "omerta.rate", "within_rate", Value.Bool.FALSE);
         }
-    }
-
-    /** The first lock of the consumer, an hour after it was closed. */
-    static Hash counted(MoneyHarness harness) {
-        Hash session = begun(harness, false);
-        stop(harness, session);
-        harness.runSeconds(HOUR + 5 * MINUTE);
-        return (Hash) harness.variable(CONSUMER, "00", session, "Consumer", "lock_hash");
     }
 
     static ValueList peers(MoneyHarness harness, int... peers) {

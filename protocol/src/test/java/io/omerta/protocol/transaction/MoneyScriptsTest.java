@@ -15,13 +15,13 @@ import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 
 /**
- * What sessions of version 2 come to is what was written down of them, down to the micro-credit, and whoever changes a field of
+ * What sessions come to is what was written down of them, down to the micro-credit, and whoever changes a field of
  * what is said in them, or says it in another's place, is refused, save where a list says otherwise.
  */
 class MoneyScriptsTest {
     private static final String TRANSCRIPTS = "transcripts-of-money.txt";
     private static final String BELIEVED = "believed-of-money.txt";
-    private static final Set<String> TRANSACTIONS = Set.of("00@2", "01@2", "02@2", "03@2", "04@2", "05@2");
+    private static final Set<String> TRANSACTIONS = Set.of("00@2", "01@2", "02@3", "05@2");
 
     /**
      * What a session came to.
@@ -58,8 +58,6 @@ class MoneyScriptsTest {
                 .append('\n');
         harness.violations.forEach(
                 violation -> text.append("violated ").append(violation).append('\n'));
-        // Auditors pass over what is false in an answer, so that a liar cannot spoil the rest.
-        forgeries.believed.removeIf(line -> line.contains(" held."));
         return new Played(text.toString(), forgeries.believed);
     }
 

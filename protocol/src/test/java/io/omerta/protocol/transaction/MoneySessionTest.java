@@ -18,7 +18,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** What a session of version 2 costs, who is paid, and how much its parties say. */
+/** What a session costs, who is paid, and how much its parties say. */
 class MoneySessionTest {
     private static final int ANOTHER = 7;
 
@@ -32,7 +32,7 @@ class MoneySessionTest {
     }
 
     @Test
-    void aProviderIsPaidByTheSecondAndTheRestIsFreeAnHourLater() {
+    void aProviderIsPaidByTheSecondAndTheRestIsFreeAtOnce() {
         MoneyHarness harness = MoneyHarness.ofAcquaintances(3);
         Hash session = harness.lock(10 * CREDIT, 5, false);
         // It serves from its first state on, in which it looks more often whether it is paid.
@@ -42,11 +42,8 @@ class MoneySessionTest {
         harness.runSeconds(10);
         long total = closed(harness);
         assertTrue(Math.abs(total - RATE / 2) <= RATE / HOUR, "half an hour costs " + total);
-        assertEquals(0, harness.free(ANOTHER, PROVIDER));
-        harness.runSeconds(HOUR + 120);
-        // It is also one of the witnesses of the next lock.
-        assertEquals(total + 200, harness.free(ANOTHER, PROVIDER));
-        assertEquals(FUNDS - total - 10_000 - 5 * 200, harness.free(ANOTHER, CONSUMER));
+        assertEquals(total, harness.free(ANOTHER, PROVIDER));
+        assertEquals(FUNDS - total - MoneyHarness.FEE, harness.free(ANOTHER, CONSUMER));
         assertEquals(1, harness.blocks(CONSUMER, "MONEY_PAID").size());
         harness.assertSound();
     }
@@ -81,7 +78,7 @@ class MoneySessionTest {
     }
 
     @Test
-    void anAccountRentsFortyMachinesWithTheSameWitnessesAndMeters() {
+    void anAccountRentsFortyMachinesWithTheSameMeters() {
         MoneyHarness harness = MoneyHarness.ofAcquaintances(6);
         List<Hash> sessions = new ArrayList<>();
         for (int i = 0; i < 40; i++) {

@@ -12,9 +12,9 @@ import io.omerta.protocol.machine.TransactionSpec;
 import io.omerta.protocol.session.NativeLibrary;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
-import io.omerta.protocol.wire.ValueList;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -36,10 +36,10 @@ class MoneyTheftTest {
     }
 
     private static MoneyHarness acquaintances(List<TransactionSpec> transactions) {
-        return new MoneyHarness(1, MoneyHarness.PEERS, 20 * CREDIT, transactions);
+        return MoneyHarness.ofAcquaintances(1, MoneyHarness.PEERS, transactions);
     }
 
-    /** What a provider is paid whose machine answers nobody, as everybody's books have it in the end. */
+    /** What a provider is paid whose machine answers nobody, as everybody's ledger has it in the end. */
     private static long paidForNothing(List<TransactionSpec> transactions) {
         MoneyHarness harness = acquaintances(transactions);
         harness.consumer().compute.connected = false;
@@ -56,16 +56,12 @@ class MoneyTheftTest {
         assertTrue(paidForNothing(with(trusting)) > CREDIT);
     }
 
-    /** What a provider is paid for an hour if its consumer and everybody but a reader of books fall silent then. */
+    /** What a provider is paid for an hour if its consumer and everybody but a reader of the ledger fall silent then. */
     private static long paidBySilence(List<TransactionSpec> transactions) {
         MoneyHarness harness = acquaintances(transactions);
-        Hash session = harness.lock(3 * CREDIT, 2, false);
+        harness.lock(3 * CREDIT, 2, false);
         harness.runSeconds(HOUR);
-        ValueList keepers = (ValueList) harness.variable(PROVIDER, "02", session, "Provider", "keepers");
-        int reader = IntStream.range(2, MoneyHarness.PEERS)
-                .filter(peer -> !keepers.elements().contains(harness.peer(peer)))
-                .findFirst()
-                .orElseThrow();
+        int reader = MoneyHarness.FIRST_OTHER;
         harness.peers.forEach(peer -> peer.isAsleep = peer.index != PROVIDER && peer.index != reader);
         harness.runSeconds(4 * HOUR);
         return harness.free(reader, PROVIDER);
@@ -74,11 +70,10 @@ class MoneyTheftTest {
     @Test
     void whoeverFallsSilentAfterwardsTheProviderIsPaid() {
         assertTrue(paidBySilence(MoneyHarness.SHIPPED) > RATE - MINUTE_MICROS);
-        Variant consenting = Variant.of(ShippedTransactions.CLOSING)
+        Variant consenting = Variant.of(ShippedTransactions.CLOSING_V3)
                 .with(
                         "AWAITING_LAST -> CLOSING on timeout(LAST_WAIT) (",
-                        "AWAITING_LAST -> DONE on timeout(LAST_WAIT) (")
-                .with("(MOD(rounds, SHOW_ROUNDS) != 0 or show_claim(lock_hash))", "MOD(rounds, SHOW_ROUNDS) != 0");
+                        "AWAITING_LAST -> DONE on timeout(LAST_WAIT) (");
         assertEquals(0, paidBySilence(with(consenting)));
     }
 
@@ -140,46 +135,25 @@ class MoneyTheftTest {
         MoneyHarness harness = metered(MoneyHarness.SHIPPED, 3, false);
         long total = closed(harness);
         assertTrue(total <= RATE / 2 + 4 * MINUTE_MICROS, total + " for half an hour");
-        Hash audit = MoneyScripts.ask(
-                harness,
-                "04@2",
-                "Auditor",
-                "audit",
-                harness.peer(2),
-                ValueList.of(List.of(harness.peer(5))),
-                ValueList.of(List.of(harness.peer(PROVIDER))));
-        assertEquals("LIAR", harness.state(MoneyHarness.PEERS - 1, "04", audit, "Auditor"));
         assertEquals(
-                ValueList.of(List.of(harness.peer(2))),
-                harness.variable(MoneyHarness.PEERS - 1, "04", audit, "Auditor", "culprits"));
+                Set.of(harness.peer(2), harness.peer(3), harness.peer(4)),
+                Set.copyOf(harness.provider().money.belief().excluded()));
     }
 
-    /** A consumer whose every next lock follows the same one, and that shows each to another provider. */
-    private static int servedAtOnce(boolean honestWitnesses) {
+    /** How many VMs run after five minutes for a member whose every next lock follows the same one, each for another provider. */
+    private static long served(UnaryOperator<NativeLibrary> providers) {
         MoneyHarness harness = acquaintances(MoneyHarness.SHIPPED);
-        Hash first = harness.lock(CREDIT, 1, false);
-        harness.runSeconds(120);
-        harness.trigger(CONSUMER, MoneyScripts.key("01@2", first, "Consumer"), "stop", new Value.EnumMember("DONE"));
-        harness.runSeconds(120);
         harness.consumer().lie(alwaysTheSame("next_lock"));
-        if (!honestWitnesses) {
-            for (int witness = 1; witness < MoneyHarness.PEERS; witness++) {
-                harness.peers.get(witness).lie(signsEverything(new MoneyForge(harness), harness.peers.get(witness)));
-            }
-        }
         List<Hash> sessions = new ArrayList<>();
         for (int provider = 1; provider < 5; provider++) {
+            harness.peers.get(provider).lie(providers);
             sessions.add(harness.lock(CONSUMER, provider, 50 * CREDIT, 5, false));
         }
-        harness.runMillis(900);
-        int served = 0;
-        for (int provider = 1; provider < 5; provider++) {
-            served += harness.state(provider, "00", sessions.get(provider - 1), "Provider")
-                            .equals("SERVING")
-                    ? 1
-                    : 0;
-        }
-        return served;
+        harness.runSeconds(300);
+        return IntStream.range(1, 5)
+                .filter(provider -> harness.state(provider, "01", sessions.get(provider - 1), "Provider")
+                        .startsWith("RUNNING"))
+                .count();
     }
 
     private static UnaryOperator<NativeLibrary> alwaysTheSame(String function) {
@@ -193,17 +167,12 @@ class MoneyTheftTest {
                 .with(MONEY, "hear_lock", (at, arguments) -> Value.Bool.TRUE);
     }
 
-    private static UnaryOperator<NativeLibrary> signsEverything(MoneyForge forge, MoneyPeer witness) {
-        return library -> library.with(
-                MONEY,
-                "witness_lock",
-                (at, arguments) -> forge.sign(witness.identity, "witnessed lock", forge.hash(arguments.get(0))));
-    }
-
     @Test
     void theSameMoneyShownToManyProvidersAtOnceBuysOneMachine() {
-        assertEquals(1, servedAtOnce(true));
-        assertTrue(servedAtOnce(false) > 1);
+        assertEquals(1, served(library -> library));
+        assertEquals(
+                4,
+                served(library -> library.with(MONEY, "begins", (at, arguments) -> new Value.EnumMember("AT_ONCE"))));
     }
 
     /** When strangers begin for a name with a past that it has written itself, with its own other names. */
@@ -230,36 +199,10 @@ class MoneyTheftTest {
         assertEquals("SERVING", beginsFor(readsThePast));
     }
 
-    /** A consumer that asks its witnesses again until they sign another lock. */
-    private static long signedNextLocks(boolean isHonest) {
-        MoneyHarness harness = acquaintances(MoneyHarness.SHIPPED);
-        harness.lock(CREDIT, 1, false);
-        harness.runSeconds(120);
-        harness.consumer().lie(alwaysTheSame("next_lock"));
-        // An accomplice, so that only the witnesses are in the way.
-        harness.provider()
-                .lie(library -> library.with(MONEY, "would_begin", (at, arguments) -> new Value.EnumMember("AT_ONCE")));
-        MoneyPeer witness = harness.peers.get(2);
-        if (!isHonest) {
-            witness.lie(signsEverything(new MoneyForge(harness), witness));
-        }
-        for (int i = 0; i < 10; i++) {
-            harness.lock(CONSUMER, PROVIDER, 10 * CREDIT, 5, false);
-            harness.runSeconds(10);
-        }
-        return harness.blocks(2, "LOCK_WITNESSED").size();
-    }
-
-    @Test
-    void whoAsksAgainGetsTheSameAnswer() {
-        assertEquals(1, signedNextLocks(true));
-        assertTrue(signedNextLocks(false) > 1);
-    }
-
     /** Version 1 could be captured through its beacon, which decided all draws. */
     @Test
     void nothingIsDrawn() {
-        for (ShippedTransactions transaction : ShippedTransactions.ofVersion(2)) {
+        for (ShippedTransactions transaction : ShippedTransactions.ofVersion(3)) {
             assertTrue(!transaction.source().text().contains("SEEDED_SAMPLE"), transaction::name);
             transaction
                     .model()

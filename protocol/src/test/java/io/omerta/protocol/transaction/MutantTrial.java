@@ -36,7 +36,7 @@ public final class MutantTrial {
 
     private static final Set<ShippedTransactions> SESSIONS =
             EnumSet.of(ShippedTransactions.ESCROW_LOCK, ShippedTransactions.CABAL_ATTESTATION);
-    private static final Set<ShippedTransactions> MONEY = EnumSet.copyOf(ShippedTransactions.ofVersion(2));
+    private static final Set<ShippedTransactions> MONEY = EnumSet.copyOf(ShippedTransactions.ofVersion(3));
     private static final Bounds BOUNDS = new Bounds(1_000, 30);
     private static final Map<ShippedTransactions, List<Class<?>>> TESTS = new LinkedHashMap<>();
 
@@ -90,7 +90,7 @@ public final class MutantTrial {
                         HealthHistoryTest.class,
                         HealthLotteryTest.class));
         MONEY.forEach(
-                transaction -> TESTS.put(transaction, List.of(MoneyQuestionGuardsTest.class, MoneyRulesTest.class)));
+                transaction -> TESTS.put(transaction, List.of(MoneyHealthGuardsTest.class, MoneyRulesTest.class)));
         TESTS.put(
                 ShippedTransactions.MONEY_LOCK,
                 List.of(MoneyLockGuardsTest.class, MoneyRulesTest.class, HostileMoneyTest.class, MoneyTheftTest.class));
@@ -104,11 +104,8 @@ public final class MutantTrial {
                         MoneyNapsTest.class,
                         MoneyTheftTest.class));
         TESTS.put(
-                ShippedTransactions.CLOSING,
+                ShippedTransactions.CLOSING_V3,
                 List.of(MoneyClosingGuardsTest.class, MoneyRulesTest.class, MoneyTheftTest.class));
-        TESTS.put(
-                ShippedTransactions.WORDS,
-                List.of(MoneyQuestionGuardsTest.class, MoneyRulesTest.class, MoneyNapsTest.class));
     }
 
     private MutantTrial() {}
@@ -155,7 +152,7 @@ public final class MutantTrial {
         return List.copyOf(tests);
     }
 
-    /** In which states machines are in each session of version 2 that is looked at. */
+    /** In which states machines are in each session of protocol v3 that is looked at. */
     public static Map<String, Set<String>> visited() {
         Map<String, Set<String>> visited = new LinkedHashMap<>();
         MoneyScripts.all().forEach((name, script) -> {

@@ -7,7 +7,6 @@ import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.protocol.money.MoneyChoices;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import org.junit.jupiter.api.Test;
@@ -20,7 +19,7 @@ class PausedSessionsTest {
     private static final String RUNS = "METERED RUNNING";
     private static final String ENDED = "ENDED ENDED";
 
-    private MoneyHarness harness = MoneyHarness.withGrace(2, MoneyChoices.DEFAULT);
+    private MoneyHarness harness = MoneyHarness.ofAcquaintances(1, 2, MoneyHarness.SHIPPED);
 
     private Hash runFor(long minutes) {
         Hash session = harness.lock(20 * CREDIT, 8, harness.peers.size() > 2);
@@ -33,6 +32,7 @@ class PausedSessionsTest {
         harness.consumer().compute.connected = false;
         harness.runSeconds(60 * minutes);
         harness.network.heal();
+        harness.provider().meetAll();
         harness.consumer().compute.connected = true;
         harness.runSeconds(125);
     }
@@ -62,7 +62,7 @@ class PausedSessionsTest {
     @ParameterizedTest
     @CsvSource({"0, 2", "10, 6", "20, 12"})
     void theOwnersShareLimitsWhatFakedOutagesEarn(int percent, int outagesMax) {
-        harness = MoneyHarness.withGrace(2, new MoneyChoices(MoneyChoices.Witnesses.AUTO, percent));
+        harness = new MoneyHarness(1, 2, true, percent, MoneyHarness.SHIPPED);
         Hash session = runFor(30);
         int outages = 0;
         for (; outages < 30 && harness.states("01", session).equals(RUNS); outages++) {
@@ -99,7 +99,7 @@ class PausedSessionsTest {
 
     @Test
     void metersWaitAsLongAsTheConsumerWould() {
-        harness = MoneyHarness.withGrace(7, MoneyChoices.DEFAULT);
+        harness = MoneyHarness.ofAcquaintances(1);
         Hash session = runFor(30);
         MoneyScripts.leave(harness, session, 20 * CREDIT);
         harness.runSeconds(60);
