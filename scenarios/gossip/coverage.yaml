@@ -9,6 +9,7 @@ description: |
 replications: 20
 duration: "30 min"
 network:
+  contention: none  # as in the published model
   preset: omerta
   nodes: 2000
   loss: off

@@ -8,6 +8,7 @@ replications: 30
 duration: 20 d
 warm_up: 2 d
 network:
+  contention: none  # as in the published model
   preset: omerta
   nodes: 5
   loss: off

@@ -8,6 +8,7 @@ description: |
   and forwards nothing, without and with scores.
 replications: 5
 network:
+  contention: none  # as in the published model
   preset: omerta
   nodes: 500
   overlay: {type: random-regular, degree: 50}

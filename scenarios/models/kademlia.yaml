@@ -8,6 +8,7 @@ description: |
   than any round trip, so only silent nodes time out.
 replications: 20
 network:
+  contention: none  # as in the published model
   preset: omerta
   nodes: 1000
   loss: off

@@ -7,6 +7,7 @@ description: |
 replications: 30
 duration: 2 min
 network:
+  contention: none  # as in the published model
   preset: omerta
   nodes: 200
 workload: {type: swim}

@@ -8,6 +8,7 @@ description: |
   15 %, so ours has to agree with it to within 15 %.
 replications: 20
 network:
+  contention: none  # as in the published model
   preset: simblock-2019
   nodes: 10000
   overlay: {type: random-degree}

@@ -7,6 +7,7 @@ description: |
   protocol with compact blocks, over the delays and rates measured in 2015: slower links, so slower blocks.
 replications: 20
 network:
+  contention: none  # as in the published model
   preset: simblock-2015
   nodes: 600
   overlay: {type: random-degree}

@@ -8,6 +8,7 @@ description: |
   (mean over 100 blocks, one seed). Its seed noise is 10 to 15 %, so ours has to agree with it to within 15 %.
 replications: 20
 network:
+  contention: none  # as in the published model
   preset: simblock-2019
   nodes: 600
   overlay: {type: random-degree}
