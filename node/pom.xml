@@ -240,7 +240,7 @@
                       <fileset dir="${project.build.directory}/notices"/>
                       <!-- The manual links to the built-in protocols, presets and data. -->
                       <fileset dir="${root}" includes="protocol/src/main/resources/**,scenarios/src/main/resources/**" excludes="**/*.properties"/>
-                      <fileset dir="${root}" includes="LICENSE,README.md,SECURITY.md,omerta,scenarios/**,*/docs/**,node/deploy/**,node/examples/**,node/python/**,node/launcher/**,node/package/pin-image.sh"
+                      <fileset dir="${root}" includes="LICENSE,README.md,CHANGELOG.md,SECURITY.md,omerta,scenarios/**,*/docs/**,node/deploy/**,node/examples/**,node/python/**,node/launcher/**,node/package/pin-image.sh"
                                excludes="scenarios/src/**,**/target/**,**/__pycache__/**,**/.*_cache/**,node/examples/*/out/**,node/examples/etcd-raft/etcd-raft,scenarios/pom.xml"/>
                     </copy>
                     <!-- RocksDB has native code for 15 platforms. Those of Linux and macOS on amd64 and arm64 are a third of it. -->

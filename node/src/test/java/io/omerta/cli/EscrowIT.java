@@ -4,17 +4,9 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
-import java.util.ArrayList;
-import java.util.List;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The examples in scenarios/escrow. */
 class EscrowIT {
@@ -30,10 +22,12 @@ class EscrowIT {
     void theCheckerFindsAFalseReportIfNoneIsDropped() {
         Transcript transcript = Transcript.ofFiles();
 
-        int status = Omerta.run(transcript.terminal(), ShellWords.arguments(
-                "omerta check ../scenarios/escrow/attestation.omt --witnesses 2 --set QUORUM=2 --set ROUNDS=1 --set DROPPED=0"
-                        + " --byzantine 1 --trigger 'Consumer.rent(Witness, Provider)'"
-                        + " --trigger 'Provider.serve(Witness, Consumer)' --trigger 'Witness.watch(Vm, Provider)'"));
+        int status = Omerta.run(
+                transcript.terminal(),
+                ShellWords.arguments(
+                        "omerta check ../scenarios/escrow/attestation.omt --witnesses 2 --set QUORUM=2 --set ROUNDS=1 --set DROPPED=0"
+                                + " --byzantine 1 --trigger 'Consumer.rent(Witness, Provider)'"
+                                + " --trigger 'Provider.serve(Witness, Consumer)' --trigger 'Witness.watch(Vm, Provider)'"));
 
         assertEquals(1, status, transcript.out() + transcript.err());
         assertTrue(transcript.out().contains("violated     invariant NotOvercharged"), transcript.out());
