@@ -149,7 +149,8 @@ class ExpelIT {
         network.start("lap");
         awaitKeyOf("bob", "lap");
         network.awaitSteward("bob", "lap");
-        assertEquals(network.shortId("bob"), status("lap", "witnesses"));
+        assertEquals(List.of(network.id("bob")), network.read("lap", history -> history.members()
+                .witnesses()));
         network.stop("lap");
         Files.move(network.folder("lap").root(), temporary.resolve("lost"));
         network.run("lap", "restore", backup).succeeded();

@@ -172,7 +172,7 @@ class StewardIT {
         network.await("the rental's lock", () -> network.credits("ann", "free").equals("0.999"));
     }
 
-    private Configuration rent(long credits) {
+    private Configuration rent(long credits) throws InterruptedException {
         LivePeer peer = network.running("ann").peer();
         ByteString salt = ByteString.of(new byte[] {(byte) credits});
         SessionKey key = new SessionKey(
@@ -189,7 +189,8 @@ class StewardIT {
                         new Value.Int(1_000_000),
                         new Value.Timestamp(peer.nowMillis() + 3_600_000),
                         ValueList.of())));
-        return network.running("ann").look(after -> peer.book().machine(key).orElseThrow());
+        network.await("the session", () -> peer.book().machine(key).isPresent());
+        return peer.book().machine(key).orElseThrow();
     }
 
     /** The seal and the reconciliation that follow a payment take about 2 kB. */

@@ -46,12 +46,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Three members send the same for three rentals and the idle time after each, whether a run reports it or {@code /metrics} does. */
+/** Two members send the same for two rentals and the idle time after each, whether a run reports it or {@code /metrics} does. */
 @Timeout(300)
 class TrafficByKindIT {
-    private static final int NODES = 3;
-    private static final int RENTALS = 3;
-    private static final long PERIOD_SECONDS = 900;
+    /** With a third, a race decides how many copies of a statement travel before the spanning tree is pruned. */
+private static final int NODES = 2;
+
+    private static final int RENTALS = 2;
+
+/** Lock and closing are 15 minutes apart, so that no testimony waits for another. */
+    private static final long PERIOD_SECONDS = 1_800;
 
     /** The time before the rentals is left out, because only live nodes begin without the member list and the admissions. */
     private static final long START_SECONDS = 300;
@@ -74,7 +78,7 @@ class TrafficByKindIT {
                     .formatted(
                             NODES,
                             IntStream.range(0, RENTALS)
-                                    .mapToObj(i -> "{at: %d s, consumer: node_1, provider: node_2, amount: 1 cr}"
+                                    .mapToObj(i -> "{at: %d s, consumer: node_1, provider: node_0, amount: 1.5 cr}"
                                             .formatted(START_SECONDS + 1 + i * PERIOD_SECONDS))
                                     .toList());
 
@@ -116,7 +120,7 @@ class TrafficByKindIT {
         MemberFolders.admit(nodes.get(0), nodes.subList(1, NODES));
     }
 
-    /** As the scenario's: one credit, which lasts ten minutes, locked for two hours. */
+    /** As the scenario's: 1.5 credits, which last 15 minutes, locked for two hours. */
     private void rent(int number) throws InterruptedException {
         RunningNode consumer = nodes.get(1);
         ByteString salt = ByteString.of(ByteBuffer.allocate(32).putInt(number).array());
@@ -129,8 +133,8 @@ class TrafficByKindIT {
                         "lock",
                         List.of(
                                 salt,
-                                nodes.get(2).peerId(),
-                                new Value.Int(1_000_000),
+                                nodes.get(0).peerId(),
+                                new Value.Int(1_500_000),
                                 new Value.Int(6_000_000),
                                 new Value.Timestamp(consumer.peer().nowMillis() + 7_200_000),
                                 ValueList.of())));
@@ -247,7 +251,7 @@ class TrafficByKindIT {
         assertAll(simulated.keySet().stream().map(name -> () -> {
             double expected = simulated.get(name) - simulatedAtStart.get(name);
             assertEquals(name.matches(".*\\.(session|statements)"), expected > 0, name);
-            assertEquals(expected, live.get(name) - liveAtStart.get(name), expected / 10, name);
+assertEquals(expected, live.get(name) - liveAtStart.get(name), expected / 10, name);
         }));
     }
 }

@@ -82,6 +82,15 @@ class JobOnGuestsIT {
         Guests.copyImage(nodes.get(1).images()); // its trial of KVM needs one; later providers get it from the consumer
     }
 
+    /** The consumer is the steward, and admits only peers that it has met. */
+    private void admit(int... providers) throws Exception {
+        for (int provider : providers) {
+            String key = nodes.get(provider).peerId(null).toHex();
+            await(() -> ask("offers").toString().contains(key));
+            node(0, "admit", key);
+        }
+    }
+
     private void start(int node) throws IOException {
         processes.put(
                 node,
@@ -127,6 +136,7 @@ class JobOnGuestsIT {
         for (int node = 0; node < 4; node++) {
             start(node);
         }
+        admit(1, 2, 3);
         await(() -> ask("offers").path("offers").size() == 3);
         String work = "seq $((OMERTA_TASK + $(cat $BASE))) | md5sum";
         Path file = Files.writeString(
@@ -190,6 +200,7 @@ class JobOnGuestsIT {
         String sum = HexFormat.of().formatHex(MessageDigest.getInstance("MD5").digest(input));
         start(0);
         start(1);
+        admit(1);
         await(() -> ask("offers").path("offers").size() == 1);
 
         assertTrue(bytesSentByJob(port, "", sum, "sent to the provider's cache") > input.length);
@@ -276,6 +287,7 @@ class JobOnGuestsIT {
                         .formatted(checkpointEvery));
         start(0);
         start(1);
+        admit(1);
         await(() -> ask("offers").path("offers").size() == 1);
         Transcript said = Transcript.ofFiles();
         CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(() -> Omerta.run(
@@ -409,6 +421,7 @@ class JobOnGuestsIT {
     """);
         start(0);
         start(1);
+        admit(1);
         await(() -> ask("offers").path("offers").size() == 1);
         Transcript said = Transcript.ofFiles();
         CompletableFuture<Integer> exit = CompletableFuture.supplyAsync(() -> Omerta.run(
@@ -421,6 +434,7 @@ class JobOnGuestsIT {
         JobFolder job =
                 new JobFolder(Path.of(ask("swarm_list").at("/jobs/0/results").asText()));
         start(2);
+        admit(2);
         await(() -> exit.isDone()
                 || (Files.exists(job.checkpoint(7))
                         && ask("list").at("/machines/0/seconds").asInt() > 240));

@@ -5,11 +5,13 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.wallet.Amount;
+import io.omerta.node.wallet.RestoreText;
 import io.omerta.protocol.members.MemberCommand;
 import io.omerta.protocol.members.Membership;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.v3.ledger.LedgerTerms;
+import io.omerta.protocol.v3.node.Office;
 import io.omerta.protocol.v3.statement.Refusal;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
@@ -143,10 +145,16 @@ final class V3Admissions implements Admissions {
 
     @Override
     public Optional<String> obstacle(PeerId nextSteward) {
-        return ledger.read(own -> own.node()
-                .office()
-                .listRefusal(nextSteward)
-                .map(why -> own.node().office().isRestoring() ? why + " with \"omerta node restore --confirm\"" : why));
+        return ledger.read(own -> {
+            Office office = own.node().office();
+            return office.listRefusal(nextSteward).map(why -> office.isRestoring() ? why + restoreStep(office) : why);
+        });
+    }
+
+    private String restoreStep(Office office) {
+        List<PeerId> unheard = office.unheardPeers();
+        return " with \"omerta node restore --confirm\""
+                + (unheard.isEmpty() ? "" : ". It waits for " + RestoreText.list(unheard, node.names()::text));
     }
 
     @Override

@@ -74,7 +74,7 @@ final class V3Witnesses {
         }
         members.sign(command, UNCHANGED);
         answer.put("member_list", members.summary(members.membership()));
-        if (next.size() == 2 || next.size() == 3) {
+        if (WitnessChoice.needsUnanimity(next.size())) {
             answer.put(
                     "warning",
                     "with " + next.size() + " witnesses each must testify; one, or four and more, are safer");

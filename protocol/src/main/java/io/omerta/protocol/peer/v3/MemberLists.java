@@ -174,9 +174,12 @@ final class MemberLists {
                         Stream.of(self), present.stream().skip(1).filter(proposal.listed()::contains))
                 .distinct()
                 .toList();
-        boolean fills = command instanceof MemberCommand.Admit || kept.size() < present.size();
+
         Stream<PeerId> candidates = proposal.withGrant().stream().filter(member -> !removed.containsKey(member));
-        return fills ? WitnessChoice.fill(kept, seenMostFirst(candidates)) : kept;
+        if (kept.size() < present.size()) {
+            return WitnessChoice.refill(kept, seenMostFirst(candidates));
+        }
+        return command instanceof MemberCommand.Admit ? WitnessChoice.fill(kept, seenMostFirst(candidates)) : kept;
     }
 
     List<PeerId> removedWitnesses() {

@@ -114,6 +114,19 @@ class StewardOnV3Test {
     }
 
     @Test
+    void aWitnessThatCannotBeReplacedLeavesNoWitnessesThatMustAllTestify() {
+        for (boolean expels : List.of(true, false)) {
+            Town town = Town.founded(4, 4);
+
+            town.get(0)
+                    .order(expels ? new MemberCommand.Expel(town.ids(2, 3)) : new MemberCommand.Remove(town.ids(2, 3)));
+            town.run(5);
+
+            assertEquals(town.ids(0, 1), town.get(3).witnesses());
+        }
+    }
+
+    @Test
     void afterAHandoverTheSuccessorAdmitsAndAllMoneyStays() {
         Town town = Town.empty(3);
         town.get(0).order(new MemberCommand.SetGrant(BALANCE));

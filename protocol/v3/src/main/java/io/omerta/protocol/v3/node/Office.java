@@ -135,7 +135,8 @@ public final class Office {
             return Optional.of("this node was restored, and "
                     + (restore.unheard().isEmpty()
                             ? "has met no member since; wait for one"
-                            : restore.unheard().size() + " peers have not answered yet; wait for them")
+                            : "has not heard from " + restore.unheard().size()
+                                    + " of its members; wait for their answers")
                     + ", or confirm the restore");
         } else if (!present.equals(nextSteward) && !holdsNames) {
             return Optional.of(

@@ -47,6 +47,19 @@ public final class WitnessChoice {
         return List.copyOf(all.subList(0, Math.max(size, present.size())));
     }
 
+    /**
+     * The same after witnesses have left. If only two or three remain, the steward is left alone: else any member that is off would
+     * keep all payments from becoming firm.
+     */
+    public static <T> List<T> refill(List<T> remaining, List<T> candidates) {
+        List<T> filled = fill(remaining, candidates);
+        return needsUnanimity(filled.size()) ? List.of(filled.get(0)) : filled;
+    }
+
+    public static boolean needsUnanimity(int witnesses) {
+        return witnesses == 2 || witnesses == 3;
+    }
+
     /** The successor becomes the first. The former steward takes its place if it had one, so that the number stays. */
     public static List<PeerId> handedOver(List<PeerId> present, PeerId successor) {
         List<PeerId> next = new ArrayList<>(present);
