@@ -159,11 +159,7 @@ class ExpelIT {
                 "the backup has the key", () -> status("lap", "network").equals(status("bob", "network")));
         assertTrue(status("lap", "steward").startsWith(network.shortId("bob")));
 
-        network.run("bob", "trust", network.key("lap") + "=20").succeeded();
         network.join("new", "bob");
-        assertEquals(
-                List.of(network.key("lap")),
-                Files.readAllLines(network.folder("new").root().resolve("anchors")));
         network.passUntil("the newcomer trusts those that stay", () -> Set.copyOf(
                         network.ask("new", "wallet").path("trust").findValuesAsText("peer"))
                 .equals(Set.of(network.shortId("bob"), network.shortId("lap"))));

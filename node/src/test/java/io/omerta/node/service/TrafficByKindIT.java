@@ -50,11 +50,11 @@ import org.junit.jupiter.api.io.TempDir;
 @Timeout(300)
 class TrafficByKindIT {
     /** With a third, a race decides how many copies of a statement travel before the spanning tree is pruned. */
-private static final int NODES = 2;
+    private static final int NODES = 2;
 
     private static final int RENTALS = 2;
 
-/** Lock and closing are 15 minutes apart, so that no testimony waits for another. */
+    /** Lock and closing are 15 minutes apart, so that no testimony waits for another. */
     private static final long PERIOD_SECONDS = 1_800;
 
     /** The time before the rentals is left out, because only live nodes begin without the member list and the admissions. */
@@ -251,7 +251,7 @@ private static final int NODES = 2;
         assertAll(simulated.keySet().stream().map(name -> () -> {
             double expected = simulated.get(name) - simulatedAtStart.get(name);
             assertEquals(name.matches(".*\\.(session|statements)"), expected > 0, name);
-assertEquals(expected, live.get(name) - liveAtStart.get(name), expected / 10, name);
+            assertEquals(expected, live.get(name) - liveAtStart.get(name), expected / 10, name);
         }));
     }
 }
