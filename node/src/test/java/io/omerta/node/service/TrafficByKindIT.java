@@ -73,6 +73,7 @@ class TrafficByKindIT {
             workload:
               type: sessions
               signer: ed25519
+              session_duration: 15 min
               locks: %s
             """
                     .formatted(
