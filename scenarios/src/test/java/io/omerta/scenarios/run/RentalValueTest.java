@@ -73,6 +73,7 @@ class RentalValueTest {
             workload.metered.lock_duration=10 min                               | 1 | 0.95 | 1
             workload.parameters.RECEIPT_EVERY=90 s                              | 0 | 0    | 0
             faults=[{type: crash, at: 6 min, nodes: [node_1], duration: 1 min}] | 0 | 0.48 | 0.6
+            faults=[{type: crash, at: 59 min, nodes: [node_1], duration: 5 min}] | 0 | 5.75 | 5.95
             """)
     void aRunLeadsWithRentalsCompletedAndMoneyPaid(String change, double completed, double leastPaid, double mostPaid) {
         RunOutcome outcome = run(change, "workload.metered.machines={boot: 1 s, boot_failures: 0}");

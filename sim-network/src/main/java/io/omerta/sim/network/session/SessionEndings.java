@@ -1,6 +1,7 @@
 package io.omerta.sim.network.session;
 
 import io.omerta.protocol.machine.MachineInput;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
@@ -17,6 +18,9 @@ import java.util.stream.Stream;
 /** Why the rentals of honest consumers ended, and how many were completed. */
 final class SessionEndings implements SessionListener {
     static final String COMPLETED = "sessions.completed";
+
+    /** Probes are ten seconds apart, and the last may find that the provider has just ended the rental. */
+    private static final long LAST_PROBE_MILLIS = 15_000;
 
     /** The consumer got all that it had asked or locked for. */
     private static final List<String> FULFILLED =
@@ -57,9 +61,17 @@ final class SessionEndings implements SessionListener {
                 && honest.test(node)
                 && outcome.next().variable("reason") instanceof Value.EnumMember reason) {
             boolean isFirstEnd = reasons.put(key.session(), reason.name()) == null;
-            boolean wasServed = outcome.next().variable("seen") instanceof Value.Int millis && millis.value() > 0;
-            completed += isFirstEnd && wasServed && FULFILLED.contains(reason.name()) ? 1 : 0;
+            completed += isFirstEnd && wasServedToTheEnd(outcome.next()) && FULFILLED.contains(reason.name()) ? 1 : 0;
         }
+    }
+
+    /** A consumer also stops when its time is up although the VM is long gone. */
+    private static boolean wasServedToTheEnd(MachineView consumer) {
+        return consumer.variable("seen") instanceof Value.Int millis
+                && millis.value() > 0
+                && consumer.variable("looked_at") instanceof Value.Timestamp looked
+                && consumer.variable("last_reached") instanceof Value.Timestamp reached
+                && looked.millis() - reached.millis() <= LAST_PROBE_MILLIS;
     }
 
     Observation completed() {
