@@ -139,7 +139,7 @@ public final class AttackFolder {
                     .toList();
             if (files.isEmpty()) {
                 throw new InvalidInputException(
-                        folder + " holds no scenarios; name a folder that does, such as scenarios/attacks");
+                        folder + " holds no scenarios; name a folder that does, such as scenarios/attacks-v3");
             }
             return files;
         } catch (IOException e) {

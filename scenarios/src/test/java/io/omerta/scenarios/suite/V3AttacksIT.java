@@ -30,7 +30,7 @@ import org.junit.jupiter.api.TestFactory;
 class V3AttacksIT {
     private static final List<Entry> ATTACKS = AttackFolder.load(Path.of("attacks-v3"), List.of(), List.of());
 
-    /** The others attack the market. */
+    /** The others are honest rentals, or attack single guards or the market. */
     private static final List<Entry> ON_THE_LEDGER = ATTACKS.stream()
             .filter(entry -> entry.attack().id().startsWith("L"))
             .toList();
@@ -105,7 +105,7 @@ class V3AttacksIT {
     }
 
     @Test
-    void theRowsOfTheGuaranteesAreTheControlsAndCoverEveryDefenceOfTheLedger() throws IOException {
+    void theRowsOfTheGuaranteesAreTheControlsAndCoverEveryDefence() throws IOException {
         Set<String> rows = new TreeSet<>();
         Files.readAllLines(Path.of("docs", "guarantees.md")).stream()
                 .dropWhile(line -> !line.startsWith("| you are"))
@@ -124,8 +124,7 @@ class V3AttacksIT {
                         entry.attack().id() + " " + control.without().get(0))));
 
         assertEquals(controls, rows);
-        Flaw.of(3).stream()
-                .filter(flaw -> flaw.patch().isEmpty())
+        Flaw.of(3)
                 .forEach(flaw -> assertTrue(
                         controls.stream().anyMatch(control -> control.endsWith(" " + flaw.word())), flaw.word()));
     }
