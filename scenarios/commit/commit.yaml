@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 title: Blocking in two-phase commit when coordinators crash
 description: >-
   Prepared participants wait for the coordinator's decision and poll for it. A fifth of the nodes are down for 20

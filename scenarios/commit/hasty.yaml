@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 title: Two-phase commit with an unsafe timeout
 description: >-
   A prepared participant aborts on its own after five seconds without a decision. Without faults, that never happens.

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 title: Kademlia lookups under churn
 description: |
   Nodes of a Kademlia network are online for an hour on average and offline for twenty minutes, with the heavy tail that

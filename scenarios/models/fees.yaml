@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 title: Transaction waiting time by fee
 description: |
   Transactions bid for block space at 80 % load. Waits by fee are compared with those of Huberman, Leshno and Moallemi

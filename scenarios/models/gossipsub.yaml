@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 title: Hops and duplicates of GossipSub
 description: |
   Messages spread through five hundred nodes by GossipSub v1.1, each with fifty connections and a mesh of eight as in

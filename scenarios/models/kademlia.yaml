@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 title: Hops of a lookup in Kademlia
 description: |
   A thousand nodes look each other up, asking one node at a time. Hops are compared with those on the random graph that

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 title: Revenue of a selfish miner
 description: |
   One pool withholds its blocks and publishes them when that wastes the work of others. Its share of the blocks in the

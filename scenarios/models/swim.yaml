@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 title: Failure detection time in SWIM
 description: |
   Ten of two hundred members fail. The periods until a failed member is first probed are compared with e / (e - 1), the

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: geo-satellite
 title: A network with geostationary satellite links
 description: |

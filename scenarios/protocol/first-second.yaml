@@ -1,18 +1,16 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: first-second
 title: Time from request to start of service
 description: |
-  Peers with earlier trades rent VMs for a minute each, with 1 % message loss. The time from the consumer's request to
-  the start of service covers the offer, four witness signatures and delivery of the lock. A VM's boot time comes on
-  top.
+  Members rent VMs for a minute each, with 1 % message loss. The time from the consumer's request to the start of
+  service covers the request, the offer and delivery of the lock. No witness is asked first. A VM's boot time comes on top.
 replications: 5
 duration: 25 min
 faults: [{type: loss, at: 0 s, duration: 25 min, nodes: all, probability: 0.01}]
 network: {preset: omerta, nodes: 16, loss: off}
 workload:
   type: sessions
-  metered: {with_witnesses: all}
   session_duration: 1 min
   balance: 100 cr
   hourly_rate: 2 cr

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: insufficient-balance
 title: Consumers ask for more than they have
 description: |
@@ -16,6 +16,7 @@ workload:
     - {at: 2 min, consumer: node_0, provider: node_1, amount: 150 cr}
     - {at: 2 min, consumer: node_2, provider: node_3, amount: 100000001 ucr}
     - {at: 2 min, consumer: node_4, provider: node_5, amount: 99 cr}
+  ledger: {admitted: [node_0, node_2]}
   faulty: [{nodes: [node_0, node_2], behaviour: reckless-consumer}]
 expect:
   - {id: three-are-asked-for, metric: sessions.begun, over: every, equals: 3, tolerance: {absolute: 0}}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: partition-during-consensus
 title: A partition while locks are being made
 description: |
@@ -20,3 +20,5 @@ faults:
 expect:
   - {id: some-fail, metric: sessions.failed, over: every, at_least: 1}
   - {id: some-are-served, metric: sessions.served, over: every, at_least: 10}
+  - {id: every-payment-counts, metric: books.confirmed, over: every, at_least: 100}
+  - {id: ledgers-agree, metric: books.differing, over: every, at_most: 0}

@@ -1,12 +1,12 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: random-swarm
 title: Swarm testing with random faults and Byzantine nodes
 description: |
   Complete sessions among seven nodes. Two are Byzantine: they sign conflicting locks and closings, unfunded locks, and
   in others' names. Each replication draws and prints its faults: lost, duplicated, reordered or corrupted messages, a
   partition, crashes with recovery from the journal, and clock skew. No node may lose more than its trust limits for the
-  Byzantine nodes plus its allowance, no honest node may be convicted, every session must end in time, and the ledgers
+  Byzantine nodes plus its allowance, no firm payment may be lost, every session must end in time, and the ledgers
   must converge. Run it with many replications.
 replications: 30
 duration: 8 h
@@ -40,13 +40,12 @@ swarm:
   vary:
     - key: workload.metered
       values:
-        - "{lock_duration: 30 min, required_properties: [books-converge], strangers: [node_0, node_1], with_witnesses: all}"
-        - "{lock_duration: 30 min, required_properties: [books-converge], strangers: [node_0]}"
-        - "{lock_duration: 30 min, required_properties: [books-converge], dealt: 5 cr, with_witnesses: {count: 4}}"
+        - "{lock_duration: 30 min, required_properties: [books-converge]}"
+        - "{lock_duration: 30 min, required_properties: [books-converge], dealt: 5 cr}"
+    - {key: workload.ledger, values: ["{}", "{admitted: [node_1]}", "{admitted: [node_0, node_1]}"]}
     - {key: workload.session_duration, values: [20 min, 5 min]}
     - {key: "workload.faulty[0].behaviour", values: [chain-writing-peer, chain-writing-peer, twice-locking-consumer, forking-consumer]}
 expect:
   - {id: some-are-served, metric: sessions.served, at_least: 1}
-  - {id: others-can-tell, metric: books.compared, at_least: 1}
-  - {id: liars-are-proved, metric: proofs.culprits, over: any, at_least: 1}
+  - {id: money-is-spent-twice, metric: books.contested_slots, over: any, at_least: 1}
   - {id: nodes-crash, metric: sessions.crashes, over: any, at_least: 1}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: restart-from-journal
 title: Every node crashes and recovers from its journal
 description: |
@@ -23,4 +23,6 @@ faults:
 expect:
   - {id: all-crashed, metric: sessions.crashes, over: every, at_least: 28}
   - {id: some-are-served, metric: sessions.served, over: every, at_least: 10}
-  - {id: nobody-is-proved-a-liar, metric: proofs.culprits, over: every, at_most: 0}
+  - {id: nobody-signs-a-rival, metric: books.contested_slots, over: every, at_most: 0}
+  - {id: no-witness-testifies-twice, metric: books.double_witnesses, over: every, at_most: 0}
+  - {id: every-payment-counts, metric: books.confirmed, over: every, at_least: 100}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: slow-network
 title: Sessions over satellite, DSL and mobile links
 description: |
@@ -22,4 +22,5 @@ workload:
 expect:
   - {id: most-are-served, metric: sessions.served, at_least: 19}
   - {id: no-pause, metric: metering.pauses, at_most: 0.5}
-  - {id: timeouts-fire, metric: sessions.timeouts, over: every, at_least: 1}
+  - {id: messages-are-lost, metric: network.drop_rate, over: every, at_least: 0.001}
+  - {id: every-payment-counts, metric: books.confirmed, over: every, at_least: 100}

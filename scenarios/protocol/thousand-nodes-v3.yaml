@@ -3,7 +3,8 @@ schema_version: 3
 name: thousand-nodes-v3
 title: A day of a thousand full nodes on protocol v3
 description: |
-  The rentals of thousand-nodes.yaml on the ledger of protocol v3, with seven witnesses.
+  Every node keeps a ledger, and rents a VM for an hour once a day on average. Seven of them are witnesses. This is the
+  simulator's headline benchmark; `.ci/bench-sessions` runs it.
 replications: 1
 duration: 1 d
 network:

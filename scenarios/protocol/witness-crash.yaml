@@ -1,32 +1,29 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: witness-crash
-title: Witnesses are down when a lock is made
+title: Witnesses are down during a rental
 description: |
-  The consumer's first lock appoints the five other nodes as witnesses, and four must sign its next lock. With one
-  witness down, that lock is made at once. With two down it is signed when they return, too late to be used, and the
-  provider closes it without payment. A consumer that has detected their absence signs nothing.
+  Three of four witnesses make a payment firm. With one down, a rental is served and its payment becomes firm. With two
+  down it is served just as soon, on the provider's trust, and the payment counts in every ledger. It becomes firm
+  only when they return.
 replications: 5
-duration: 30 min
+duration: 2 h
 network: {preset: omerta, nodes: 6, loss: off, overlay: {type: complete}}
 workload:
   type: sessions
-  metered: {with_witnesses: all}
-  roles: {consumers: [node_0], providers: [node_1]}
+  ledger: {steward: node_2, witnesses: [node_3, node_4, node_5]}
   session_duration: 2 min
-  locks:
-    - {at: 2 min, consumer: node_0, provider: node_1, amount: 10 cr}
-    - {at: 10 min, consumer: node_0, provider: node_1, amount: 10 cr}
+  locks: [{at: 10 min, consumer: node_0, provider: node_1, amount: 10 cr}]
 faults:
-  - {type: crash, at: 8 min, duration: 10 min, nodes: [node_2], in_flight: drop}
+  - {type: crash, at: 8 min, nodes: [node_3], in_flight: drop}
 variants:
   - {name: one-gone}
-  - {name: two-gone, set: {"faults[0].nodes": [node_2, node_3]}}
-  - {name: two-long-gone, set: {"faults[0]": {type: crash, at: 3 min, duration: 15 min, nodes: [node_2, node_3]}}}
+  - {name: two-gone, set: {"faults[0].nodes": [node_3, node_4]}}
+  - {name: two-return, set: {"faults[0].nodes": [node_3, node_4], "faults[0].duration": 1 h}}
 expect:
-  - {id: both-are-served, variant: one-gone, metric: sessions.served, over: every, at_least: 2}
-  - {id: at-once, variant: one-gone, metric: locks.p99, over: every, at_most: 5}
-  - {id: the-second-comes-too-late, variant: two-gone, metric: sessions.served, over: every, at_most: 1}
-  - {id: no-lock-is-signed, variant: two-long-gone, metric: sessions.settled, over: every, at_most: 1}
-  - {id: the-consumer-is-blocked, variant: two-long-gone, metric: locks.blocked, over: every, at_least: 14 min}
-  - {id: and-is-closed, variant: two-gone, metric: sessions.settled, over: every, at_least: 2}
+  - {id: served-at-once, metric: metering.first_second, over: every, at_most: 5}
+  - {id: the-payment-counts, metric: books.confirmed, over: every, at_least: 100}
+  - {id: three-make-it-firm, variant: one-gone, metric: books.firm, over: every, at_least: 100}
+  - {id: two-do-not, variant: two-gone, metric: books.firm, over: every, at_most: 0}
+  - {id: firm-after-their-return, variant: two-return, metric: books.firm, over: every, at_least: 100}
+  - {id: and-not-before, variant: two-return, metric: books.time_to_firm, over: every, at_least: 57 min}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: down-provider
 title: A provider that is down when its unpaid minute ends
 description: |
@@ -16,3 +16,5 @@ workload:
 faults:
   - {type: pause, at: 130 s, nodes: [node_0]}
   - {type: crash, at: 280 s, duration: 50 s, nodes: [node_1]}
+expect:
+  - {id: the-rental-begins, metric: sessions.served, over: every, at_least: 1}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: late-provider
 title: A provider starts late and bills the waiting time
 description: |
@@ -28,3 +28,5 @@ workload:
         - transaction: "01@2"
           replace: "told_at = NOW() SEND(consumer, MACHINE_STATE { lock lock_hash })"
           with: "told_at = NOW() SEND(consumer, MACHINE_STATE { lock lock_hash, count MIN(count * 4, count + DURATION(500)) })"
+expect:
+  - {id: the-consumer-leaves, metric: sessions.ended.unserved, over: every, at_least: 1}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: simblock-propagation-10000
 title: Block propagation through ten thousand nodes
 description: |

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 1
+schema_version: 3
 name: simblock-propagation-2015
 title: Block propagation in the Bitcoin network of 2015
 description: |

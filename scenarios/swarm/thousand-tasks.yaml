@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 title: A batch job of a thousand tasks on fifty home computers under churn
 description: |
   A consumer has 1,000 tasks of 20 minutes and rents up to 50 VMs, one per provider. The providers are home computers
@@ -7,8 +7,8 @@ description: |
   job's time, cost and lost work, without checkpoints and with one every five minutes. A replication takes a minute or
   two.
 
-  Returning nodes ask their peers what they missed. A provider that leaves during a session claims its last receipt when
-  it returns; until then the difference is in books.unpaid.
+  Returning nodes fetch the statements that they missed. A provider that leaves during a session closes its lock when it
+  returns.
 replications: 3
 duration: 3 d
 x-homes: &homes [
@@ -32,4 +32,6 @@ variants:
   - {name: always-on}
   - {name: come-and-go, set: &churn {faults: [{type: churn, at: 0 s, nodes: *homes, session: 6 h, absence: 6 h, shape: 0.5, start: online}]}}
   - {name: with-checkpoints, set: {<<: *churn, workload.metered.job.checkpoint: 5 min}}
+expect:
+  - {id: no-task-fails, metric: job.failed, over: every, at_most: 0}
 report: {lead: [job.time, job.cost, job.work_lost]}

@@ -55,9 +55,19 @@ class ShortMemoryTest {
     @Test
     void aHuntDoesNotTakeItForAFinding() throws Exception {
         String lives =
-                Project.ROOT.resolve("scenarios/protocol/many-lives.yaml").toString();
+                Project.ROOT.resolve("scenarios/version-1/happy-path.yaml").toString();
 
-        String said = said(2, "-Xmx64m", "hunt", lives, "--runs", "1");
+        String said = said(
+                2,
+                "-Xmx64m",
+                "hunt",
+                lives,
+                "--runs",
+                "1",
+                "--set",
+                "network.nodes=1000",
+                "--set",
+                "workload={type: sessions, sessions: 10000, interval: 200 ms, roles: {shuffled_up_to: 1000}, trace: values}");
 
         assertTrue(said.contains("a run ran out of memory"), said);
     }

@@ -229,7 +229,7 @@ class OwnProtocolAttacksIT {
             exchange.close();
         });
         server.start();
-        String command = SMALL + "--attacker llm --model m --base-url http://127.0.0.1:"
+        String command = SMALL + "--attacker llm --prompt-version 1 --model m --base-url http://127.0.0.1:"
                 + server.getAddress().getPort() + "/v1";
         try {
             redteam(0, command + " --attempts 1");

@@ -61,7 +61,8 @@ final class MutantSearch {
     }
 
     private static Scenario load(String file, long seed) {
-        return ScenarioLoader.load(HUNTS.resolve(file), List.of("seed=" + seed, "replications=1"));
+        return ScenarioLoader.load(
+                HUNTS.resolve(file), List.of("schema_version=2", "expect=[]", "seed=" + seed, "replications=1"));
     }
 
     /** The tests of protocol/v2 are on the class path of a worker only. */

@@ -14,7 +14,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 /** What is measured of money when whole peers go and come back. */
 class AbsentPeersTest {
 
-    /** One peer is away for the first lock of an account and there for its second; the first is forgotten when the run ends. */
+    /** One peer is away for the first lock of an account and there for its second. */
     @Test
     void whoComesBackCountsAllPayments() {
         Map<String, Double> seen = run(
@@ -22,9 +22,9 @@ class AbsentPeersTest {
                 "faults=[{type: crash, at: 5 min, duration: 8 h, nodes: [node_4]}]",
                 "workload.locks=[{at: 10 min, consumer: node_0, provider: node_1, amount: 1 cr},"
                         + " {at: 9 h, consumer: node_0, provider: node_2, amount: 1 cr}]");
-        assertEquals(2.0, seen.get("books.compared"));
+        assertEquals(2.0, seen.get("sessions.paid"));
         assertEquals(0.0, seen.get("violations.bounded-losses"));
-        assertEquals(100.0, seen.get("books.accepted"));
+        assertEquals(100.0, seen.get("books.confirmed"));
     }
 
     @Test

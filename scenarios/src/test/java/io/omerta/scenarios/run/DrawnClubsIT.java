@@ -38,7 +38,7 @@ class DrawnClubsIT {
     void clubsSurviveExpulsionsHandoversAndAStewardThatLeaves() {
         RunOutcome run = Runs.run(ScenarioLoader.load(
                 Path.of("network/club-stewards.yaml"),
-                List.of("workload.departure=0.4", "workload.days=5", "seed=100")));
+                List.of("schema_version=2", "workload.departure=0.4", "workload.days=5", "seed=100")));
         Map<String, Double> means = Runs.metrics(run);
 
         run.result().verdicts().forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));

@@ -89,7 +89,7 @@ class RecoveryTest {
     @Test
     void theHealedCoreSettlesEverySession() {
         RunOutcome outcome =
-                Runs.run(ScenarioLoader.load(Path.of("protocol", "healed-core.yaml"), List.of("replications=2")));
+                Runs.run(ScenarioLoader.load(Path.of("protocol", "healed-core-v3.yaml"), List.of("replications=2")));
 
         assertEquals(
                 List.of(),

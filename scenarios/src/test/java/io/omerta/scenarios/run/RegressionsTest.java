@@ -39,28 +39,10 @@ class RegressionsTest {
     }
 
     private static final Map<String, Repair> REPAIRS = new TreeMap<>(Map.of(
-            "cut-off-consumer.yaml",
-            new Repair(
-                    "00",
-                    "composes Consumer.UNRELEASED -> 02 Consumer.settle_unattested"
-                            + " { terms TERMS(result.decision) }",
-                    "escrow-freed"),
             "down-provider.yaml",
             new Repair("01@2", "MAX(left, DURATION(0)) + SHORT_CHECK", "MAX(left, SLEPT)", "fair-pay"),
             "late-provider.yaml",
-            new Repair("01@2", "probed = MAX(probed, count - MAX(RECEIPT_EVERY, NOW() - looked_at))", "fair-pay"),
-            "paused-consumer.yaml",
-            new Repair("00", "composes Consumer.RELEASED -> 01 Consumer.lock_released", "settled-once"),
-            "raised-at-once.yaml",
-            new Repair(
-                    "00",
-                    "APPEND(chain, CONSUMER_RESERVATION { amount topup.new_total,"
-                            + " expires_at NOW() + CONSENSUS_TIMEOUT + CONSENSUS_TIMEOUT })",
-                    "conservation"),
-            "released-and-settled.yaml",
-            new Repair("00", "composes Consumer.RELEASED -> 02 Consumer.lock_released", "settled-once"),
-            "unheard-witness.yaml",
-            new Repair("00", "BROADCAST(unheard, LOCK_UNUSED)", "escrow-freed")));
+            new Repair("01@2", "probed = MAX(probed, count - MAX(RECEIPT_EVERY, NOW() - looked_at))", "fair-pay")));
 
     private static List<String> violated(String file, String... changes) {
         return Runs.run(ScenarioLoader.load(FOLDER.resolve(file), List.of(changes))).result().verdicts().stream()

@@ -27,7 +27,6 @@ class ShippedExpectationsTest {
                         "models/swim",
                         "protocol/balance-propagation",
                         "protocol/double-lock",
-                        "protocol/double-lock-proved",
                         "protocol/first-second",
                         "protocol/happy-path",
                         "protocol/healed-core-v3",

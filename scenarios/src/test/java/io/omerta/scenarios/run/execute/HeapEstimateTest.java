@@ -9,12 +9,15 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.Runs;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
 public class HeapEstimateTest {
     public static Scenario benchmark(String... settings) {
-        return ScenarioLoader.load(Path.of("protocol", "thousand-nodes.yaml"), List.of(settings));
+        List<String> overrides = new ArrayList<>(List.of("schema_version=2", "expect=[]"));
+        overrides.addAll(List.of(settings));
+        return ScenarioLoader.load(Path.of("protocol", "thousand-nodes-v3.yaml"), overrides);
     }
 
     private static String inOneGib(String... settings) {
