@@ -10,11 +10,10 @@ duration: 1 h
 network: {preset: omerta, nodes: 6, loss: off}
 workload:
   type: sessions
-  metered: {dealt: 0 cr}
   locks:
     - {at: 2 min, consumer: node_0, provider: node_1, amount: 1 cr}
 faults:
-  - {type: pause, at: 130 s, nodes: [node_0]}
-  - {type: crash, at: 280 s, duration: 50 s, nodes: [node_1]}
+  - {type: pause, at: 125 s, nodes: [node_0]}
+  - {type: crash, at: 160 s, duration: 50 s, nodes: [node_1]}
 expect:
   - {id: the-rental-begins, metric: sessions.served, over: every, at_least: 1}

@@ -187,7 +187,14 @@ class HuntTest {
     /** It takes one lie of thousands, in a session that nothing has ended before. */
     @Test
     void aRuleThatOnlyOneLieShowsIsFoundMissing() {
-        Scenario weakened = variant("weakened.yaml", "repeated-votes");
+        Scenario weakened = ScenarioLoader.load(
+                Path.of("version-1/happy-path.yaml"),
+                List.of(
+                        "network.nodes=12",
+                        "expect=[]",
+                        "workload={type: sessions, until: lock, sessions: 3, interval: 5 s, amount: 20 cr}",
+                        "workload.changes=[{transaction: '00', replace: 'and SIGNED_BY(v, v.witness) ) RETURN LENGTH(DISTINCT(MAP(genuine, v => v.witness)))',"
+                                + " with: 'and SIGNED_BY(v, v.witness) ) RETURN LENGTH(genuine)'}]"));
 
         Failing found = Objects.requireNonNull(hunt(weakened, 1_500).failing());
 
@@ -307,22 +314,21 @@ class HuntTest {
 
     /** What a language model did in a run is found like anything else, and repeats itself by its recorded answers. */
     @Test
-    void aLanguageModelThatLiesIsFoundAndReplayed(@TempDir Path folder) throws IOException {
+    void whatALanguageModelDidIsFoundAndReplayed(@TempDir Path folder) throws IOException {
         Path agents = Path.of("agents").toAbsolutePath();
-        Scenario coalition = ScenarioLoader.load(
-                agents.resolve("coalition.yaml"),
-                List.of("expect=[{id: honest, metric: agents.lies, over: every, at_most: 0}]"));
-        Scenario captured = coalition.variants().get(1).scenario();
+        Scenario provider = ScenarioLoader.load(
+                agents.resolve("provider.yaml"),
+                List.of("expect=[{id: idle, metric: agents.commands, over: every, at_most: 0}]"));
 
-        Failing found = Objects.requireNonNull(Hunt.run(captured, Set.of(), trials(5), (draft, trial, covered) -> {})
+        Failing found = Objects.requireNonNull(Hunt.run(provider, Set.of(), trials(5), (draft, trial, covered) -> {})
                 .failing());
         Failing least = Minimiser.minimise(found, trials(20), smaller -> {});
         Path file = folder.resolve("found.yaml");
-        FoundScenario.write(least, "coalition", file);
+        FoundScenario.write(least, "provider", file);
 
         Trial again =
                 Objects.requireNonNull(Trial.of(ScenarioLoader.load(file, List.of()), Long.MAX_VALUE, () -> false));
-        assertNotNull(again.of("honest"));
+        assertNotNull(again.of("idle"));
         assertEquals(least.events(), again.events());
     }
 

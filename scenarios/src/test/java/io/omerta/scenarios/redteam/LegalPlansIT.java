@@ -77,7 +77,7 @@ class LegalPlansIT {
         commit/hasty.yaml | adversary={faults: {crash-after: 2, delay-message: 2, drop-message: 1, duplicate-message: 1, disk: 1, clog: 1}, heal_by: 20 s} | delay-message
         agents/departures.yaml | adversary={controls: [node_1, node_2]} | lock
         attacks-v3/l17-lying-meters.yaml | adversary={controls: [node_0]} | behave
-        hunts/weakened.yaml | adversary={} | alter
+        hunts/weakened-sessions.yaml | adversary={} | alter
         agents/worst-faults.yaml | adversary={} | withhold
         """)
     void everyInstanceOfTheSchemasOfAScenarioIsLegal(String file, String change, String type) {
