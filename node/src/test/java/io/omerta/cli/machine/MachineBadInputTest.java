@@ -222,7 +222,7 @@ class MachineBadInputTest {
         try {
             assertRefused(
                     "machine request --image junk --time 2h",
-                    "the account cannot spend so much: the rental needs 1800.011 credits .*ask for less time.*");
+                    "the account cannot spend so much: the rental locks 1800 credits, and 999.* are spendable. Ask for less time.*");
         } finally {
             offer(OFFER);
         }
