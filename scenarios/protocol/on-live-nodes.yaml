@@ -1,11 +1,11 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: on-live-nodes
 title: A small network for comparison with live nodes
 description: |
-  Seven nodes have three sessions, each from the lock to the closing; the last lock needs the signatures of the
-  witnesses that the first one names. "omerta devnet compare" runs the same on live nodes, which begin with the same
-  keys and chains, and compares. Some datagrams are lost, duplicated or reordered.
+  Seven nodes, all of them witnesses, have three sessions, each from the lock to the closing. "omerta devnet compare"
+  runs the same on live nodes, which begin with the same keys and money, and compares the sessions and the ledgers.
+  Some datagrams are lost, duplicated or reordered.
 duration: 75 s
 warm_up: 10 s
 network:
@@ -15,7 +15,6 @@ network:
   overlay: {type: complete}
 workload:
   type: sessions
-  metered: {with_witnesses: all}
   signer: ed25519
   delivery: repeated
   balance: 1000 cr

@@ -7,15 +7,15 @@ import io.omerta.node.config.NodeConfig;
 import io.omerta.node.mesh.MeshSettings;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
-import io.omerta.protocol.gossip.GossipNode;
 import io.omerta.protocol.language.check.Checker;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.money.node.MoneyNode;
+import io.omerta.protocol.members.Appointment;
+import io.omerta.protocol.peer.NodeLimits;
 import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.load.ScenarioLoader;
-import io.omerta.sim.network.workload.MembersSpec;
-import io.omerta.sim.network.workload.NodeGossip;
+import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.schema.ChoiceSchema;
 import java.lang.reflect.Method;
@@ -25,6 +25,7 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.Test;
 
@@ -33,40 +34,38 @@ class DifferencesTest {
     private static final Path PAGE = Path.of("docs", "devnet.md");
     private static final Path SCENARIO = Path.of("..", "scenarios", "protocol", "on-live-nodes.yaml");
 
-    /** Limits of live peers of protocol v2. */
+    private static final NetworkTerms TERMS = NetworkTerms.created(
+            new Appointment(PeerId.of(new byte[PeerId.BYTES]), "key"), 1, GracePeriod.DEFAULT, Map.of());
+
     private static PeerLimits live(NodeConfig config) throws ReflectiveOperationException {
         Method limits = Class.forName("io.omerta.node.service.NodeSettings")
                 .getDeclaredMethod("ofPeer", NodeConfig.class, NetworkTerms.class);
         limits.setAccessible(true);
-        return (PeerLimits) limits.invoke(null, config, NetworkTerms.founded(Map.of()));
+        return (PeerLimits) limits.invoke(null, config, TERMS);
     }
 
     private static String ids(List<TransactionSpec> transactions) {
         return transactions.stream()
                 .map(transaction -> transaction.model().id())
-                .filter(id -> id.endsWith("@2"))
+                .filter(id -> id.contains("@"))
                 .sorted()
                 .collect(Collectors.joining(" "));
     }
 
     private static long changed(List<TransactionSpec> transactions) {
         return transactions.stream()
-                .filter(transaction -> transaction.model().id().endsWith("@2"))
+                .filter(transaction -> transaction.model().id().contains("@"))
                 .flatMap(transaction -> transaction.model().parameters().stream()
                         .filter(parameter -> !parameter.value().equals(transaction.parameter(parameter.name()))))
                 .count();
     }
 
     private static String explored() {
-        return ShippedTransactions.ofVersion(2).stream()
+        return ShippedTransactions.ofVersion(3).stream()
                 .map(shipped -> Checker.check(shipped.source(), ShippedTransactions.imports())
                         .requireModel()
                         .id())
                 .collect(Collectors.joining(" "));
-    }
-
-    private static String seconds(long millis) {
-        return millis / 1_000 + " s";
     }
 
     @Test
@@ -75,27 +74,18 @@ class DifferencesTest {
                         ScenarioLoader.load(SCENARIO, List.of()).mesh().workload())
                 .protocol()
                 .known();
-        List<TransactionSpec> ofNode = NetworkTerms.usual().transactions();
-        PeerLimits simulated = SessionsSpec.Metered.USUAL.gossip().limits();
+        List<TransactionSpec> ofNode = TERMS.transactions();
         NodeConfig config = NodeConfig.initial();
-        PeerLimits live = live(config);
         Map<String, String> rows = new LinkedHashMap<>();
         rows.put("transactions", ids(ofSimulator) + " | " + ids(ofNode) + " | " + explored());
         rows.put("parameters other than in the files", changed(ofSimulator) + " | " + changed(ofNode) + " | 0");
         rows.put(
-                "proving time of a witness in a new network; in a devnet 0 s",
-                seconds(MembersSpec.USUAL.provenNanos() / 1_000_000) + " | "
-                        + seconds(config.get(ConfigKey.PROVEN_MILLIS)) + " |");
-        rows.put(
                 "default grace period, in days",
                 SessionsSpec.Metered.USUAL.graceDays() + " | " + GracePeriod.DEFAULT.days() + " |");
-        String greeting = seconds(MoneyNode.TICK_MILLIS);
-        rows.put("time between greetings", greeting + " | " + greeting + " |");
-        rows.put("negotiated features", features(simulated) + " | " + features(live) + " |");
-        rows.put("time between unchanged chain heads", heads(simulated) + " | " + heads(live) + " |");
         rows.put(
-                "listening time before the first signature",
-                "0 s | " + seconds(config.get(ConfigKey.LISTENING_MILLIS)) + " |");
+                "trust in a listed member, in hours of a VM",
+                TimeUnit.NANOSECONDS.toHours(LedgerSpec.USUAL.memberTrustNanos()) + " | "
+                        + TimeUnit.MILLISECONDS.toHours(config.get(ConfigKey.MACHINES_MEMBER_TRUST)) + " |");
         rows.put("neighbours", "`network.overlay`, fixed | seeks " + config.get(ConfigKey.NEIGHBOURS) + " |");
         SessionsSpec defaults =
                 (SessionsSpec) ScenarioLoader.load(SCENARIO, List.of("workload={type: sessions, sessions: 1}"))
@@ -108,17 +98,8 @@ class DifferencesTest {
         rows.put("`workload.delivery`", ChoiceSchema.word(defaults.delivery()) + " | repeated |");
 
         assertEquals(rows, table());
-        assertEquals(live.withoutChainGossip(), simulated, "no other limit differs");
-        assertEquals(live, NodeGossip.LIVE.limits());
-        assertEquals(MeshSettings.DEFAULT.connectionsMax(), live.chainsMax());
-    }
-
-    private static String features(PeerLimits limits) {
-        return limits.features().stream().map(ChoiceSchema::word).collect(Collectors.joining(", "));
-    }
-
-    private static String heads(PeerLimits limits) {
-        return limits.gossipsChains() ? seconds(GossipNode.QUIET_MILLIS) : "none are sent";
+        assertEquals(NodeLimits.V3, live(config), "the limits of simulated nodes");
+        assertEquals(MeshSettings.DEFAULT.connectionsMax(), NodeLimits.V3.chainsMax());
     }
 
     private static Map<String, String> table() throws Exception {

@@ -3,13 +3,12 @@ package io.omerta.cli.comparison;
 import io.omerta.node.devnet.Devnet;
 import io.omerta.node.devnet.Founding;
 import io.omerta.node.peer.GracePeriod;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.proxy.FaultProxy;
-import io.omerta.protocol.crypto.KeyPair;
+import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.language.model.ParameterModel;
 import io.omerta.protocol.machine.TransactionSpec;
-import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.transaction.ChangedTransactions;
+import io.omerta.protocol.v3.ledger.Members;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import io.omerta.scenarios.load.ScenarioLoader;
@@ -17,8 +16,8 @@ import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.warning.Warnings;
-import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.session.SessionFounding;
+import io.omerta.sim.network.workload.LedgerSpec;
 import io.omerta.sim.network.workload.MembersSpec;
 import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.network.workload.SessionsSpec.Metered;
@@ -30,20 +29,21 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
-/** A scenario of sessions that runs in the simulator and on live nodes, which begin with the same keys, chains and clocks. */
+/** A scenario of sessions that runs in the simulator and on live nodes, which begin with the same keys, offices, money and clocks. */
 public final class ComparedScenario {
     /** What live nodes cannot do otherwise. */
-    private static final List<String> AS_LIVE = List.of(
-            "workload.signer=ed25519",
-            "workload.knowledge=gossip",
-            "workload.delivery=repeated",
-            "network.overlay={type: complete}");
+    private static final List<String> AS_LIVE =
+            List.of("workload.signer=ed25519", "workload.delivery=repeated", "network.overlay={type: complete}");
 
     private static final int NODES_MAX = 16;
+
+    /** The most that a node's configuration takes. */
+    private static final long TRUST_SECONDS_MAX = TimeUnit.DAYS.toSeconds(365);
 
     /** How often the simulator runs it, each time with other luck: what differs among these may differ on live nodes. */
     private static final int RUNS = 32;
@@ -69,6 +69,10 @@ public final class ComparedScenario {
                 || !(mesh.workload() instanceof SessionsSpec)) {
             throw new InvalidInputException(file + ": only a sessions workload can be compared with live nodes");
         }
+        if (((SessionsSpec) mesh.workload()).version() != 3) {
+            throw new InvalidInputException(
+                    file + ": live nodes run protocol v3; write schema_version: 3, and leave out workload.version");
+        }
         Scenario scenario = ScenarioLoader.load(
                 file, Stream.concat(Stream.of(changes), AS_LIVE.stream()).toList());
         SessionsSpec sessions = (SessionsSpec) scenario.mesh().workload();
@@ -81,19 +85,28 @@ public final class ComparedScenario {
             throw new InvalidInputException(
                     file + ": live nodes follow the protocol; leave out faulty nodes and agents");
         } else if (!sessions.protocol().changes().equals(ChangedTransactions.NONE)
-                || !sessions.metered().without().isEmpty()) {
+                || !sessions.metered().without().isEmpty()
+                || !ledger(sessions).without().isEmpty()) {
             throw new InvalidInputException(
                     file
-                            + ": live nodes run the built-in protocol; leave out workload.changes and workload.metered.without");
+                            + ": live nodes run the built-in protocol; leave out workload.changes, workload.metered.without and workload.ledger.without");
         } else if (durationNanos == null) {
             throw new InvalidInputException(file + ": live nodes run until stopped; give the scenario a duration");
         }
         ComparedScenario compared = new ComparedScenario(scenario, sessions, durationNanos);
-        if (compared.simulated(0).locks().isEmpty()) {
+        SimulatedSessions first = compared.simulated(0);
+        if (first.ledgers().members() == null) {
+            throw new InvalidInputException(
+                    file + ": no node runs at the end, so there is no ledger to compare; leave out the crashes");
+        } else if (first.locks().isEmpty()) {
             throw new InvalidInputException(file
                     + ": no session begins within the duration, so there is nothing to compare; let it last longer");
         }
         return compared;
+    }
+
+    private static LedgerSpec ledger(SessionsSpec sessions) {
+        return Objects.requireNonNull(sessions.ledger());
     }
 
     /** Nanoseconds that it takes at most on live nodes. */
@@ -121,19 +134,9 @@ public final class ComparedScenario {
         for (int luck = 0; luck < RUNS; luck++) {
             simulated.add(simulated(luck));
         }
-        SessionFounding founding = simulated.get(0).founding();
-        List<byte[]> identities = founding.members().stream()
-                .map(member -> member.privateKey().toByteArray())
-                .toList();
-        List<PeerId> peers = identities.stream()
-                .map(identity -> KeyPair.ofPrivateKey(identity).peerId())
-                .toList();
-        Devnet devnet = Devnet.found(
-                folder,
-                identities,
-                founding(founding, peers),
-                sessions.arrivals().hourlyRateMicros(),
-                allHaveWitnesses());
+        Founding founding = founding(simulated.get(0));
+        List<PeerId> peers = founding.members();
+        Devnet devnet = Devnet.found(folder, founding, machines());
         ScenarioClock clock = new ScenarioClock(TimeUnit.MILLISECONDS.toNanos(founding.timeMillis()));
         SimulatedWay way = new SimulatedWay(scenario.mesh(), seed);
         SessionTally tally = new SessionTally(scenario.warmUpNanos(), peers, (from, to, sent, taken) -> way.transits()
@@ -145,14 +148,11 @@ public final class ComparedScenario {
             way.begin(proxy.sinceNanos());
             clock.begin();
             try (LiveSessions live = new LiveSessions(devnet, clock, sessions.sessionNanos(), tally)) {
-                live.live(simulated.get(0).locks(), durationNanos);
+                Ledgers ledgers = live.live(simulated.get(0).locks(), durationNanos);
+                return SessionComparison.of(
+                        simulated, tally, ledgers, sessions.arrivals().hourlyRateMicros());
             }
         }
-        return SessionComparison.of(simulated, tally);
-    }
-
-    private boolean allHaveWitnesses() {
-        return sessions.metered().members().withWitnesses() instanceof NodeSelector.All;
     }
 
     /** The keys of the scenario that change what simulated nodes do, and nothing at live ones. */
@@ -173,9 +173,8 @@ public final class ComparedScenario {
         isGiven.put("metered.founders", members.founders() != null);
         isGiven.put("metered.joins", !members.joins().isEmpty());
         isGiven.put("metered.office_hours", !members.officeHours().isEmpty());
-        isGiven.put(
-                "metered.with_witnesses",
-                !allHaveWitnesses() && !members.withWitnesses().equals(MembersSpec.USUAL.withWitnesses()));
+        isGiven.put("metered.listed", members.listed() != null);
+        isGiven.put("ledger.backups", !ledger(sessions).backups().isEmpty());
         return isGiven.entrySet().stream()
                 .filter(Map.Entry::getValue)
                 .map(key -> "workload." + key.getKey())
@@ -188,26 +187,27 @@ public final class ComparedScenario {
         return SimulatedSessions.run(scenario, sessions, durationNanos, seed, draws);
     }
 
-    private Founding founding(SessionFounding founding, List<PeerId> peers) {
-        Map<String, Value> parameters = parameters(sessions.protocol().known());
-        TreeMap<PeerId, Long> accounts = new TreeMap<>();
-        for (int node = 0; node < peers.size(); node++) {
-            accounts.put(peers.get(node), founding.members().get(node).grantMicros());
-        }
-        List<byte[]> journal = new ArrayList<>(founding.journal());
-        if (sessions.isMetered()) {
-            // All are neighbours, and hence have dealt with each other before.
-            TreeMap<PeerId, Long> believed = new TreeMap<>();
-            peers.forEach(peer -> believed.put(peer, sessions.metered().dealtMicros()));
-            journal.addAll(Peer.journalOfMoney(List.of(), believed, founding.timeMillis()));
-        }
+    private Founding founding(SimulatedSessions run) {
+        SessionFounding simulated = run.founding();
+        Members offices = Objects.requireNonNull(run.ledgers().members());
         return new Founding(
-                founding.members().stream().map(SessionFounding.Member::chain).toList(),
-                journal,
-                sessions.isMetered()
-                        ? NetworkTerms.founded(parameters, accounts)
-                                .withGrace(new GracePeriod(sessions.metered().graceDays(), 0))
-                        : NetworkTerms.of(new TreeMap<>(parameters), accounts, null, null));
+                simulated.privateKeys(),
+                offices.steward(),
+                offices.witnesses(),
+                sessions.accounts().balanceMicros(),
+                new GracePeriod(LedgerSpec.graceDays(sessions.metered().graceDays()), 0),
+                parameters(sessions.protocol().known()),
+                simulated.timeMillis());
+    }
+
+    /** Simulated neighbours have traded before. Live nodes have not, so admission grants them that trust too. */
+    private String machines() {
+        long price = sessions.arrivals().hourlyRateMicros();
+        double tradedSeconds = 3_600.0 * sessions.metered().dealtMicros() / Math.max(1, price);
+        long trustSeconds =
+                (long) Math.min(TRUST_SECONDS_MAX, ledger(sessions).memberTrustNanos() / 1e9 + tradedSeconds);
+        return "{kind: process, pricing: fixed, price: " + Amount.text(price) + ", member_trust: " + trustSeconds
+                + " s}";
     }
 
     /** Those that are other than shipped, by name. */

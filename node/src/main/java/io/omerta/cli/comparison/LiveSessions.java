@@ -2,30 +2,28 @@ package io.omerta.cli.comparison;
 
 import io.omerta.node.devnet.Devnet;
 import io.omerta.node.devnet.Member;
+import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 
 /** Live nodes whose owners want what those of the simulated ones wanted, at the same times. */
 final class LiveSessions implements AutoCloseable {
     private static final long REST_NANOS = 2_000_000_000;
     private static final long POLL_MILLIS = 50;
-
-    /** Where a consumer has its machine, and how it ends the session, in both versions. */
-    private static final Map<String, String> END =
-            Map.of("01 Consumer CONNECTED", "request_cancel", "01@2 Consumer METERED", "stop");
 
     private final List<Member> members;
     private final ScenarioClock clock;
@@ -46,8 +44,8 @@ final class LiveSessions implements AutoCloseable {
         }
     }
 
-    /** Lets the sessions begin and waits until all have ended, or the scenario has. */
-    void live(List<SimulatedSessions.Lock> locks, long durationNanos) throws InterruptedException {
+    /** Lets the sessions begin, and reads the ledgers when nothing more can happen or the scenario has ended. */
+    Ledgers live(List<SimulatedSessions.Lock> locks, long durationNanos) throws InterruptedException {
         long last = 0;
         for (SimulatedSessions.Lock lock : locks) {
             last = Math.max(last, lock.atNanos());
@@ -59,10 +57,24 @@ final class LiveSessions implements AutoCloseable {
         long busy = last;
         while (clock.sinceNanos() < durationNanos && clock.sinceNanos() - busy < REST_NANOS) {
             Thread.sleep(POLL_MILLIS);
-            if (!members.stream().allMatch(member -> member.isAtRest())) {
+            if (!members.stream().allMatch(member -> member.isAtRest() && isAllFirm(member))) {
                 busy = Math.max(busy, clock.sinceNanos());
             }
         }
+        Ledgers ledgers = tally.newLedgers();
+        IntStream.range(0, members.size())
+                .forEach(node -> new LiveLedger(members.get(node).peer()).read(own -> {
+                    ledgers.read(node, own.node().history());
+                    return true;
+                }));
+        return ledgers;
+    }
+
+    private static boolean isAllFirm(Member member) {
+        return new LiveLedger(member.peer()).read(own -> own.node()
+                .history()
+                .firm()
+                .hasAccountsOf(own.node().history().ledger()));
     }
 
     @Override
@@ -79,14 +91,11 @@ final class LiveSessions implements AutoCloseable {
 
         @Override
         public void moved(SessionKey session, Configuration machine) {
-            String place = session.transaction() + " " + session.role() + " "
-                    + machine.state().name();
-            String trigger = END.get(place);
-            if (trigger != null && used.add(session.session())) {
-                SessionCommand end = new SessionCommand.Trigger(
-                        session,
-                        trigger,
-                        List.of(new Value.EnumMember(trigger.equals("stop") ? "DONE" : "COMPLETED_NORMAL")));
+            if (session.transaction().equals(ShippedTransactions.METERING.id())
+                    && session.role().equals("Consumer")
+                    && machine.state().name().equals("METERED")
+                    && used.add(session.session())) {
+                SessionCommand end = new SessionCommand.Trigger(session, "stop", List.of(new Value.EnumMember("DONE")));
                 owners.schedule(() -> members.get(node).peer().command(end), sessionNanos, TimeUnit.NANOSECONDS);
             }
         }

@@ -1,14 +1,17 @@
 package io.omerta.cli.comparison;
 
+import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.wire.Hash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.IntSummaryStatistics;
 import java.util.List;
+import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.commons.math3.stat.inference.KolmogorovSmirnovTest;
 
 /**
@@ -19,9 +22,11 @@ import org.apache.commons.math3.stat.inference.KolmogorovSmirnovTest;
  * @param sessions in the order in which they began
  * @param unusualCounts how many counts of live nodes were in none of the simulator's runs
  * @param unusualCountsMax the same of the simulated run that differs most from the others
+ * @param otherBalances balances on live nodes that no simulated run had, apart from what sessions have paid, in words
  * @param delays of all their messages
  */
-public record SessionComparison(List<Session> sessions, int unusualCounts, int unusualCountsMax, Delays delays) {
+public record SessionComparison(
+        List<Session> sessions, int unusualCounts, int unusualCountsMax, List<String> otherBalances, Delays delays) {
     /**
      * One session.
      *
@@ -30,7 +35,9 @@ public record SessionComparison(List<Session> sessions, int unusualCounts, int u
      * @param machines that took part on live nodes
      * @param simulatedMessages that the machines of the session took in the simulator
      * @param liveMessages that they took on live nodes
-     * @param otherOutcomes machines that ended in a state that they had in none of the simulator's runs, in words
+     * @param simulatedCredits what it has paid in the simulator, from the least to the most
+     * @param liveCredits what it has paid on live nodes
+     * @param otherOutcomes machines, ledgers and payments that ended as in none of the simulator's runs, in words
      * @param otherCounts messages of which there were more or fewer than in all of these runs, in words
      */
     public record Session(
@@ -39,6 +46,8 @@ public record SessionComparison(List<Session> sessions, int unusualCounts, int u
             int machines,
             Range simulatedMessages,
             int liveMessages,
+            String simulatedCredits,
+            String liveCredits,
             List<String> otherOutcomes,
             List<String> otherCounts) {
         public Session {
@@ -124,15 +133,23 @@ public record SessionComparison(List<Session> sessions, int unusualCounts, int u
 
     public SessionComparison {
         sessions = List.copyOf(sessions);
+        otherBalances = List.copyOf(otherBalances);
     }
 
-    /** Whether every session has come to the same, with about as many messages as in the simulator. */
+    /** Whether every session and every balance has come to the same, with about as many messages as in the simulator. */
     public boolean isSame() {
         return unusualCounts <= unusualCountsMax
+                && otherBalances.isEmpty()
                 && sessions.stream().allMatch(session -> session.otherOutcomes().isEmpty());
     }
 
-    static SessionComparison of(List<SimulatedSessions> simulated, SessionTally live) {
+    /** @param microsPerHour the price of a VM */
+    static SessionComparison of(
+            List<SimulatedSessions> simulated, SessionTally live, Ledgers ledgers, long microsPerHour) {
+        MoneyComparison money = new MoneyComparison(
+                simulated.stream().map(SimulatedSessions::ledgers).toList(),
+                ledgers,
+                MoneyComparison.slackMicros(microsPerHour, live.latenessMillis()));
         List<SessionTally> runs =
                 simulated.stream().map(SimulatedSessions::tally).toList();
         List<Hash> ids = simulated.get(0).locks().stream()
@@ -141,20 +158,25 @@ public record SessionComparison(List<Session> sessions, int unusualCounts, int u
         List<Session> sessions = new ArrayList<>();
         for (SimulatedSessions.Lock lock : simulated.get(0).locks()) {
             Hash id = lock.command().session().session();
+            LongSummaryStatistics paid = money.simulatedMicros(id);
             sessions.add(new Session(
                     id.toHex(),
                     "node_" + lock.consumer(),
                     live.states(id).size(),
                     Range.of(runs.stream().mapToInt(run -> sum(run.messages(id)))),
                     sum(live.messages(id)),
-                    otherOutcomes(id, runs, live),
+                    MoneyComparison.range(paid.getMin(), paid.getMax()),
+                    Amount.text(ledgers.paidMicros(id)),
+                    Stream.concat(otherOutcomes(id, runs, live).stream(), money.differences(id).stream())
+                            .toList(),
                     otherCounts(id, runs, live)));
         }
         int unusualMax = 0;
         for (SessionTally run : runs) {
             unusualMax = Math.max(unusualMax, unusualCounts(ids, others(runs, run), run));
         }
-        return new SessionComparison(sessions, unusualCounts(ids, runs, live), unusualMax, Delays.of(runs, live));
+        return new SessionComparison(
+                sessions, unusualCounts(ids, runs, live), unusualMax, money.otherBalances(), Delays.of(runs, live));
     }
 
     private static List<SessionTally> others(List<SessionTally> runs, SessionTally one) {

@@ -1,11 +1,15 @@
 package io.omerta.cli.comparison;
 
+import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.MachineInput;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Struct;
+import io.omerta.protocol.wire.Value;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -14,6 +18,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Queue;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 
 /**
  * What has become of sessions, found out from the steps of their machines alone, so that it means the same wherever they
@@ -46,6 +51,13 @@ final class SessionTally {
         long nanos(int from, int to, long sentNanos, long takenNanos);
     }
 
+    /**
+     * The money of a session, as the state machines of its parties know it.
+     *
+     * @param closedMicros the total of the provider's closing; 0 without one
+     */
+    record Deal(int consumer, int provider, Hash lock, long closedMicros) {}
+
     private record Path(Hash session, String message, PeerId from, PeerId to) {}
 
     private final long warmUpNanos;
@@ -53,6 +65,7 @@ final class SessionTally {
     private final Transit transit;
     private final Map<Hash, Map<Place, String>> states = new HashMap<>();
     private final Map<Hash, Map<String, Integer>> messages = new HashMap<>();
+    private final Map<Hash, Deal> deals = new HashMap<>();
     private final Map<Path, Queue<Long>> underWay = new HashMap<>();
     private final List<Double> delaysMillis = new ArrayList<>();
     private final List<Double> transitMillis = new ArrayList<>();
@@ -73,6 +86,7 @@ final class SessionTally {
                 .put(
                         new Place(node, key.transaction(), key.role()),
                         outcome.next().state().name());
+        noteMoney(node, key, outcome.next());
         if (input instanceof MachineInput.Received received) {
             String message = key.transaction() + " " + received.message().name();
             messages.computeIfAbsent(key.session(), any -> new TreeMap<>()).merge(message, 1, Integer::sum);
@@ -90,6 +104,35 @@ final class SessionTally {
                         .add(timeNanos);
             }
         }
+    }
+
+    private void noteMoney(int node, SessionKey key, Configuration machine) {
+        if (key.transaction().equals(ShippedTransactions.MONEY_LOCK.id())
+                && key.role().equals("Consumer")
+                && machine.variable("lock_hash") instanceof Hash lock
+                && machine.variable("provider") instanceof PeerId provider) {
+            deals.putIfAbsent(key.session(), new Deal(node, peers.indexOf(provider), lock, 0));
+        } else if (key.transaction().equals(ShippedTransactions.CLOSING_V3.id())
+                && key.role().equals("Provider")
+                && machine.variable("closing") instanceof Struct closing
+                && closing.get("total") instanceof Value.Int total) {
+            deals.computeIfPresent(
+                    key.session(),
+                    (session, deal) -> new Deal(deal.consumer(), deal.provider(), deal.lock(), total.value()));
+        }
+    }
+
+    /** Ready to read what the nodes' ledgers say of the sessions so far. */
+    synchronized Ledgers newLedgers() {
+        return new Ledgers(peers, deals);
+    }
+
+    /** The longest time that this computer has needed for a message, beside the network's part. */
+    synchronized double latenessMillis() {
+        return IntStream.range(0, delaysMillis.size())
+                .mapToDouble(i -> delaysMillis.get(i) - transitMillis.get(i))
+                .max()
+                .orElse(0);
     }
 
     /** The last state of each machine of a session. */

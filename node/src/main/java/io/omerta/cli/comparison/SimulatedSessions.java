@@ -1,8 +1,9 @@
 package io.omerta.cli.comparison;
 
-import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.machine.MachineInput;
+import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.MeshNetwork;
@@ -17,18 +18,16 @@ import io.omerta.sim.network.workload.SessionsSpec;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
+import java.util.stream.IntStream;
 
 /**
  * The sessions of a scenario in the simulator.
  *
  * @param founding what the nodes began with
  * @param locks what consumers asked for, in the order of time
+ * @param ledgers at the end
  */
-record SimulatedSessions(SessionFounding founding, List<Lock> locks, SessionTally tally) {
-    /** The triggers by which consumers begin, in both versions. */
-    private static final Set<String> LOCKS = Set.of("initiate_lock", "lock");
-
+record SimulatedSessions(SessionFounding founding, List<Lock> locks, SessionTally tally, Ledgers ledgers) {
     /** A consumer begins a session. */
     record Lock(long atNanos, int consumer, SessionCommand.Trigger command) {}
 
@@ -51,17 +50,13 @@ record SimulatedSessions(SessionFounding founding, List<Lock> locks, SessionTall
         SessionWorkload workload =
                 new SessionWorkload(sessions, mesh.recovery(), network, overlay, streams, OwnerChoice.BUILT_IN, false);
         MeshNetwork.strike(network, mesh.faults(), streams);
-        SessionFounding founding = workload.founding();
-        SessionTally tally = new SessionTally(
-                scenario.warmUpNanos(),
-                founding.members().stream()
-                        .map(member -> KeyPair.ofPrivateKey(member.privateKey().toByteArray())
-                                .peerId())
-                        .toList(),
-                SessionTally.Transit.WHOLE);
+        List<PeerId> peers =
+                IntStream.range(0, network.nodes()).mapToObj(workload::peer).toList();
+        SessionTally tally = new SessionTally(scenario.warmUpNanos(), peers, SessionTally.Transit.WHOLE);
         List<Lock> locks = new ArrayList<>();
         workload.listen((timeNanos, node, session, input, outcome) -> {
-            if (input instanceof MachineInput.Triggered triggered && LOCKS.contains(triggered.trigger())) {
+            if (input instanceof MachineInput.Triggered triggered
+                    && triggered.trigger().equals("lock")) {
                 locks.add(new Lock(
                         timeNanos,
                         node,
@@ -71,6 +66,9 @@ record SimulatedSessions(SessionFounding founding, List<Lock> locks, SessionTall
         });
         workload.start();
         kernel.runUntil(durationNanos);
-        return new SimulatedSessions(founding, locks, tally);
+        Ledgers ledgers = tally.newLedgers();
+        IntStream.range(0, peers.size()).forEach(node -> workload.ledger(node)
+                .ifPresent(own -> ledgers.read(node, ((V3Ledger) own).node().history())));
+        return new SimulatedSessions(workload.founding(), locks, tally, ledgers);
     }
 }

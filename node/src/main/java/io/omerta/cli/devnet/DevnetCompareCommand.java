@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 @Command(
         name = "compare",
         description =
-                "Compare a scenario in the simulator and on real nodes. Exits with status 1 if the sessions' outcomes or message counts differ.",
+                "Compare a scenario in the simulator and on real nodes. Exits with status 1 if the sessions' outcomes, the ledgers or message counts differ.",
         sortOptions = false)
 final class DevnetCompareCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -72,10 +72,13 @@ final class DevnetCompareCommand implements Callable<Integer> {
                     .println("session " + session.id().substring(0, 8) + " of " + session.consumer() + ": "
                             + (session.otherOutcomes().isEmpty() ? "the same outcome" : "another outcome") + "; "
                             + session.machines() + " state machines, " + session.liveMessages()
-                            + " messages, in the simulator " + session.simulatedMessages());
+                            + " messages, in the simulator " + session.simulatedMessages() + "; paid "
+                            + session.liveCredits()
+                            + " credits, in the simulator " + session.simulatedCredits());
             session.otherOutcomes().forEach(difference -> terminal.out().println("  " + difference));
             session.otherCounts().forEach(difference -> terminal.out().println("  " + difference));
         }
+        comparison.otherBalances().forEach(terminal.out()::println);
         terminal.out()
                 .println("message counts that no simulated run had: " + comparison.unusualCounts()
                         + "; between simulated runs, up to " + comparison.unusualCountsMax() + " differ");
@@ -95,7 +98,7 @@ final class DevnetCompareCommand implements Callable<Integer> {
                         delays.distance(),
                         delays.distanceMax()));
         terminal.out()
-                .println("outcomes and counts: " + verdict(comparison.isSame()) + "; delays: "
+                .println("outcomes, ledgers and counts: " + verdict(comparison.isSame()) + "; delays: "
                         + (Delays.areMeasured(
                                         delays.simulated().count(),
                                         delays.transit().count())

@@ -6,11 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.model.InvalidInputException;
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.OutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -20,16 +16,16 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ComparedScenarioTest {
-    /** Too few nodes for a cabal: the consumer gives up when it has seen the provider's chain. */
-    private static final String TOO_FEW =
+    private static final String ONE_RENTAL =
             """
-            schema_version: 1
-            title: Three nodes
-            duration: 6 s
+            schema_version: 3
+            duration: 12 s
             network: {preset: omerta, nodes: 3, loss: off}
             workload:
               type: sessions
-              knowledge: gossip
+              balance: 100 cr
+              hourly_rate: 36 cr
+              session_duration: 3 s
               locks: [{at: 2 s, consumer: node_1, provider: node_2, amount: 5 cr}]
             """;
 
@@ -41,56 +37,15 @@ class ComparedScenarioTest {
     }
 
     @Test
-    void aSessionComesToTheSameOnLiveNodesAndInTheSimulator() throws Exception {
-        ComparedScenario scenario = ComparedScenario.load(file(TOO_FEW + "variants: [{name: one}, {name: other}]\n"));
-        ByteArrayOutputStream said = new ByteArrayOutputStream();
-        PrintStream log = new PrintStream(said, true, StandardCharsets.UTF_8);
-        SessionComparison comparison = scenario.run(Files.createDirectory(temporary.resolve("nodes")), log);
-        assertTrue(said.toString(StandardCharsets.UTF_8).startsWith("Warning: variants and swarm are left out"));
-        assertEquals(1, comparison.sessions().size());
-        SessionComparison.Session session = comparison.sessions().get(0);
-        assertEquals(List.of(), session.otherOutcomes());
-        assertEquals(List.of(), session.otherCounts());
-        assertEquals(2, session.liveMessages());
-    }
-
-    @Test
-    void liveProvidersHaveTheScenariosPriceAndAMachineForEverybody() throws Exception {
-        ComparedScenario scenario = ComparedScenario.load(
-                file(
-                        """
-                schema_version: 2
-                duration: 45 s
-                network: {preset: omerta, nodes: 4, loss: off}
-                workload:
-                  type: sessions
-                  hourly_rate: 0.5 cr
-                  session_duration: 3 s
-                  locks:
-                    - {at: 2 s, consumer: node_0, provider: node_2, amount: 5 cr}
-                    - {at: 2 s, consumer: node_1, provider: node_2, amount: 5 cr}
-                """));
-        SessionComparison comparison = scenario.run(
-                Files.createDirectory(temporary.resolve("nodes")), new PrintStream(OutputStream.nullOutputStream()));
-        assertEquals(
-                List.of(List.of(), List.of()),
-                comparison.sessions().stream()
-                        .map(SessionComparison.Session::otherOutcomes)
-                        .toList());
-    }
-
-    @Test
     void whatOnlySimulatedNodesHaveIsNamed() throws IOException {
-        String metered = TOO_FEW.replace("schema_version: 1", "schema_version: 2");
-        assertEquals(List.of(), ComparedScenario.load(file(TOO_FEW)).onlySimulated());
-        assertEquals(List.of(), ComparedScenario.load(file(metered)).onlySimulated());
+        assertEquals(List.of(), ComparedScenario.load(file(ONE_RENTAL)).onlySimulated());
         assertEquals(
                 List.of("workload.openings_give_way"),
-                ComparedScenario.load(file(TOO_FEW + "  openings_give_way: false\n"))
+                ComparedScenario.load(file(ONE_RENTAL + "  openings_give_way: false\n"))
                         .onlySimulated());
         assertEquals(
                 List.of("workload.metered.laptops", "workload.metered.machines"),
-                ComparedScenario.load(file(metered + "  metered: {laptops: {count: 1}, machines: {boot: 1 s}}\n"))
+                ComparedScenario.load(file(ONE_RENTAL + "  metered: {laptops: {count: 1}, machines: {boot: 1 s}}\n"))
                         .onlySimulated());
     }
 
@@ -98,28 +53,79 @@ class ComparedScenarioTest {
     void changesAreMadeBeforeTheScenarioIsJudged() throws IOException {
         assertEquals(
                 9_000_000_000L,
-                ComparedScenario.load(file(TOO_FEW), "duration=9 s").durationNanos());
-        assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file(TOO_FEW), "network.nodes=17"));
+                ComparedScenario.load(file(ONE_RENTAL), "duration=9 s").durationNanos());
+        assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file(ONE_RENTAL), "network.nodes=17"));
+    }
+
+    /** Compares a changed run of the simulator, in the place of live nodes, with the unchanged one. */
+    private SessionComparison against(String... changes) throws IOException {
+        SimulatedSessions simulated = ComparedScenario.load(file(ONE_RENTAL)).simulated(0);
+        SimulatedSessions other =
+                ComparedScenario.load(file(ONE_RENTAL), changes).simulated(0);
+        return SessionComparison.of(
+                List.of(simulated, ComparedScenario.load(file(ONE_RENTAL)).simulated(1)),
+                other.tally(),
+                other.ledgers(),
+                36_000_000);
     }
 
     @Test
-    void aSessionThatDidNotHappenIsADifference() throws IOException {
-        SimulatedSessions simulated = ComparedScenario.load(file(TOO_FEW)).simulated(0);
-        SessionTally nothing = new SessionTally(0, List.of(), SessionTally.Transit.WHOLE);
-        SessionComparison comparison = SessionComparison.of(List.of(simulated), nothing);
+    void aRunIsTheSameAsItself() throws IOException {
+        assertTrue(against().isSame());
+    }
+
+    @Test
+    void anotherPriceIsADifferenceAlthoughAllStateMachinesEndAlike() throws IOException {
+        SessionComparison comparison = against("workload.hourly_rate=72 cr");
+
+        assertFalse(comparison.isSame());
+        List<String> differences = comparison.sessions().get(0).otherOutcomes();
+        assertEquals(1, differences.size(), differences::toString);
+        assertTrue(differences.get(0).startsWith("credits paid: 0.0"), differences::toString);
+    }
+
+    @Test
+    void oneMicroCreditInABalanceIsADifference() throws IOException {
+        SessionComparison comparison = against("workload.balance=100.000001 cr");
+
+        assertFalse(comparison.isSame());
+        assertEquals(List.of(), comparison.sessions().get(0).otherOutcomes());
+        assertEquals(
+                "balance of node_0 in the ledger of node_0 without its sessions' payments: 100 in the simulator, 100.000001 on live nodes",
+                comparison.otherBalances().get(0));
+    }
+
+    @Test
+    void aLedgerThatHasMissedTheSessionIsADifference() throws IOException {
+        SessionComparison comparison =
+                against("faults=[{type: partition, at: 1 s, duration: 1 min, groups: [[node_0], others]}]");
+
         assertFalse(comparison.isSame());
         assertTrue(
                 comparison
                         .sessions()
                         .get(0)
-                        .otherCounts()
-                        .contains("00 LOCK_INTENT: 1 messages in the simulator, 0 on live nodes"),
+                        .otherOutcomes()
+                        .contains(
+                                "ledger of node_0: a firm lock, paid as closed in the simulator, no lock on live nodes"),
+                comparison::toString);
+    }
+
+    @Test
+    void aSessionThatDidNotHappenIsADifference() throws IOException {
+        SimulatedSessions simulated = ComparedScenario.load(file(ONE_RENTAL)).simulated(0);
+        SessionTally nothing = new SessionTally(0, List.of(), SessionTally.Transit.WHOLE);
+        SessionComparison comparison = SessionComparison.of(List.of(simulated), nothing, nothing.newLedgers(), 0);
+        assertFalse(comparison.isSame());
+        assertTrue(
+                comparison.sessions().get(0).otherCounts().stream()
+                        .anyMatch(line -> line.matches("00@2 \\w+: 1 messages in the simulator, 0 on live nodes")),
                 comparison::toString);
     }
 
     @Test
     void aScenarioWithoutSessionsIsRefused() throws IOException {
-        Path file = file(TOO_FEW.substring(0, TOO_FEW.indexOf("workload:")) + "workload: {type: ping}\n");
+        Path file = file(ONE_RENTAL.substring(0, ONE_RENTAL.indexOf("workload:")) + "workload: {type: ping}\n");
         String message = assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file))
                 .getMessage();
         assertEquals(file + ": only a sessions workload can be compared with live nodes", message);
@@ -127,7 +133,7 @@ class ComparedScenarioTest {
 
     @Test
     void aScenarioThatEndsBeforeItsFirstSessionIsRefused() throws IOException {
-        Path file = file(TOO_FEW.replace("at: 2 s", "at: 1 min"));
+        Path file = file(ONE_RENTAL.replace("at: 2 s", "at: 1 min"));
         String message = assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file))
                 .getMessage();
         assertTrue(String.valueOf(message).contains("nothing to compare"), message);
@@ -144,11 +150,12 @@ class ComparedScenarioTest {
             delimiter = '|',
             textBlock =
                     """
-            1 | '  changes: [{transaction: "00", replace: free_funds < amount, with: free_funds < 0}]' | workload.changes
-            2 | '  metered: {without: [hour]}'                                                      | workload.metered.without
+            3 | '  changes: [{transaction: "00@2", replace: "RIVAL_WAIT = 120", with: "RIVAL_WAIT = 1"}]' | workload.changes
+            3 | '  ledger: {without: [repeat]}'                                                           | workload.ledger.without
+            2 | ''                                                                                      | workload.version
             """)
     void whatLiveNodesWouldNotDoIsRefused(int version, String more, String named) throws IOException {
-        Path file = file(TOO_FEW.replace("schema_version: 1", "schema_version: " + version) + more + "\n");
+        Path file = file(ONE_RENTAL.replace("schema_version: 3", "schema_version: " + version) + more + "\n");
         String message = assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file))
                 .getMessage();
         assertTrue(String.valueOf(message).matches(".*live nodes.*leave out.*" + named + ".*"), message);

@@ -23,7 +23,6 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,7 +30,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.BooleanSupplier;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -52,7 +50,7 @@ class ReservedLockTest {
     private Image image;
 
     @BeforeAll
-    void start(@TempDir Path folder) throws IOException {
+    void start(@TempDir Path folder) throws Exception {
         Guests.qemu();
         ImageStore images = new ImageStore(folder.resolve("images"));
         Path part = Files.write(folder.resolve("part"), new byte[9]);
@@ -69,8 +67,9 @@ class ReservedLockTest {
                         List::of,
                         log::add));
         for (int node = 1; node < TestNetwork.NODES; node++) {
-            network.start(node, UnaryOperator.identity());
+            network.start(node);
         }
+        network.admit();
     }
 
     @AfterAll

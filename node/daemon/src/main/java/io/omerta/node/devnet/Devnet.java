@@ -9,7 +9,8 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.ops.EventLog;
-import io.omerta.node.peer.GracePeriod;
+import io.omerta.node.peer.LiveLedger;
+import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.recording.Replay;
@@ -17,14 +18,13 @@ import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.RunningNode;
 import io.omerta.node.service.StewardFile;
-import io.omerta.node.wallet.Amount;
-import io.omerta.protocol.crypto.Ed25519Signer;
-import io.omerta.protocol.crypto.KeyPair;
+import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.members.Appointment;
 import io.omerta.protocol.members.MemberCommand;
-import io.omerta.protocol.peer.ProtocolV3;
+import io.omerta.protocol.v3.ledger.History;
+import io.omerta.protocol.wire.ByteString;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.net.InetAddress;
@@ -34,7 +34,7 @@ import java.nio.file.Path;
 import java.security.SecureRandom;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -45,34 +45,24 @@ public final class Devnet implements AutoCloseable {
     /** Enough for a consumer, a provider and five others whom they can ask. */
     public static final int NODES_MIN = 7;
 
-    private static final long ACCOUNT_MICROS = 1_000_000_000;
     private static final long PATIENCE_NANOS = 60_000_000_000L;
     private static final long POLL_MILLIS = 50;
 
-    /** What the nodes of a devnet have in their configuration. */
+    /** What the nodes of a devnet have in their configuration, before the key {@code machines}. */
     private static final String CONFIG =
             """
             listen: {address: 127.0.0.1, port: 0}
             recording: {enabled: true}
-            machines: {kind: process, price: 2}
             admin: {http: off}
             log: {level: warn}
-            start: {listen: 0}
-            witnesses: {enabled: true, known_for: 0}
             """;
 
-    /** So that nobody who watches waits for gossip. */
-    private static final String EAGER = CONFIG + "gossip: {keepalive: 500 ms, comparison: 2 s, request: 1 s}\n";
-
-    private enum Ledger {
-        V2,
-        V3
-    }
-
+    private final Founding founding;
     private final List<NodeFolder> folders;
     private final List<RunningNode> running = new ArrayList<>();
 
-    private Devnet(List<NodeFolder> folders) {
+    private Devnet(Founding founding, List<NodeFolder> folders) {
+        this.founding = founding;
         this.folders = List.copyOf(folders);
     }
 
@@ -84,7 +74,7 @@ public final class Devnet implements AutoCloseable {
      * @throws NodeRefusedException if it cannot be written or has such a network already
      */
     public static Devnet found(Path folder, int nodes) {
-        return found(folder, nodes, EAGER);
+        return found(folder, Founding.drawn(nodes), "{kind: process, price: 2}");
     }
 
     /**
@@ -95,77 +85,34 @@ public final class Devnet implements AutoCloseable {
     public static Devnet foundWithMachines(Path folder, int nodes, String names) {
         return found(
                 folder,
-                nodes,
-                EAGER.replace(
-                        "{kind: process, price: 2}",
-                        "{kind: qemu, allow_unconfined: true, count: 2, memory: 512 MiB, price: 2, names: \"" + names
-                                + "\"}"));
-    }
-
-    private static Devnet found(Path folder, int nodes, String config) {
-        SecureRandom random = new SecureRandom();
-        List<byte[]> identities = new ArrayList<>();
-        for (int i = 0; i < nodes; i++) {
-            byte[] identity = new byte[KeyPair.PRIVATE_KEY_BYTES];
-            random.nextBytes(identity);
-            identities.add(identity);
-        }
-        List<Signer> signers = identities.stream()
-                .<Signer>map(identity -> new Ed25519Signer(KeyPair.ofPrivateKey(identity)))
-                .toList();
-        Founding founding =
-                Founding.of(signers, ACCOUNT_MICROS, Map.of(), new Sha256Hasher(), System.currentTimeMillis());
-        return found(
-                folder,
-                identities,
-                new Founding(
-                        founding.chains(), founding.journal(), founding.terms().withGrace(GracePeriod.DEFAULT)),
-                config,
-                Ledger.V3);
+                Founding.drawn(nodes),
+                "{kind: qemu, allow_unconfined: true, count: 2, memory: 512 MiB, price: 2, names: \"" + names + "\"}");
     }
 
     /**
-     * Makes the folders of a network that has been thought out elsewhere. Its nodes gossip as seldom as usual.
+     * Makes the folders of a network that has been thought out elsewhere.
      *
      * @param folder for them all; exists
-     * @param identities private keys of the members
-     * @param founding of the same members
-     * @param microsPerHour price of their machines
-     * @param withWitnesses false for a node's default
+     * @param machines the value of that key in each node's configuration
      * @throws NodeRefusedException as above
      */
-    public static Devnet found(
-            Path folder, List<byte[]> identities, Founding founding, long microsPerHour, boolean withWitnesses) {
-        String config = CONFIG.replace("price: 2", "price: " + Amount.text(microsPerHour));
-        return found(
-                folder,
-                identities,
-                founding,
-                withWitnesses ? config : config.replace("witnesses: {enabled: true", "witnesses: {enabled: auto"),
-                Ledger.V2);
-    }
-
-    private static Devnet found(Path folder, List<byte[]> identities, Founding founding, String config, Ledger ledger) {
+    public static Devnet found(Path folder, Founding founding, String machines) {
         SecureRandom random = new SecureRandom();
-        byte[] key = new byte[NetworkKey.BYTES];
-        random.nextBytes(key);
-        Appointment first = new Appointment(founding.chains().get(0).owner(), new NetworkKey(key).networkId());
-        NetworkTerms terms = ledger == Ledger.V2
-                ? founding.terms()
-                : NetworkTerms.usual()
-                        .withGrace(GracePeriod.DEFAULT)
-                        .withV3(NetworkTerms.V3.created(first, ACCOUNT_MICROS));
+        byte[] secret = new byte[NetworkKey.BYTES];
+        random.nextBytes(secret);
+        NetworkKey key = new NetworkKey(secret);
+        Appointment first = new Appointment(founding.steward(), key.networkId());
+        NetworkTerms terms = founding.terms(first);
         List<NodeFolder> folders = new ArrayList<>();
-        for (int i = 0; i < identities.size(); i++) {
-            NodeFolder node = new NodeFolder(folder.resolve(name(i)));
-            node.create(new NetworkKey(key), identities.get(i), null, random);
-            node.remember(founding.journal());
+        for (ByteString identity : founding.privateKeys()) {
+            NodeFolder node = new NodeFolder(folder.resolve(name(folders.size())));
+            Signer signer = node.create(key, identity.toByteArray(), null, random);
             new StewardFile(node).write(first);
-            node.found(founding.chains().get(i), terms);
-            configure(node, config);
+            node.found(Chain.begin(founding.timeMillis(), signer, new Sha256Hasher()), terms);
+            configure(node, CONFIG + "machines: " + machines + "\n");
             folders.add(node);
         }
-        return new Devnet(folders);
+        return new Devnet(founding, folders);
     }
 
     static String name(int node) {
@@ -181,7 +128,7 @@ public final class Devnet implements AutoCloseable {
     }
 
     /**
-     * Starts all nodes. The first one is whom the others ask, and the steward that admits them.
+     * Starts all nodes. The first one is whom the others ask. The steward admits them.
      *
      * @param log takes the warnings of all
      * @param proxy through which they reach each other, or null
@@ -207,21 +154,22 @@ public final class Devnet implements AutoCloseable {
                 proxy.attach(i, running.get(i).port());
             }
         }
-        running.get(0)
-                .peer()
-                .command(new MemberCommand.Admit(
-                                running.stream().map(RunningNode::peerId).toList())
-                        .toInput());
+        LivePeer steward =
+                running.get(founding.members().indexOf(founding.steward())).peer();
+        steward.command(new MemberCommand.Admit(founding.members()).toInput());
+        if (!founding.witnesses().isEmpty()) {
+            steward.command(new MemberCommand.SetWitnesses(founding.witnesses()).toInput());
+        }
     }
 
     /**
-     * Waits until each node has a direct connection with every other, and its money.
+     * Waits until each node has a direct connection with every other, and knows the grants and the witnesses.
      *
      * @throws NodeRefusedException if that takes longer than a minute
      */
     public void awaitConnections() throws InterruptedException {
         long until = System.nanoTime() + PATIENCE_NANOS;
-        while (!running.stream().allMatch(node -> directPeers(node) == running.size() - 1 && hasMoney(node))) {
+        while (!running.stream().allMatch(node -> directPeers(node) == running.size() - 1 && knowsFounding(node))) {
             if (System.nanoTime() - until > 0) {
                 throw new NodeRefusedException("the nodes do not reach each other; this computer may be overloaded");
             }
@@ -229,11 +177,15 @@ public final class Devnet implements AutoCloseable {
         }
     }
 
-    private static boolean hasMoney(RunningNode node) {
-        return node.look(peer -> ProtocolV3.ledger(peer)
-                .map(ledger ->
-                        ledger.node().history().ledger().account(node.peerId()).grantMicros() > 0)
-                .orElse(true));
+    private boolean knowsFounding(RunningNode node) {
+        return new LiveLedger(node.peer()).read(own -> {
+            History history = own.node().history();
+            return running.stream()
+                            .allMatch(member ->
+                                    history.ledger().account(member.peerId()).grantMicros() == founding.grantMicros())
+                    && (founding.witnesses().isEmpty()
+                            || Set.copyOf(history.members().witnesses()).equals(Set.copyOf(founding.witnesses())));
+        });
     }
 
     private static long directPeers(RunningNode node) {

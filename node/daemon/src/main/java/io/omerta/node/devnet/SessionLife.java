@@ -38,7 +38,6 @@ public final class SessionLife {
 
     private final List<Member> members;
     private final long sessionMillis;
-    private final ShippedTransactions closing;
     private final Owners owners;
     private final Consumer<String> say;
     private final Hasher hasher = new Sha256Hasher();
@@ -56,7 +55,6 @@ public final class SessionLife {
         this.sessionMillis = sessionMillis;
         this.owners = new Owners(members, patienceMillis);
         this.say = say;
-        this.closing = members.get(0).peer().terms().closing();
     }
 
     /**
@@ -65,22 +63,11 @@ public final class SessionLife {
      * @throws StepFailedException if something does not happen in time, or otherwise than it should
      */
     public void run() throws InterruptedException, StepFailedException {
-        Hash first = usedMachine();
-        if (isV3()) {
-            becameFirm(first);
-            queriedEntries();
-            comparedLedgers();
-        } else {
-            signedByWitnesses(first, usedMachine());
-            queriedState();
-            audited();
-        }
+        becameFirm(usedMachine());
+        queriedEntries();
+        comparedLedgers();
         checkedHealth();
         tell("messages by transaction: " + messages());
-    }
-
-    private boolean isV3() {
-        return closing == ShippedTransactions.CLOSING_V3;
     }
 
     private static SessionKey key(ShippedTransactions transaction, Hash session, String role) {
@@ -115,33 +102,16 @@ public final class SessionLife {
         Thread.sleep(sessionMillis);
         owners.trigger(
                 CONSUMER, key(ShippedTransactions.METERING, session, "Consumer"), "stop", new Value.EnumMember("DONE"));
-        owners.awaitState(CONSUMER, key(closing, session, "Consumer"), "PAID");
-        owners.awaitState(PROVIDER, key(closing, session, "Provider"), "CLOSED", "DONE");
+        owners.awaitState(CONSUMER, key(ShippedTransactions.CLOSING_V3, session, "Consumer"), "PAID");
+        owners.awaitState(PROVIDER, key(ShippedTransactions.CLOSING_V3, session, "Provider"), "CLOSED", "DONE");
         long paid = closed(CONSUMER, session, "Consumer");
         Owners.require(paid == closed(PROVIDER, session, "Provider"), "consumer and provider hold different closings");
-        tell("02 settlement: " + credits(paid) + " are paid, and nobody had to agree; the rest is free "
-                + (isV3() ? "at once" : "in an hour"));
+        tell("02 settlement: " + credits(paid) + " are paid, and nobody had to agree; the rest is free at once");
         return session;
     }
 
     private long closed(int member, Hash session, String role) {
-        return number(owners.variable(member, key(closing, session, role), "closing"), "total");
-    }
-
-    /** The first lock names those who sign the next one. */
-    private void signedByWitnesses(Hash first, Hash next) throws StepFailedException {
-        Value appointed = field(
-                owners.variable(CONSUMER, key(ShippedTransactions.MONEY_LOCK, first, "Consumer"), "lock"), "witnesses");
-        Value signed = field(
-                owners.variable(CONSUMER, key(ShippedTransactions.MONEY_LOCK, next, "Consumer"), "whole"), "witnessed");
-        Owners.require(
-                appointed instanceof ValueList five
-                        && five.size() > 0
-                        && signed instanceof ValueList signatures
-                        && signatures.size() + 1 >= five.size(),
-                "the witnesses of the first lock have not signed the second one");
-        tell("00 escrow lock: " + ((ValueList) signed).size() + " of the " + ((ValueList) appointed).size()
-                + " witnesses that the first lock names have signed the second one");
+        return number(owners.variable(member, key(ShippedTransactions.CLOSING_V3, session, role), "closing"), "total");
     }
 
     /** A witness testifies at once only if it has not done so for ten minutes, so the closing will follow later. */
@@ -188,51 +158,16 @@ public final class SessionLife {
         owners.awaitState(ASKING, question, end);
     }
 
-    private void queriedState() throws InterruptedException, StepFailedException {
-        ByteString salt = salt();
-        SessionKey query = key(ShippedTransactions.WORDS, session(ASKING, salt), "Requester");
-        ValueList witnesses = others(ASKING, CONSUMER);
-        owners.trigger(
-                ASKING,
-                query,
-                "query",
-                salt,
-                witnesses,
-                ValueList.of(),
-                ValueList.of(members.get(CONSUMER).id()));
-        owners.awaitState(ASKING, query, "COMPLETE");
-        tell("03 state query: " + ((ValueList) owners.variable(ASKING, query, "answered")).size()
-                + " nodes have reported to " + members.get(ASKING).name() + " what "
-                + members.get(CONSUMER).name() + " can spend");
-    }
-
-    private void audited() throws InterruptedException, StepFailedException {
-        ByteString salt = salt();
-        SessionKey audit = key(ShippedTransactions.EVIDENCE, session(ASKING, salt), "Auditor");
-        owners.trigger(
-                ASKING,
-                audit,
-                "audit",
-                salt,
-                members.get(CONSUMER).id(),
-                others(ASKING, CONSUMER, PROVIDER),
-                ValueList.of(members.get(PROVIDER).id()));
-        owners.awaitState(ASKING, audit, "CLEAN");
-        tell("04 state audit: nobody holds anything that contradicts the locks of "
-                + members.get(CONSUMER).name());
-    }
-
-    /** Under protocol v3 a member has no witnesses of its own, so it asks any peers. */
+    /** A member has no witnesses of its own, so it asks any peers. */
     private void checkedHealth() throws InterruptedException, StepFailedException {
         ByteString salt = salt();
         SessionKey check = key(ShippedTransactions.WITNESS_HEALTH, session(CONSUMER, salt), "Owner");
         ValueList asked = others(CONSUMER, PROVIDER);
-        String noun = isV3() ? " peers " : " witnesses ";
         owners.trigger(CONSUMER, check, "check", salt, asked);
         owners.awaitState(CONSUMER, check, "DONE");
         int answered = ((ValueList) owners.variable(CONSUMER, check, "answered")).size();
-        Owners.require(answered == asked.size(), "of " + asked.size() + noun + answered + " answer");
-        tell("05 health check: all " + answered + noun + "of "
+        Owners.require(answered == asked.size(), "of " + asked.size() + " peers " + answered + " answer");
+        tell("05 health check: all " + answered + " peers of "
                 + members.get(CONSUMER).name() + " answer");
     }
 

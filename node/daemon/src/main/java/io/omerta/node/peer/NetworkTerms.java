@@ -191,6 +191,20 @@ public record NetworkTerms(
                 : new NetworkTerms(parameters, transactions, grantsMicros, start, metered.withGrace(grace), v3, base);
     }
 
+    /**
+     * Of a new network.
+     *
+     * @param first names its steward and its first key
+     * @param parameters of the transactions, by name, where they are other than built in
+     * @throws IllegalArgumentException if the grace period is too short, or no transaction has a parameter
+     */
+    public static NetworkTerms created(
+            Appointment first, long grantMicros, GracePeriod grace, Map<String, Value> parameters) {
+        Metered metered = new Metered(new TreeMap<>(parameters), new TreeMap<>()).withGrace(grace);
+        return new NetworkTerms(new TreeMap<>(), List.of(), new TreeMap<>(), null, metered)
+                .withV3(V3.created(first, grantMicros));
+    }
+
     /** Of a network that begins with this money, and changes nothing else. */
     public static NetworkTerms founded(Map<PeerId, Long> accountsMicros) {
         return founded(Map.of(), accountsMicros);

@@ -40,7 +40,7 @@ final class FirstFounding {
      * @param grantMicros what each is given
      * @param parameters of the transactions, by name
      */
-    static Founding of(
+    static FoundedChains of(
             List<Signer> members, long grantMicros, Map<String, Value> parameters, Hasher hasher, long nowMillis) {
         long begin = nowMillis - AGE_DAYS * DAY_MILLIS;
         List<Chain> chains = new ArrayList<>();
@@ -52,9 +52,8 @@ final class FirstFounding {
         TreeMap<PeerId, Long> grants = new TreeMap<>();
         members.forEach(member -> grants.put(member.peerId(), grantMicros));
         List<TransactionSpec> transactions = NetworkTerms.transactions(1, parameters);
-        return new Founding(
+        return new FoundedChains(
                 chains,
-                List.of(),
                 new NetworkTerms(
                         new TreeMap<>(parameters),
                         transactions,

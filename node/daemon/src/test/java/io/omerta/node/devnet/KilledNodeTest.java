@@ -2,21 +2,19 @@ package io.omerta.node.devnet;
 
 import static org.junit.jupiter.api.Assertions.assertAll;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.devnet.PowerCut.Reached;
-import io.omerta.protocol.chain.Checkpoint;
-import io.omerta.protocol.chain.Journal;
-import io.omerta.protocol.chain.PeerView;
+import io.omerta.node.peer.LiveLedger;
+import io.omerta.node.peer.SessionBook;
 import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.PeerRefusal;
-import io.omerta.protocol.peer.ProtocolV2;
+import io.omerta.protocol.machine.Configuration;
+import io.omerta.protocol.machine.MachineInput;
+import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
+import io.omerta.protocol.v3.ledger.Fact.Entry;
+import io.omerta.protocol.v3.ledger.History;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.Value;
@@ -26,21 +24,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
-import java.util.function.UnaryOperator;
-import java.util.stream.Collectors;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * A node is killed at some write of its journal, and started again from what is on the disk. The build takes a sample;
- * {@code -Domerta.kills=N} kills each role at each of its first N writes, {@code -Domerta.kill=NODE,WRITE,REACHED} one node
- * at one write.
+ * A node is killed during a session, and started again from what is on the disk. The build takes a sample; {@code -Domerta.kills=N}
+ * kills each role at each of its first N steps and messages, {@code -Domerta.kill=NODE,COUNT,AT} one node at one of them.
  */
 class KilledNodeTest {
     private static final int CONSUMER = 1;
@@ -51,17 +45,24 @@ class KilledNodeTest {
     @TempDir
     Path folder;
 
-    /** Where a node is killed. */
-    private record Kill(int node, int entries, Reached reached) {
+    private enum At {
+        /** A step of a state machine, of which nothing is stored. */
+        STEP,
+        /** A message, whose cause is stored. */
+        MESSAGE
+    }
+
+    /** Where a node is killed: after so many steps or messages. */
+    private record Kill(int node, int count, At at) {
         static Kill parse(String text) {
             String[] parts = text.split(",");
-            return new Kill(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), Reached.valueOf(parts[2]));
+            return new Kill(Integer.parseInt(parts[0]), Integer.parseInt(parts[1]), At.valueOf(parts[2]));
         }
 
         /** As it is repeated. */
         @Override
         public String toString() {
-            return "-Domerta.kill=" + node + "," + entries + "," + reached;
+            return "-Domerta.kill=" + node + "," + count + "," + at;
         }
     }
 
@@ -86,14 +87,17 @@ class KilledNodeTest {
         int sweep = Integer.getInteger("omerta.kills", 0);
         if (sweep == 0) {
             return List.of(
-                    new Kill(CONSUMER, 3, Reached.DISK),
-                    new Kill(PROVIDER, 6, Reached.NOTHING),
-                    new Kill(WITNESS, 9, Reached.FILE));
+                    new Kill(CONSUMER, 3, At.MESSAGE),
+                    new Kill(PROVIDER, 6, At.STEP),
+                    new Kill(WITNESS, 2, At.MESSAGE));
         }
         List<Kill> kills = new ArrayList<>();
-        for (int entries = 0; entries < sweep; entries++) {
+        for (int count = 0; count < sweep; count++) {
+            for (int node : List.of(CONSUMER, PROVIDER)) {
+                kills.add(new Kill(node, count, At.STEP));
+            }
             for (int node : List.of(CONSUMER, PROVIDER, WITNESS)) {
-                kills.add(new Kill(node, entries, Reached.values()[(entries + node) % 3]));
+                kills.add(new Kill(node, count, At.MESSAGE));
             }
         }
         return kills;
@@ -116,25 +120,30 @@ class KilledNodeTest {
 
     private static void live(Path folder, Kill kill) throws Exception {
         try (TestNetwork network = new TestNetwork(folder, hurried())) {
-            List<PowerCut> cut = new ArrayList<>();
+            List<CutLink> links = new ArrayList<>();
             for (int node = 0; node < TestNetwork.NODES; node++) {
-                UnaryOperator<Journal> journals = journal -> {
-                    cut.add(new PowerCut(journal, kill.entries(), kill.reached()));
-                    return cut.get(0);
-                };
-                network.start(node, node == kill.node() ? journals : UnaryOperator.identity());
+                network.start(node, link -> {
+                    links.add(new CutLink(link));
+                    return links.get(links.size() - 1);
+                });
             }
-            awaitNeighbours(network);
-            cut.get(0).count();
+            network.admit();
+            CutLink cut = links.get(kill.node());
+            if (kill.at() == At.MESSAGE) {
+                cut.cutAfter(kill.count());
+            } else {
+                failAfter(kill.count(), network.members.get(kill.node()));
+            }
             byte salt = 1;
             Hash session = lock(network, salt);
             boolean restarted = false;
             long until = System.nanoTime() + 300_000_000_000L;
             while (!(restarted && network.members.stream().allMatch(Member::isAtRest))) {
                 assertTrue(System.nanoTime() < until, () -> kill + ": sessions go on: " + states(network));
-                if (!restarted && !network.failures.isEmpty()) {
+                if (!restarted && (cut.isCut() || !network.failures.isEmpty())) {
+                    network.members.get(kill.node()).peer().halt();
                     network.stop(kill.node());
-                    network.start(kill.node(), UnaryOperator.identity());
+                    network.start(kill.node());
                     restarted = true;
                 }
                 if (!restarted && isOver(network, session)) {
@@ -143,23 +152,24 @@ class KilledNodeTest {
                 endIfConnected(network, session);
                 Thread.sleep(100);
             }
-            assertEquals(1, network.failures.size(), kill.toString());
+            assertEquals(kill.at() == At.STEP ? 1 : 0, network.failures.size(), kill.toString());
             assertNoContradiction(network, kill);
         }
     }
 
-    /** Waits until every node has heard from enough neighbours to name its witnesses. */
-    private static void awaitNeighbours(TestNetwork network) throws InterruptedException {
-        long until = System.nanoTime() + 120_000_000_000L;
-        for (Member member : network.members) {
-            while (!member.peer()
-                    .look(peer ->
-                            ProtocolV2.money(peer).orElseThrow().witnesses().size() == MoneyLock.CABAL)
-                    .join()) {
-                assertTrue(System.nanoTime() - until < 0, member.name() + " lacks witnesses");
-                Thread.sleep(20);
+    private static void failAfter(int steps, Member member) {
+        AtomicInteger left = new AtomicInteger(steps);
+        member.peer().book().listen(new SessionBook.Listener() {
+            @Override
+            public void moved(SessionKey session, Configuration machine) {}
+
+            @Override
+            public void stepped(SessionKey session, MachineInput input, Outcome outcome) {
+                if (left.getAndDecrement() == 0) {
+                    throw new IllegalStateException("killed");
+                }
             }
-        }
+        });
     }
 
     private static boolean isOver(TestNetwork network, Hash session) {
@@ -216,33 +226,31 @@ class KilledNodeTest {
         return String.join(", ", states);
     }
 
-    /** What others have seen of it, chain and statements of money, it has still, and nobody has a proof against anybody. */
+    /** All come to the same sound ledger, in which no chain has forked. */
     private static void assertNoContradiction(TestNetwork network, Kill kill) throws Exception {
-        Member killed = network.members.get(kill.node());
+        new Owners(network.members, 120_000)
+                .await(
+                        kill + ": all have the same ledger",
+                        () -> network.members.stream()
+                                        .map(member -> new LiveLedger(member.peer())
+                                                .read(own -> Map.copyOf(own.node()
+                                                        .history()
+                                                        .ledger()
+                                                        .accounts())))
+                                        .distinct()
+                                        .count()
+                                == 1);
         for (Member member : network.members) {
-            assertEquals(0, member.peer().book().proofs(), kill + ": proofs of " + member.name());
-            assertFalse(
-                    member.peer().book().refusals().containsKey(PeerRefusal.ANOTHER_SELF.label()),
-                    kill + ": another " + member.name());
-            if (member != killed) {
-                Optional<Checkpoint> seen = member.peer()
-                        .look(peer -> peer.knowledge().view(killed.id()).map(PeerView::checkpoint))
-                        .get();
-                assertTrue(
-                        seen.isEmpty() || killed.peer().look(Peer::chain).get().contains(seen.get()),
-                        kill + ": " + member.name() + " has seen a block that is lost");
-                assertTrue(
-                        signed(killed, killed).containsAll(signed(member, killed)),
-                        kill + ": " + member.name() + " holds a statement that is lost");
-            }
+            String where = kill + " at " + member.name();
+            assertEquals(0, member.peer().book().proofs(), where);
+            new LiveLedger(member.peer()).read(own -> {
+                assertEquals(List.of(), own.checkInvariants(), where);
+                History history = own.node().history();
+                history.forEach(fact -> assertTrue(
+                        !(fact instanceof Entry entry) || history.ledger().isOnChain(entry.id()),
+                        where + ": displaced " + fact));
+                return true;
+            });
         }
-    }
-
-    /** Statements of money that one holds and another has signed. */
-    private static Set<ByteString> signed(Member holder, Member signer) throws Exception {
-        return holder.peer()
-                .look(peer ->
-                        peer.signedBy(signer.id()).stream().map(ByteString::of).collect(Collectors.toSet()))
-                .get();
     }
 }

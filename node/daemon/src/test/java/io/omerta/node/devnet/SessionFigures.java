@@ -80,7 +80,7 @@ public final class SessionFigures {
                 SessionKey used = new SessionKey("01@2", session, "Consumer");
                 owners.awaitState(CONSUMER, used, "METERED");
                 owners.trigger(CONSUMER, used, "stop", new Value.EnumMember("DONE"));
-                owners.awaitState(CONSUMER, new SessionKey("02@2", session, "Consumer"), "PAID");
+                owners.awaitState(CONSUMER, new SessionKey("02@3", session, "Consumer"), "PAID");
                 double whole = millis(times, "01@2 Consumer METERED", asked);
                 double machine =
                         millis(times, "01@2 Provider RUNNING_OUT", 0) - millis(times, "01@2 Provider STARTING", 0);

@@ -9,7 +9,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -24,14 +23,15 @@ class SessionLifeTest {
         TestNetwork network = new TestNetwork(folder, Map.of());
         try (network) {
             for (int node = 0; node < TestNetwork.NODES; node++) {
-                network.start(node, UnaryOperator.identity());
+                network.start(node);
             }
+            network.admit();
             new SessionLife(network.members, 1_000, 120_000, told::add).run();
             new SessionLife(network.members, 1_000, 120_000, again::add).run();
         }
         assertEquals(List.of(), network.failures);
-        assertEquals(11, told.size());
-        assertEquals(11, again.size());
+        assertEquals(8, told.size());
+        assertEquals(8, again.size());
         for (int node = 0; node < TestNetwork.NODES; node++) {
             Replay.Result replay = Replay.run(network.recording(node), network.selves.get(node)::replayed);
             assertNull(replay.difference(), "node " + node);

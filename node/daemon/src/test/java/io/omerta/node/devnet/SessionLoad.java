@@ -10,10 +10,10 @@ import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.mesh.MeshSettings;
 import io.omerta.node.noise.StaticKey;
+import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.service.ProtocolIdentities;
-import io.omerta.node.store.FileJournal;
 import io.omerta.node.udp.UdpMesh;
 import io.omerta.node.udp.UdpSettings;
 import io.omerta.protocol.crypto.Ed25519Signer;
@@ -21,6 +21,7 @@ import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.money.Anchors;
+import io.omerta.protocol.peer.NodeLimits;
 import io.omerta.protocol.peer.PeerLimits;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
@@ -57,10 +58,10 @@ import java.util.stream.Stream;
 /**
  * Messages of sessions that live nodes take for a second of processor time: {@code .ci/bench node [ROUNDS]}.
  *
- * <p>Seven peers with real keys, journals that are synced to the disk, and the encrypted mesh on the loopback interface go
- * through whole sessions of version 2: lock, metering, closing. In a round each rents twice from each other one. ROUNDS
- * rounds warm the compiler up, and as many more are measured. Each half lasts until the peers have verified each other's new
- * blocks, which come with a keepalive, long after the session.
+ * <p>Seven peers with real keys, journals and stores that are synced to the disk, and the encrypted mesh on the loopback interface go
+ * through whole sessions: lock, metering, closing. In a round each rents twice from each other one. ROUNDS
+ * rounds warm the compiler up, and as many more are measured. Each half lasts until all peers have
+ * the same ledger.
  *
  * <p>Counted are the messages that reach a machine; the time is that of senders and receivers together, gossip and the kernel's part included.
  * Only the rented machines are stand-ins, and the limits on requests and open sessions are lifted.
@@ -68,7 +69,6 @@ import java.util.stream.Stream;
 public final class SessionLoad {
     private static final int NODES = Devnet.NODES_MIN;
     private static final long RATE_MICROS = 2_000_000;
-    private static final long BLOCKS_PATIENCE_NANOS = 120_000_000_000L;
 
     private final Deque<AutoCloseable> open = new ArrayDeque<>();
     private final List<Member> members = new ArrayList<>();
@@ -104,12 +104,7 @@ public final class SessionLoad {
                 .map(secret -> new Identity(KeyPair.ofPrivateKey(secret), StaticKey.ofPrivateKey(secret)))
                 .toList();
         List<Signer> signers = identities.stream().<Signer>map(Identity::signer).toList();
-        Founding founding = Founding.of(
-                signers,
-                1_000_000_000,
-                Map.of("REQUESTS", new Value.Int(10_000)),
-                new Sha256Hasher(),
-                System.currentTimeMillis());
+        FoundedChains founding = FoundedChains.of(signers, Map.of("REQUESTS", new Value.Int(10_000)));
         TreeMap<PeerId, Long> believed = new TreeMap<>();
         signers.forEach(signer -> believed.put(signer.peerId(), Anchors.INTRODUCED_MICROS));
         for (int node = 0; node < NODES; node++) {
@@ -131,11 +126,12 @@ public final class SessionLoad {
                 Thread.sleep(50);
             }
         }
+        FoundedChains.admit(members);
     }
 
     private void start(Path folder, Identity identity, LivePeer.Self self) throws IOException {
-        FileJournal journal = FileJournal.open(folder.resolve("journal"));
-        open.push(journal);
+        PeerDisk disk = PeerDisk.open(folder);
+        open.push(disk);
         Rentals rentals =
                 new Rentals(new KeysOnly(), folder.resolve("machines"), provider -> true, System.err::println);
         open.push(rentals);
@@ -147,8 +143,10 @@ public final class SessionLoad {
                 cause.printStackTrace();
             }
         };
-        LivePeer peer =
-                LivePeer.start(self, new LivePeer.Ports(journal, null, rentals, HostClock.system(), listener), book);
+        LivePeer peer = LivePeer.start(
+                self,
+                new LivePeer.Ports(disk.journal(), null, rentals, HostClock.system(), listener, disk.store()),
+                book);
         open.push(peer);
         UdpSettings settings = new UdpSettings(
                 new InetSocketAddress(InetAddress.getLoopbackAddress(), 0),
@@ -169,19 +167,7 @@ public final class SessionLoad {
     }
 
     private static PeerLimits limits() {
-        PeerLimits usual = PeerLimits.DEFAULT;
-        return new PeerLimits(
-                new SessionLimits(8_192, true, 4_096, 256, 4_096, 512 << 10, 256 << 10),
-                usual.gossip(),
-                usual.keepaliveMillis(),
-                usual.comparisonMillis(),
-                usual.requestMillis(),
-                usual.headMillis(),
-                usual.headsPerHour(),
-                usual.peersMax(),
-                usual.chainsMax(),
-                usual.chainBytesMax(),
-                usual.fetchesMax());
+        return NodeLimits.V3.with(new SessionLimits(8_192, true, 4_096, 256, 4_096, 512 << 10, 256 << 10));
     }
 
     private void measure(int rounds) throws Exception {
@@ -197,7 +183,7 @@ public final class SessionLoad {
         for (int turn = 0; turn < rounds * 2 * (NODES - 1); turn++) {
             rentAtOnce(1 + turn % (NODES - 1));
         }
-        awaitBlocks();
+        awaitStatements();
         long messages = messages() - messagesBefore;
         System.out.printf(
                 Locale.ROOT,
@@ -233,25 +219,21 @@ public final class SessionLoad {
             owners.trigger(node, used, "stop", new Value.EnumMember("DONE"));
         }
         for (int node = 0; node < NODES; node++) {
-            owners.awaitState(node, new SessionKey("02@2", ids.get(node), "Consumer"), "PAID");
+            owners.awaitState(node, new SessionKey("02@3", ids.get(node), "Consumer"), "PAID");
         }
     }
 
-    /** Until each has verified the chains of the others as far as they go now. */
-    private void awaitBlocks() throws Exception {
-        long deadline = System.nanoTime() + BLOCKS_PATIENCE_NANOS;
-        for (Member owner : members) {
-            long height = owner.peer().look(peer -> peer.chain().height()).get();
-            for (Member other : members) {
-                while (other != owner
-                        && other.peer().look(peer -> peer.knows(owner.id())).get() < height) {
-                    if (System.nanoTime() - deadline > 0) {
-                        throw new IllegalStateException(other.name() + " does not get the blocks of " + owner.name());
-                    }
-                    Thread.sleep(250);
-                }
-            }
-        }
+    /** Until all ledgers hold the same accounts. */
+    private void awaitStatements() throws Exception {
+        owners.await(
+                "all have the same ledger",
+                () -> members.stream()
+                                .map(member -> new LiveLedger(member.peer())
+                                        .read(own -> Map.copyOf(
+                                                own.node().history().ledger().accounts())))
+                                .distinct()
+                                .count()
+                        == 1);
     }
 
     private long messages() {

@@ -4,14 +4,13 @@ import io.omerta.node.compute.ProcessMachines;
 import io.omerta.node.compute.Rentals;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.host.HostListener;
+import io.omerta.node.link.Link;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.recording.Recorder;
 import io.omerta.node.rent.api.RentalServices;
-import io.omerta.node.store.FileJournal;
-import io.omerta.protocol.chain.Journal;
 import io.omerta.protocol.crypto.CachingVerifier;
 import io.omerta.protocol.crypto.Ed25519Signer;
 import io.omerta.protocol.crypto.Ed25519Verifier;
@@ -19,6 +18,7 @@ import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
 import io.omerta.protocol.money.Anchors;
+import io.omerta.protocol.peer.NodeLimits;
 import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.transaction.ComputePort;
 import io.omerta.protocol.wire.ByteString;
@@ -35,11 +35,11 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 
-/** Seven whole nodes with real keys and journals on the disk, on links within the process. */
+/** Seven whole nodes with real keys, journals and stores on the disk, on links within the process. */
 public final class TestNetwork implements AutoCloseable {
     public static final int NODES = 7;
 
-    final Founding founding;
+    final FoundedChains founding;
     final List<LivePeer.Self> selves = new ArrayList<>();
     public final List<Member> members = new ArrayList<>();
     final List<Throwable> failures = new CopyOnWriteArrayList<>();
@@ -47,15 +47,12 @@ public final class TestNetwork implements AutoCloseable {
     private final Hub hub = new Hub();
     private final List<List<AutoCloseable>> open = new ArrayList<>();
 
-    /** Of version 2. */
+    /** The members have money once all run and are {@linkplain #admit admitted}. */
     public TestNetwork(Path folder, Map<String, Value> parameters) {
-        this(
-                folder,
-                signers -> Founding.of(
-                        signers, 1_000_000_000, parameters, new Sha256Hasher(), System.currentTimeMillis()));
+        this(folder, signers -> FoundedChains.of(signers, parameters));
     }
 
-    TestNetwork(Path folder, Function<List<Signer>, Founding> found) {
+    TestNetwork(Path folder, Function<List<Signer>, FoundedChains> found) {
         this.folder = folder;
         List<Signer> signers = new ArrayList<>();
         for (int i = 0; i < NODES; i++) {
@@ -71,7 +68,7 @@ public final class TestNetwork implements AutoCloseable {
                     identity(signers.get(i)),
                     founding.chains().get(i),
                     founding.terms(),
-                    FirstParameters.ofPeers(),
+                    founding.terms().v3() == null ? FirstParameters.ofPeers() : NodeLimits.V3,
                     believed,
                     2_000_000,
                     0));
@@ -93,8 +90,18 @@ public final class TestNetwork implements AutoCloseable {
                 ByteString.of(signer.peerId().toByteArray()));
     }
 
+    /** Returns when each has its grant. */
+    public void admit() throws InterruptedException, StepFailedException {
+        FoundedChains.admit(members);
+    }
+
     /** Starts a node in its folder, or starts it again. */
-    public void start(int node, UnaryOperator<Journal> journals) throws IOException {
+    public void start(int node) throws IOException {
+        start(node, UnaryOperator.identity());
+    }
+
+    /** @param links may disturb what the node sends */
+    void start(int node, UnaryOperator<Link> links) throws IOException {
         Rentals rentals = new Rentals(
                 new ProcessMachines(),
                 folder.resolve("machines-" + node),
@@ -102,7 +109,7 @@ public final class TestNetwork implements AutoCloseable {
                 trouble -> failures.add(new IllegalStateException(trouble)));
         SessionBook book = new SessionBook();
         book.listen(rentals);
-        rentals.serve(start(node, journals, rentals, book, UnaryOperator.identity())::command);
+        rentals.serve(start(node, links, rentals, book, UnaryOperator.identity())::command);
     }
 
     /** Starts a node that answers for its machines as a real provider does, but makes none. */
@@ -114,9 +121,9 @@ public final class TestNetwork implements AutoCloseable {
     }
 
     private <M extends ComputePort & AutoCloseable> LivePeer start(
-            int node, UnaryOperator<Journal> journals, M machines, SessionBook book, UnaryOperator<LinkListener> door)
+            int node, UnaryOperator<Link> outward, M machines, SessionBook book, UnaryOperator<LinkListener> door)
             throws IOException {
-        FileJournal journal = FileJournal.open(folder.resolve("journal-" + node));
+        PeerDisk disk = PeerDisk.open(folder.resolve("disk-" + node));
         Files.deleteIfExists(recording(node));
         Recorder recorder = Recorder.begin(recording(node), 100 << 20);
         HostListener listener = new HostListener() {
@@ -128,10 +135,16 @@ public final class TestNetwork implements AutoCloseable {
         LivePeer.Self self = selves.get(node);
         LivePeer peer = LivePeer.start(
                 self,
-                new LivePeer.Ports(journals.apply(journal), recorder, machines, HostClock.system(), listener),
+                new LivePeer.Ports(
+                        self.terms().v3() == null ? disk.file() : disk.journal(),
+                        recorder,
+                        machines,
+                        HostClock.system(),
+                        listener,
+                        disk.store()),
                 book);
-        peer.connect(links -> hub.join(self.identity().peerId(), door.apply(links)));
-        open.set(node, List.of(peer, machines, recorder, journal));
+        peer.connect(links -> outward.apply(hub.join(self.identity().peerId(), door.apply(links))));
+        open.set(node, List.of(peer, machines, recorder, disk));
         Member member = new Member("node-" + node, self.identity().peerId(), peer);
         if (node < members.size()) {
             members.set(node, member);

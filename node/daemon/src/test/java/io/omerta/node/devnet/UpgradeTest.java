@@ -4,6 +4,8 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.rent.payment.MeteredPayment;
+import io.omerta.node.rent.payment.Payment;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.session.SessionId;
 import io.omerta.protocol.session.SessionKey;
@@ -17,7 +19,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Objects;
 import java.util.TreeMap;
-import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,7 +42,7 @@ class UpgradeTest {
                         new Sha256Hasher(),
                         System.currentTimeMillis()))) {
             for (int node = 0; node < TestNetwork.NODES; node++) {
-                network.start(node, UnaryOperator.identity());
+                network.start(node);
             }
             Owners owners = new Owners(network.members, 120_000);
             for (Member member : network.members) {
@@ -66,7 +67,7 @@ class UpgradeTest {
             }
             // The provider has lost its machine, and tells so once in five minutes: the others should be there.
             for (int node : List.of(0, CONSUMER, 3, 4, 5, 6, PROVIDER)) {
-                network.start(node, UnaryOperator.identity());
+                network.start(node);
             }
 
             owners.awaitState(CONSUMER, new SessionKey("02", session, "Consumer"), "SETTLED");
@@ -99,7 +100,11 @@ class UpgradeTest {
                         member, peer -> peer.money().orElseThrow().counted().freeMicros(provider));
                 assertEquals(GRANT, free, member.name());
             }
-            new SessionLife(network.members, 100, 120_000, line -> {}).run();
+            ByteString salt = ByteString.of(new byte[] {3});
+            Hash next = SessionId.of(network.members.get(CONSUMER).id(), salt, new Sha256Hasher());
+            new MeteredPayment(network.members.get(CONSUMER).peer(), peer -> true)
+                    .begin(new Payment.Purchase(next, salt, provider, 2_000_000, 2_000_000, false));
+            owners.awaitState(CONSUMER, new SessionKey("01@2", next, "Consumer"), "METERED");
             assertTrue(network.failures.isEmpty(), () -> network.failures.toString());
         }
     }

@@ -17,7 +17,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -52,8 +51,9 @@ class VanishedConsumerTest {
                         "LAST_WAIT",
                         second))) {
             for (int node = 0; node < TestNetwork.NODES; node++) {
-                network.start(node, UnaryOperator.identity());
+                network.start(node);
             }
+            network.admit();
             ByteString salt = ByteString.of(new byte[32]);
             Hash session = SessionId.of(network.members.get(CONSUMER).id(), salt, new Sha256Hasher());
             Payment payment = new MeteredPayment(network.members.get(CONSUMER).peer(), peer -> true);
@@ -66,7 +66,10 @@ class VanishedConsumerTest {
             assertTrue(payment.made(session).isPresent(), "the consumer knows the machine's key");
             network.stop(CONSUMER);
             owners.awaitState(
-                    PROVIDER, new SessionKey(ShippedTransactions.CLOSING.id(), session, "Provider"), "CLOSED", "DONE");
+                    PROVIDER,
+                    new SessionKey(ShippedTransactions.CLOSING_V3.id(), session, "Provider"),
+                    "CLOSED",
+                    "DONE");
             assertEquals(
                     new Value.EnumMember("UNPAID"),
                     owners.variable(

@@ -197,10 +197,8 @@ final class RentingPair implements AutoCloseable {
                     KeyPair.ofPrivateKey(Arrays.copyOf(new byte[] {(byte) (i + 1)}, KeyPair.PRIVATE_KEY_BYTES))));
         }
         Map<String, Value> hurried = Map.of("RECEIPT_EVERY", new Value.Int(1_000), "SLOW_RETRY", new Value.Int(2_000));
-        NetworkTerms terms = NetworkTerms.founded(hurried, Map.of())
-                .withGrace(GracePeriod.DEFAULT)
-                .withV3(NetworkTerms.V3.created(
-                        appointment(signers.get(PROVIDER).peerId()), GRANT_MICROS));
+        NetworkTerms terms = NetworkTerms.created(
+                appointment(signers.get(PROVIDER).peerId()), GRANT_MICROS, GracePeriod.DEFAULT, hurried);
         for (int node = 0; node < peers.length; node++) {
             Signer signer = signers.get(node);
             selves.add(new LivePeer.Self(

@@ -400,11 +400,8 @@ final class SessionPopulation implements PeerDirectory {
 
     /** What other hosts need to begin like these nodes. */
     SessionFounding founding() {
-        List<SessionFounding.Member> members = new ArrayList<>();
-        for (int node = 0; node < nodes(); node++) {
-            members.add(new SessionFounding.Member(identities.privateKey(node), chain(node), incomeMicros(peer(node))));
-        }
-        return new SessionFounding(members, acquaintance(), EPOCH_MILLIS);
+        return new SessionFounding(
+                IntStream.range(0, nodes()).mapToObj(identities::privateKey).toList(), EPOCH_MILLIS);
     }
 
     long bornMillis() {

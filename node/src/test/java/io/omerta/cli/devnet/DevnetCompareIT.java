@@ -1,0 +1,66 @@
+package io.omerta.cli.devnet;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.cli.Omerta;
+import io.omerta.cli.Transcript;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+@Timeout(300)
+class DevnetCompareIT {
+    /** Two consumers at one provider, with a price, a steward and witnesses that are not a devnet's own. */
+    private static final String SCENARIO =
+            """
+            schema_version: 3
+            duration: 20 s
+            network: {preset: omerta, nodes: 4, loss: off}
+            workload:
+              type: sessions
+              hourly_rate: 0.5 cr
+              session_duration: 3 s
+              ledger: {steward: node_3, witnesses: [node_0]}
+              locks:
+                - {at: 1 s, consumer: node_0, provider: node_2, amount: 5 cr}
+                - {at: 2 s, consumer: node_1, provider: node_2, amount: 5 cr}
+            """;
+
+    @TempDir
+    Path temporary;
+
+    private String compare(int status, String scenario) throws IOException {
+        Path file = Files.writeString(temporary.resolve("scenario.yaml"), scenario);
+        Transcript transcript = Transcript.ofFiles();
+        int exit = Omerta.run(transcript.terminal(), "devnet", "compare", file.toString());
+        String said = transcript.err() + transcript.out();
+        assertEquals(status, exit, said);
+        return said;
+    }
+
+    @Test
+    void simulatorAndLiveNodesAgree() throws IOException {
+        String said = compare(0, SCENARIO + "variants: [{name: one}, {name: other}]\n");
+
+        assertTrue(said.contains("variants and swarm are left out"), said);
+        assertEquals(
+                2,
+                said.lines()
+                        .filter(line -> line.matches(".*the same outcome.* paid 0\\.000\\d+ credits.*"))
+                        .count(),
+                said);
+    }
+
+    @Test
+    void theyDifferIfOnlySimulatedMachinesAreSlowToBoot() throws IOException {
+        String said = compare(1, SCENARIO.replace("20 s", "10 s") + "  metered: {machines: {boot: 5 min}}\n");
+
+        assertTrue(said.contains("live nodes do not have workload.metered.machines"), said);
+        assertTrue(said.contains("credits paid: 0 in the simulator, 0.000"), said);
+        assertTrue(said.contains("outcomes, ledgers and counts: not the same"), said);
+    }
+}
