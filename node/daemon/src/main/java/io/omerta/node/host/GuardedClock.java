@@ -116,4 +116,9 @@ public final class GuardedClock implements HostClock {
     public synchronized long latestNanos() {
         return latestNanos;
     }
+
+    /** Whether a jump of the computer's clock would be held back. */
+    public synchronized boolean guards() {
+        return guards;
+    }
 }

@@ -442,6 +442,11 @@ public final class RunningNode implements AutoCloseable {
         return access;
     }
 
+    /** False until the neighbours have confirmed the computer's clock. */
+    boolean guardsClock() {
+        return clock.guards();
+    }
+
     /** By how much most neighbours' clocks are ahead of the computer's, if it is known. */
     OptionalLong clockOffsetNanos() {
         return clocks.offsetNanos();

@@ -9,9 +9,8 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
-import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.ops.EventLog;
-import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.peer.GracePeriod;
 import java.io.ByteArrayOutputStream;
 import java.io.PrintStream;
 import java.net.DatagramSocket;
@@ -21,7 +20,6 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.TreeMap;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -44,7 +42,7 @@ class ConnectivityIT {
     void aBusyTcpPortASilentAddressAndALocalInviteAreExplained() throws Exception {
         InetAddress loopback = InetAddress.getLoopbackAddress();
         NodeFolder folder = new NodeFolder(temporary.resolve("node"));
-        folder.make(new NetworkKey(new byte[32]), null, List.of(), self -> NetworkTerms.founded(new TreeMap<>()));
+        folder.createNetwork(null, 1_000_000, GracePeriod.DEFAULT);
         ByteArrayOutputStream output = new ByteArrayOutputStream();
         EventLog log = new EventLog(
                 new PrintStream(output, true, StandardCharsets.UTF_8),

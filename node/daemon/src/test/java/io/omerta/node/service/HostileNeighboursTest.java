@@ -30,7 +30,7 @@ class HostileNeighboursTest {
     private Process process;
 
     private void start(RunningNode... inviters) throws Exception {
-        folder = TestNodes.made(temporary.resolve("node"), "0");
+        folder = TestNodes.made(temporary.resolve("node"));
         folder.introduce(List.of(inviters).stream().map(TestNodes::address).toList());
         process = NodeProcess.start(folder, temporary.resolve("log"), "-Xmx128m", "-XX:+ExitOnOutOfMemoryError");
         while (!Files.exists(folder.machineSocket())
@@ -99,7 +99,7 @@ class HostileNeighboursTest {
 
     @Test
     void freeNamesCannotEndANodeWhoseInviterKnowsOfNoTwin() throws Exception {
-        try (RunningNode inviter = TestNodes.start(TestNodes.made(temporary.resolve("inviter"), "0"))) {
+        try (RunningNode inviter = TestNodes.start(TestNodes.made(temporary.resolve("inviter")))) {
             start(inviter);
 
             claimATwinUnderThreeNames();

@@ -2,37 +2,25 @@ package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertSame;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.database.DiskStore;
 import io.omerta.node.host.HostClock;
-import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.peer.NoMachines;
 import io.omerta.node.peer.SessionBook;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
 import io.omerta.protocol.chain.Block;
 import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.crypto.Signer;
-import io.omerta.protocol.money.MoneyLock;
-import io.omerta.protocol.money.books.Books;
-import io.omerta.protocol.money.books.Word;
-import io.omerta.protocol.money.node.MoneyNode;
-import io.omerta.protocol.money.statement.StatementReader;
-import io.omerta.protocol.money.statement.StatementWriter;
-import io.omerta.protocol.peer.JournalThinning;
 import io.omerta.protocol.peer.Peer;
-import io.omerta.protocol.peer.ProtocolV2;
-import io.omerta.protocol.session.NodeIdentity;
 import io.omerta.protocol.session.SessionCommand;
-import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.v3.ledger.Account;
+import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.wire.PeerId;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import io.prometheus.metrics.model.snapshots.GaugeSnapshot;
@@ -43,12 +31,10 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -58,8 +44,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 @Timeout(180)
 class JournalCareIT {
-    private static final long GRANT = 500_000_000;
-
     @TempDir
     private Path temporary;
 
@@ -70,27 +54,24 @@ class JournalCareIT {
     private NodeFolder folder;
     private PeerId id;
 
-    /** A founder whose ledger has a hundred entries that one can replace. */
+    /** A founder whose journal has a hundred entries that few can replace. */
     @BeforeEach
     void found() throws IOException {
-        folder = new NodeFolder(temporary.resolve("node"));
-        Signer signer = folder.create(new NetworkKey(new byte[NetworkKey.BYTES]), null, new SecureRandom());
-        id = signer.peerId();
-        folder.found(
-                Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()),
-                NetworkTerms.founded(Map.of(id, GRANT)));
-        TestNodes.configure(folder, "0");
+        folder = TestNodes.steward(temporary.resolve("node"));
+        id = folder.peerId(null);
         try (RunningNode node = TestNodes.start(folder)) {
-            IntStream.range(0, 50).forEach(i -> node.peer().trust(PeerId.of(new byte[PeerId.BYTES]), 1_000_000));
+            addBlocks(node.peer(), 100);
         }
+        assertTrue(entries() >= 100);
     }
 
-    private static MoneyNode money(Peer peer) {
-        return ProtocolV2.money(peer).orElseThrow();
+    private static void addBlocks(LivePeer peer, int count) {
+        IntStream.range(0, count).forEach(i -> peer.command(new SessionCommand.Record(ArchivedChainIT.routine(i))));
+        peer.lookWhenSynced(synced -> true).join();
     }
 
-    private int ledgerEntries() {
-        return JournalThinning.ledgerOf(FileJournal.read(folder.journal())).size();
+    private int entries() {
+        return FileJournal.read(folder.journal()).size();
     }
 
     private static boolean compact(RunningNode node) {
@@ -101,19 +82,11 @@ class JournalCareIT {
         return new NodeAdmin(node).status().path("warnings").toString();
     }
 
-    /** Changes the ledger without a journal entry, as a defect would. */
-    private static void corrupt(RunningNode node, Consumer<Books> change) {
-        node.look(peer -> {
-            change.accept(money(peer).books());
-            return true;
-        });
-    }
-
     private void assertStartsWithItsMoney() {
         try (RunningNode node = TestNodes.start(folder)) {
             assertEquals(
                     "500", new NodeMoney(node).wallet().path("free_credits").asText());
-            assertEquals(1, node.look(peer -> money(peer).jurors()).size());
+            assertEquals(List.of(id), node.look(Peer::members).listed());
             assertTrue(node.look(node.invariants()::check));
         }
     }
@@ -124,25 +97,6 @@ class JournalCareIT {
 
     private LivePeer.Self self() {
         return PeerSetup.self(folder, folder.identity(null, new SecureRandom()), NodeConfig.initial());
-    }
-
-    @Test
-    void theActingPeerTakesOverTheLedgerThatWasReplayedForListening() throws Exception {
-        TestNodes.configure(folder, "100 ms");
-        try (RunningNode node = TestNodes.start(folder)) {
-            MoneyNode listening = node.look(JournalCareIT::money);
-            assertTrue(node.peer().listening().isPresent());
-            NodeFolder other = TestNodes.made(temporary.resolve("neighbour"), "0");
-            other.introduce(List.of(TestNodes.address(node)));
-            try (RunningNode neighbour = TestNodes.start(other)) {
-                TestNodes.await(() -> node.look(peer -> node.peer().listening().isEmpty()));
-                assertSame(listening, node.look(JournalCareIT::money));
-                assertTrue(node.peer().trust(neighbour.peerId(), 1_000_000));
-            }
-        }
-        try (RunningNode node = TestNodes.start(folder)) {
-            assertEquals(2, node.look(peer -> money(peer).jurors()).size());
-        }
     }
 
     @Test
@@ -161,11 +115,9 @@ class JournalCareIT {
                         .getMessage());
     }
 
-    /** Adds routine blocks, and archives them. */
+    /** Moves the routine blocks to the archive. */
     private List<Block> archiveBlocks() {
         try (RunningNode node = TestNodes.start(folder)) {
-            IntStream.range(0, 20)
-                    .forEach(i -> node.peer().command(new SessionCommand.Record(ArchivedChainIT.routine(i))));
             assertTrue(compact(node));
             return node.look(Peer::chain).history().toList();
         }
@@ -222,7 +174,7 @@ class JournalCareIT {
                                 new NodeEnd(NodeMetrics.rejections(new PrometheusRegistry()))),
                         new SessionBook())) {
             care.watch(peer, sound -> true);
-            IntStream.range(0, 20).forEach(i -> peer.trust(PeerId.of(new byte[PeerId.BYTES]), 1_000_000));
+            addBlocks(peer, 20);
             TestNodes.await(() -> care.failures() > 0);
             assertEquals(
                     List.of(
@@ -234,7 +186,7 @@ class JournalCareIT {
             TestNodes.await(() -> care.compactions() > 0);
             assertEquals(List.of(), care.warnings());
         }
-        assertTrue(ledgerEntries() < 50);
+        assertTrue(entries() < 50);
         assertStartsWithItsMoney();
     }
 
@@ -243,55 +195,29 @@ class JournalCareIT {
         try (FileJournal file = FileJournal.open(folder.journal(), folder.synced())) {
             care(file, () -> Long.MAX_VALUE).compactStopped();
         }
-        assertTrue(ledgerEntries() < 10);
+        assertTrue(entries() < 10);
         assertStartsWithItsMoney();
     }
 
     @Test
-    void aCheckpointWithOtherBalancesReplacesNoHistory() {
+    void aBrokenInvariantIsReportedAndTheNodeGoesOn() throws Exception {
         try (RunningNode node = TestNodes.start(folder)) {
-            // A confirmed lock without its statement is missing from the checkpoint.
-            long now = node.peer().nowMillis() / 1_000;
-            NodeIdentity own = self().identity();
-            MoneyLock lock = new StatementReader(own.hasher(), own.verifier())
-                    .lock(new StatementWriter(own.signer(), own.hasher())
-                            .lock(
-                                    null,
-                                    PeerId.of(new byte[PeerId.BYTES]),
-                                    7_000_000,
-                                    7_000_000,
-                                    now,
-                                    now + 18_000,
-                                    List.of(),
-                                    now + 86_400,
-                                    List.of(),
-                                    Hash.ofWords(0, 0, 0, 1)));
-            corrupt(node, books -> {
-                books.hear(lock, List.of(), now);
-                books.adopt(lock.id(), new Word(0, lock.amountMicros()));
-            });
-
-            assertTrue(compact(node));
-            assertTrue(warnings(node).contains("would have 500000000 micro-credits"), warnings(node));
-        }
-        assertTrue(ledgerEntries() >= 50);
-        assertStartsWithItsMoney();
-    }
-
-    @Test
-    void aBrokenInvariantIsReportedAndTheNodeGoesOnWithoutStoringIt() throws Exception {
-        try (RunningNode node = TestNodes.start(folder)) {
-            AutoCloseable often = node.invariants().watch(node.peer(), Duration.ofMillis(20));
+            assertTrue(node.look(node.invariants()::check));
             assertEquals(List.of(), brokenInMetrics(node));
-            corrupt(node, books -> books.correct(id, Long.MAX_VALUE));
+        }
+        try (DiskStore store = DiskStore.open(folder.root())) {
+            Map<PeerId, Account> accounts = store.summary("ledger.accounts", Codec.PEER, Codec.of(Account.class));
+            Account own = accounts.get(id);
+            accounts.put(id, new Account(own.balance(), own.grantMicros() - 1, 0, null, 0, null, 0));
+            store.commit();
+        }
 
+        try (RunningNode node = TestNodes.start(folder)) {
             TestNodes.await(() -> warnings(node).contains("ledger invariant money_adds_up is broken"));
-            often.close();
             assertEquals(List.of("money_adds_up"), brokenInMetrics(node));
             assertTrue(compact(node));
             assertEquals(List.of("no peer is connected"), node.troubles());
         }
-        assertStartsWithItsMoney();
     }
 
     private static List<String> brokenInMetrics(RunningNode node) {

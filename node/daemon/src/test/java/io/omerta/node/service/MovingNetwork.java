@@ -26,6 +26,7 @@ import io.omerta.protocol.wire.Value;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.security.SecureRandom;
 import java.time.Duration;
 import java.time.Instant;
@@ -79,7 +80,11 @@ final class MovingNetwork implements AutoCloseable, HostClock {
     }
 
     RunningNode.Start setup(String name) throws IOException {
-        TestNodes.configure(folder(name), "100 ms");
+        TestNodes.configure(folder(name));
+        Files.writeString(
+                folder(name).config(),
+                "gossip: {keepalive: 100 ms, comparison: 300 ms, request: 500 ms}\n",
+                StandardOpenOption.APPEND);
         NodeConfig config = NodeConfig.read(folder(name).config())
                 .with(ConfigKey.MACHINES, ConfigKey.MachineKind.PROCESS)
                 // A node that listens takes each step of the clock for an absence.

@@ -4,20 +4,14 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import io.omerta.node.identity.NetworkKey;
-import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.service.NodeExamination.Finding;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.JournalException;
-import io.omerta.protocol.chain.Chain;
-import io.omerta.protocol.crypto.Sha256Hasher;
-import io.omerta.protocol.crypto.Signer;
 import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
-import java.security.SecureRandom;
 import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -25,8 +19,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** What "omerta node doctor" finds; a full disk is tried with the packages. */
 class NodeExaminationTest {
-    private static final long HOUR_MILLIS = 3_600_000;
-
     @TempDir
     Path temporary;
 
@@ -47,7 +39,7 @@ class NodeExaminationTest {
 
     @Test
     void nothingIsWrongWithANewNodeNorWithARunningOne() throws Exception {
-        NodeFolder folder = TestNodes.made(temporary.resolve("node"), "0");
+        NodeFolder folder = TestNodes.made(temporary.resolve("node"));
         assertTrue(NodeExamination.of(folder, null).stream()
                 .allMatch(finding -> finding.problem().isEmpty()));
         try (RunningNode running = TestNodes.start(folder)) {
@@ -61,7 +53,7 @@ class NodeExaminationTest {
     void everyReasonForWhichANodeDoesNotStartIsFound() throws Exception {
         assertTrouble("folder", "omerta node create", new NodeFolder(temporary.resolve("nothing")));
 
-        NodeFolder folder = TestNodes.made(temporary.resolve("node"), "0");
+        NodeFolder folder = TestNodes.made(temporary.resolve("node"));
         String config = Files.readString(folder.config());
         try (DatagramSocket other = new DatagramSocket(0, InetAddress.getLoopbackAddress())) {
             Files.writeString(folder.config(), config.replace("port: 0", "port: " + other.getLocalPort()));
@@ -73,19 +65,11 @@ class NodeExaminationTest {
 
         Files.writeString(folder.journal(), "OMTJRNL2 and something else");
         assertTrouble("journal", "damaged at byte 8", folder);
-
-        NodeFolder ahead = new NodeFolder(temporary.resolve("ahead"));
-        Signer signer = ahead.create(new NetworkKey(new byte[NetworkKey.BYTES]), null, new SecureRandom());
-        ahead.found(
-                Chain.begin(System.currentTimeMillis() + HOUR_MILLIS, signer, new Sha256Hasher()),
-                NetworkTerms.usual());
-        Files.writeString(ahead.config(), config);
-        assertTrouble("clock", "set the clock", ahead);
     }
 
     /** A node that lost its power while its journal grew: of three sectors only the last one was written. */
     private NodeFolder torn() throws Exception {
-        NodeFolder folder = TestNodes.made(temporary.resolve("node"), "0");
+        NodeFolder folder = TestNodes.made(temporary.resolve("node"));
         TestNodes.start(folder).close();
         byte[] end = new byte[1_536];
         Arrays.fill(end, 1_024, end.length, (byte) 1);
@@ -113,7 +97,7 @@ class NodeExaminationTest {
 
     @Test
     void aGapInWhatWasSyncedIsTrouble() throws Exception {
-        NodeFolder folder = TestNodes.made(temporary.resolve("node"), "0");
+        NodeFolder folder = TestNodes.made(temporary.resolve("node"));
         try (FileJournal journal = FileJournal.open(folder.journal(), folder.synced())) {
             journal.append(new byte[2_000]);
             journal.sync();

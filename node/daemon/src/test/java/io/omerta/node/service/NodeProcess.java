@@ -7,8 +7,7 @@ import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.ops.EventLog;
-import io.omerta.protocol.chain.PeerHead;
-import io.omerta.protocol.session.SessionCommand;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import java.io.File;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -19,7 +18,7 @@ import java.util.List;
 import java.util.concurrent.locks.LockSupport;
 import java.util.stream.Collectors;
 
-/** Runs the node of a folder, which writes block after block until it is killed. */
+/** Runs the node of a folder, which pays a micro-credit again and again, if it has money, until it is killed. */
 final class NodeProcess {
     /** With which it ends if it wants to be started again, as the service of a node does. */
     static final int TRY_AGAIN = 75;
@@ -66,9 +65,9 @@ final class NodeProcess {
         Thread watching = new Thread(NodeProcess::endWithTheTest, "watching");
         watching.setDaemon(true);
         watching.start();
-        Thread writing = new Thread(() -> write(node), "writing");
-        writing.setDaemon(true);
-        writing.start();
+        Thread paying = new Thread(() -> pay(node), "paying");
+        paying.setDaemon(true);
+        paying.start();
         try {
             node.awaitEnd();
         } catch (NodeRefusedException e) {
@@ -86,10 +85,9 @@ final class NodeProcess {
         Runtime.getRuntime().halt(1);
     }
 
-    private static void write(RunningNode node) {
+    private static void pay(RunningNode node) {
         while (true) {
-            PeerHead head = new PeerHead(node.look(peer -> peer.chain().checkpoint()), 1);
-            node.peer().command(new SessionCommand.Record(head.toBody()));
+            node.peer().command(new LedgerCommand.Pay(CrashScript.PAYEE, 1).toInput());
             LockSupport.parkNanos(100_000_000);
         }
     }

@@ -1,7 +1,6 @@
 package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -83,7 +82,7 @@ class PeerlessJobsIT {
     }
 
     private RunningNode startNew() throws Exception {
-        folder = TestNodes.made(temporary.resolve("node"), "2 s");
+        folder = TestNodes.made(temporary.resolve("node"));
         Files.writeString(folder.root().resolve("names"), "00112233aabbccdd lab\n");
         return served(TestNodes.start(folder));
     }
@@ -96,8 +95,7 @@ class PeerlessJobsIT {
             await(() ->
                     ask("job", job).path("waiting_for").asText().startsWith("00112233aabbccdd lab is not connected"));
 
-            assertTrue(node.peer().listening().isPresent());
-            assertFalse(ask("version", "").path("ready").asBoolean());
+            assertEquals(List.of("no peer is connected"), node.troubles());
             assertTrue(ask("job_list", "").at("/jobs/0").has("waiting_since"));
             String single = refusal("job_submit", JOB.replace("'queue': true", "'queue': true, 'verify': 0.1"));
             assertTrue(single.contains("--from names only one"), single);

@@ -113,7 +113,7 @@ class RestoreOnV3IT {
             net.stop(bob);
             NodeFolder folder = net.folder("bob " + life);
             NodeBackup.restore(keys, folder, List.of(), InviteLink.parse(net.invite(ann), Instant.now()), null, null);
-            TestNodes.configure(folder, "100 ms");
+            TestNodes.configure(folder);
 
             bob = net.start("bob " + life);
             net.ask(bob, "pay", "peer", annId.toHex(), "amount", "30");
@@ -134,7 +134,7 @@ class RestoreOnV3IT {
         net.stop(bob);
         NodeFolder folder = net.folder("ann again");
         NodeBackup.restore(keys, folder, List.of(), InviteLink.parse(invite, Instant.now()), null, null);
-        TestNodes.configure(folder, "100 ms");
+        TestNodes.configure(folder);
 
         RunningNode alone = net.start("ann again");
 
@@ -154,7 +154,7 @@ class RestoreOnV3IT {
         net.stop(ann);
         net.stop(bob);
         NodeBackup.restore(keys, net.folder("ann again"), List.of(address), null, null, null);
-        TestNodes.configure(net.folder("ann again"), "100 ms");
+        TestNodes.configure(net.folder("ann again"));
 
         RunningNode alone = net.start("ann again");
 
@@ -186,7 +186,7 @@ class RestoreOnV3IT {
     void aFounderThatWasRestoredBeforeItsFirstStartAdmitsItsFirstMember() throws Exception {
         try (V3Network other = new V3Network(Files.createDirectory(root.resolve("other")))) {
             other.folder("first").createNetwork(null, GRANT_MICROS, GracePeriod.DEFAULT);
-            TestNodes.configure(other.folder("first"), "100 ms");
+            TestNodes.configure(other.folder("first"));
             Path backup = root.resolve("first.backup");
             NodeBackup.write(other.folder("first"), backup, null, null, warning -> {});
             NodeBackup.restore(backup, other.folder("founder"), List.of(), null, null, null);

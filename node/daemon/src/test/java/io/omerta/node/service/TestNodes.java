@@ -7,10 +7,13 @@ import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.ops.EventLog;
+import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.protocol.chain.Chain;
+import io.omerta.protocol.crypto.KeyPair;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.crypto.Signer;
+import io.omerta.protocol.members.Appointment;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.PrintStream;
@@ -18,6 +21,8 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.SecureRandom;
+import java.util.Arrays;
+import java.util.Map;
 import java.util.function.BooleanSupplier;
 
 /** Members of one network on loopback, which meet within moments. */
@@ -25,24 +30,42 @@ final class TestNodes {
     private static final String CONFIG =
             """
             listen: {address: 127.0.0.1, port: 0}
-            gossip: {keepalive: 100 ms, comparison: 300 ms, request: 500 ms}
             admin: {http: off}
-            start: {listen: %s}
+            start: {listen: 100 ms}
             """;
+
+    private static final NetworkKey KEY = new NetworkKey(new byte[NetworkKey.BYTES]);
+    private static final byte[] STEWARDS_KEY = Arrays.copyOf(new byte[] {7}, KeyPair.PRIVATE_KEY_BYTES);
+    private static final Appointment FIRST =
+            new Appointment(KeyPair.ofPrivateKey(STEWARDS_KEY).peerId(), KEY.networkId());
+
+    static final NetworkTerms TERMS = NetworkTerms.created(FIRST, 500_000_000, GracePeriod.DEFAULT, Map.of());
 
     private TestNodes() {}
 
-    /** @param listening how long it listens at its start, as the configuration says it */
-    static NodeFolder made(Path root, String listening) throws IOException {
+    /** A member that is not admitted. The network's steward runs only if a test makes it. */
+    static NodeFolder made(Path root) throws IOException {
+        byte[] identity = new byte[KeyPair.PRIVATE_KEY_BYTES];
+        new SecureRandom().nextBytes(identity);
+        return made(root, identity);
+    }
+
+    /** The steward, which has its grant from its first start on. */
+    static NodeFolder steward(Path root) throws IOException {
+        return made(root, STEWARDS_KEY);
+    }
+
+    private static NodeFolder made(Path root, byte[] identity) throws IOException {
         NodeFolder folder = new NodeFolder(root);
-        Signer signer = folder.create(new NetworkKey(new byte[NetworkKey.BYTES]), null, new SecureRandom());
-        folder.found(Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()), NetworkTerms.usual());
-        configure(folder, listening);
+        Signer signer = folder.create(KEY, identity, null, new SecureRandom());
+        new StewardFile(folder).write(FIRST);
+        folder.found(Chain.begin(System.currentTimeMillis(), signer, new Sha256Hasher()), TERMS);
+        configure(folder);
         return folder;
     }
 
-    static void configure(NodeFolder folder, String listening) throws IOException {
-        Files.writeString(folder.config(), CONFIG.formatted(listening));
+    static void configure(NodeFolder folder) throws IOException {
+        Files.writeString(folder.config(), CONFIG);
     }
 
     static RunningNode start(NodeFolder folder) {

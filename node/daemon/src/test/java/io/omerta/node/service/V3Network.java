@@ -46,7 +46,7 @@ final class V3Network implements AutoCloseable {
     /** Founds the network, and starts its steward. */
     RunningNode create(String name) throws IOException {
         folder(name).createNetwork(null, GRANT_MICROS, GracePeriod.DEFAULT);
-        TestNodes.configure(folder(name), "100 ms");
+        TestNodes.configure(folder(name));
         return start(name);
     }
 
@@ -54,7 +54,7 @@ final class V3Network implements AutoCloseable {
     NodeFolder invited(String name) throws IOException {
         folder(name)
                 .joinNetwork(InviteLink.parse(invite(running.values().iterator().next()), Instant.now()), null);
-        TestNodes.configure(folder(name), "100 ms");
+        TestNodes.configure(folder(name));
         return folder(name);
     }
 

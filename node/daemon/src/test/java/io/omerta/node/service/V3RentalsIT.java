@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import java.util.List;
+import io.omerta.node.wallet.Amount;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
@@ -84,6 +86,38 @@ class V3RentalsIT {
             leftMicros -= payment.standing(session).paidMicros() + FEE;
             assertEquals(leftMicros, net.balanceMicros(bob, bob.peerId()));
         }
+    }
+
+    private static void compact(RunningNode node) {
+        assertTrue(node.journalCare().compact(node.peer(), node.invariants()::check));
+    }
+
+    @Test
+    void anOpenRentalAndItsBillSurviveCompactionsAndRestarts() throws Exception {
+        Payment before = new MeteredPayment(bob.peer(), bob::isConnected);
+        Hash session = begin(before);
+        TestNodes.await(() -> before.metering(session).filter(used -> used.signedMicros() > 0).isPresent());
+        compact(bob);
+        compact(lab);
+        Thread.sleep(1_000); // a rental that ends in its first second is free
+        net.stop(bob);
+        bob = net.start("bob");
+        Payment payment = new MeteredPayment(bob.peer(), bob::isConnected);
+        assertEquals(Payment.Stage.RUNNING, payment.standing(session).stage());
+
+        TestNodes.await(() -> bob.isConnected(lab.peerId()));
+        payment.end(session);
+        TestNodes.await(() -> payment.standing(session).stage() == Payment.Stage.OVER);
+        long paid = payment.standing(session).paidMicros();
+        assertTrue(paid > 0);
+        net.awaitBalance(lab, lab.peerId(), GRANT + paid);
+        for (RunningNode node : List.of(bob, lab)) {
+            compact(node);
+            net.stop(node);
+        }
+
+        assertEquals(Amount.text(paid), net.ask(net.start("bob"), "wallet").path("spent_credits").asText());
+        assertEquals(Amount.text(paid), net.ask(net.start("lab"), "wallet").path("earned_credits").asText());
     }
 
     @Test

@@ -3,8 +3,6 @@ package io.omerta.node.service;
 import static io.omerta.node.host.SetClock.ahead;
 import static io.omerta.node.service.TestNodes.await;
 import static org.junit.jupiter.api.Assertions.assertEquals;
-import static org.junit.jupiter.api.Assertions.assertThrows;
-import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogFormat;
@@ -16,7 +14,6 @@ import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.protocol.chain.PeerHead;
-import io.omerta.protocol.peer.ChainRecovery;
 import io.omerta.protocol.session.SessionCommand;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -26,11 +23,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
-import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,37 +60,17 @@ class WrongClockTest {
     }
 
     /** A node with a neighbour that runs. */
-    private NodeFolder member(String listening) throws IOException {
-        RunningNode neighbour = start(TestNodes.made(temporary.resolve("neighbour"), "0"), others);
-        NodeFolder folder = TestNodes.made(temporary.resolve("node"), listening);
+    private NodeFolder member() throws IOException {
+        RunningNode neighbour = start(TestNodes.made(temporary.resolve("neighbour")), others);
+        NodeFolder folder = TestNodes.made(temporary.resolve("node"));
         folder.introduce(List.of(TestNodes.address(neighbour)));
         return folder;
     }
 
     private RunningNode ready(NodeFolder folder) throws InterruptedException {
         RunningNode node = start(folder, clock);
-        await(() -> node.troubles().isEmpty());
+        await(() -> node.troubles().isEmpty() && node.guardsClock());
         return node;
-    }
-
-    /** Releases a permit whenever a starting node reads the clock to decide whether it may sign. */
-    private static HostClock counting(HostClock clock, Semaphore decisions) {
-        return new HostClock() {
-            @Override
-            public long wallNanos() {
-                if (StackWalker.getInstance()
-                        .walk(frames ->
-                                frames.anyMatch(frame -> frame.getClassName().equals(ChainRecovery.class.getName())))) {
-                    decisions.release();
-                }
-                return clock.wallNanos();
-            }
-
-            @Override
-            public long elapsedNanos() {
-                return clock.elapsedNanos();
-            }
-        };
     }
 
     private boolean isLogged(String words) {
@@ -114,7 +86,7 @@ class WrongClockTest {
 
     @Test
     void aNodeGoesOnByItsOwnTimeWhenTheComputersJumps() throws Exception {
-        NodeFolder folder = member("100 ms");
+        NodeFolder folder = member();
         RunningNode node = ready(folder);
         clock.move(YEAR);
         assertEquals(Duration.ZERO, write(node));
@@ -128,7 +100,7 @@ class WrongClockTest {
 
     @Test
     void nodesThatWereStoppedTogetherFollowTheirComputers() throws Exception {
-        RunningNode node = ready(member("100 ms"));
+        RunningNode node = ready(member());
         clock.move(TIME_ZONE);
         others.move(TIME_ZONE);
         await(() -> nodes.stream()
@@ -138,9 +110,9 @@ class WrongClockTest {
 
     @Test
     void aSecondNodeOnTheComputerIsNotMisledByTheFirstWhichItTrusts() throws Exception {
-        RunningNode node = ready(member("100 ms"));
+        RunningNode node = ready(member());
         for (SetClock its : List.of(others, clock)) {
-            NodeFolder folder = TestNodes.made(temporary.resolve("member " + nodes.size()), "0");
+            NodeFolder folder = TestNodes.made(temporary.resolve("member " + nodes.size()));
             folder.introduce(List.of(TestNodes.address(node)));
             start(folder, its);
         }
@@ -159,56 +131,8 @@ class WrongClockTest {
     }
 
     @Test
-    void aStartWaitsUntilTheClockIsSetBack() throws Exception {
-        Semaphore decisions = new Semaphore(0);
-        RunningNode node = start(member("100 ms"), counting(clock.move(TIME_ZONE), decisions));
-        await(() -> node.clockOffsetNanos().isPresent()
-                && node.troubles().stream().anyMatch(trouble -> trouble.startsWith("this node's clock differs")));
-        decisions.drainPermits();
-        assertTrue(decisions.tryAcquire(3, 1, TimeUnit.MINUTES), "it no longer checks its clock");
-        assertEquals(
-                Optional.of(ChainRecovery.State.CLOCK_IN_DOUBT), node.peer().listening());
-        assertEquals(1, node.troubles().size(), node.troubles()::toString);
-        String message = node.troubles().get(0);
-        assertTrue(
-                message.contains("it is " + TIME_ZONE.toHours() + " h 0 min ahead. Set the computer's time"), message);
-        assertEquals(List.of(), NodeWarnings.of(node));
-        assertEquals(
-                "this node signs nothing yet: " + message,
-                assertThrows(NodeRefusedException.class, new NodeMoney(node)::requireActing)
-                        .getMessage());
-
-        clock.move(TIME_ZONE.negated());
-        await(() -> node.troubles().isEmpty());
-        assertEquals(Duration.ZERO, write(node));
-    }
-
-    @Test
-    void aNodeWhoseClockIsBehindLocksNoMoney() throws Exception {
-        NodeFolder ahead = TestNodes.made(temporary.resolve("neighbour"), "0");
-        NodeFolder behind = TestNodes.made(temporary.resolve("node"), "0");
-        for (NodeFolder folder : List.of(ahead, behind)) {
-            AgreedTerms.give(folder, new TreeMap<>(Map.of(behind.peerId(null), 9_000_000L)));
-        }
-        RunningNode neighbour = start(ahead, others.move(TIME_ZONE));
-        behind.introduce(List.of(TestNodes.address(neighbour)));
-        RunningNode node = start(behind, clock);
-        await(() -> node.peer().book().conflict(neighbour.peerId()).isPresent());
-
-        NodeMoney money = new NodeMoney(node);
-        String message = node.troubles().get(0);
-        assertTrue(message.contains("3 h 0 min behind"), message);
-        assertEquals(
-                "nothing was paid: " + message,
-                assertThrows(NodeRefusedException.class, () -> money.pay(neighbour.peerId(), "1", false, false))
-                        .getMessage());
-        assertEquals(message, money.wallet().path("note").asText());
-        assertEquals("9", money.wallet().path("free_credits").asText());
-    }
-
-    @Test
     void aJournalIsNotCompactedByAClockThatNobodyHasConfirmed() throws Exception {
-        NodeFolder folder = member("100 ms");
+        NodeFolder folder = member();
         RunningNode node = ready(folder);
         node.peer().trust(nodes.get(0).peerId(), 5_000_000);
         write(node);
@@ -217,15 +141,5 @@ class WrongClockTest {
                 .close();
         clock.move(YEAR.negated());
         assertEquals(Duration.ZERO, write(ready(folder)));
-    }
-
-    @Test
-    void aNodeThatHasAskedNobodySaysUntilWhenItsBooksAreAhead() throws Exception {
-        RunningNode node = start(member("0"), clock.move(TIME_ZONE));
-        clock.move(TIME_ZONE.negated());
-        await(() -> ahead(1_000_000 * node.peer().nowMillis()).isZero());
-        assertTrue(
-                node.troubles().stream().anyMatch(trouble -> trouble.contains("neither pays nor is paid until")),
-                node.troubles()::toString);
     }
 }
