@@ -22,7 +22,7 @@ logged() {
 udevadm settle
 systemctl set-environment OMERTA_JAVA_OPTS=-XX:TieredStopAtLevel=1
 
-say "outside the group kvm, init names the remedy"
+say "outside the group kvm, create names the remedy"
 node node create --share --data $data 2>&1 | grep 'VMs are emulated.*usermod -aG kvm omerta'
 cp -r /root/prepared/images $data
 chown -R omerta:omerta $data/images

@@ -25,14 +25,14 @@ final class HelpLayout {
             new Audience("Rent VMs", List.of("machine", "swarm", "mcp")));
 
     private static final List<Audience> OF_NODE = List.of(
-            new Audience("Set up and run", List.of("create", "join", "start", "status", "reload", "stop")),
+            new Audience("Set up and run", List.of("create", "join", "identity", "start", "status", "reload", "stop")),
             new Audience("Connect to peers", List.of("peers", "connect", "ping", "name", "nat", "relay")),
             new Audience("Pay and get paid", List.of("wallet", "pay", "history", "trust", "tx")),
             new Audience("Provide VMs", List.of("machines", "pause", "resume")),
             new Audience("Manage members", List.of("members", "invite", "admit", "expel", "handover", "rekey")),
             new Audience("Manage the ledger", List.of("witnesses", "supply", "money")),
             new Audience("Diagnose and recover", List.of("doctor", "backup", "restore", "repair", "replay", "chain")),
-            new Audience("Networks on the earlier protocol v2", List.of("migrate", "init", "identity")));
+            new Audience("Networks on the earlier protocol v2", List.of("migrate")));
 
     private HelpLayout() {}
 

@@ -42,7 +42,8 @@ final class ManualCommand implements Callable<Integer> {
     private static void print(PrintStream out, CommandLine parent, String prefix) {
         for (Map.Entry<String, CommandLine> each : parent.getSubcommands().entrySet()) {
             CommandLine command = each.getValue();
-            if (command.getCommandSpec().usageMessage().hidden()) {
+            if (command.getCommandSpec().usageMessage().hidden()
+                    || !each.getKey().equals(command.getCommandName())) {
                 continue;
             }
             String name = prefix + each.getKey();

@@ -43,8 +43,8 @@ final class VersionSeam {
     /** A steward's payouts from its reserve, and their audit. */
     private static final DescribedPredicate<JavaClass> PAYOUTS = resideInAnyPackage("..node.supply");
 
-    private static final DescribedPredicate<JavaClass> RESERVE_COMMANDS = ModuleArrows.named(
-            "NodeInitCommand", "NodeSupply", "NodeGrants", "ReserveStatus", "MarketStatus", "AuditReport");
+    private static final DescribedPredicate<JavaClass> RESERVE_COMMANDS =
+            ModuleArrows.named("NodeSupply", "NodeGrants", "ReserveStatus", "MarketStatus", "AuditReport");
 
     /** Workloads that are built on v2's own classes: payments, attack plans and the economy of nodes. */
     private static final DescribedPredicate<JavaClass> V2_MODELS =

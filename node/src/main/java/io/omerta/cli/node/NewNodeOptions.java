@@ -7,9 +7,11 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.ProviderReadiness;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.service.NodeFolder;
+import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.util.Map;
@@ -20,7 +22,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 
-/** The first settings of a new node, for {@code init} and {@code join}. */
+/** The first settings of a new node, for {@code create} and {@code join}. */
 final class NewNodeOptions {
     static final String OPEN_PORT =
             "Ask the home router to forward the node's port while the node runs. Sets listen.map_port.";
@@ -92,6 +94,14 @@ final class NewNodeOptions {
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(option + ": " + e.getMessage(), e);
         }
+    }
+
+    /** Says who a new node is. */
+    static void tell(Terminal terminal, NodeFolder folder, PeerId made) {
+        terminal.out().println("peer: " + made.toHex());
+        terminal.out().println("short id: " + ShortPeerId.of(made).hex());
+        terminal.out().println("network: " + folder.network().networkId());
+        terminal.out().println("configuration: " + folder.config());
     }
 
     static void write(Map<ConfigKey<?>, String> settings, NodeFolder folder, Terminal terminal) {

@@ -17,7 +17,6 @@ public final class NodeCommand extends CommandGroup {
     public static CommandLine commandLine(Terminal terminal) {
         CommandLine group = new CommandLine(new NodeCommand(terminal))
                 .addSubcommand(new NodeCreateCommand(terminal))
-                .addSubcommand(new NodeInitCommand(terminal))
                 .addSubcommand(new NodeIdentityCommand(terminal))
                 .addSubcommand(new NodeJoinCommand(terminal))
                 .addSubcommand(new NodeStartCommand(terminal));

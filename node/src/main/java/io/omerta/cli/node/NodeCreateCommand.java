@@ -11,7 +11,6 @@ import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.v3.statement.Network;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.InvalidInputException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -19,9 +18,10 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Founds a network of protocol v3, with its first node. */
+/** Founds a network with its first node. */
 @Command(
         name = "create",
+        aliases = "init",
         description = "Create a new network and its first node, which is its steward.",
         sortOptions = false)
 final class NodeCreateCommand implements Callable<Integer> {
@@ -49,23 +49,13 @@ final class NodeCreateCommand implements Callable<Integer> {
                     + Network.GRACE_DAYS_MIN + " to " + MoneyTerms.GRACE_DAYS_MAX + " (default: ${DEFAULT-VALUE}).")
     private String graceDays = "";
 
-    /** Options of {@code init}, for a better answer than "unknown option". */
-    @Option(
-            names = {"--money", "--founder", "--reserve"},
-            hidden = true)
-    private List<String> premine = new ArrayList<>();
-
     NodeCreateCommand(Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        if (!premine.isEmpty()) {
-            throw new InvalidInputException(
-                    "--money, --founder and --reserve belong to \"omerta node init\". Here all money comes from admissions: set its amount with --grant");
-        }
-        long grantMicros = NodeInitCommand.micros("--grant", grant);
+        long grantMicros = AmountArgument.micros("--grant", grant);
         if (grantMicros == 0) {
             throw new InvalidInputException(
                     "--grant must be above 0, since all money comes from it; to lend for free, use --share");
@@ -73,7 +63,7 @@ final class NodeCreateCommand implements Callable<Integer> {
         GracePeriod grace = grace();
         Map<ConfigKey<?>, String> settings = first.settings(terminal);
         PeerId made = node.folder().createNetwork(node.newPassphrase(), grantMicros, grace);
-        NodeInitCommand.tell(terminal, node.folder(), made);
+        NewNodeOptions.tell(terminal, node.folder(), made);
         NewNodeOptions.write(settings, node.folder(), terminal);
         terminal.out().println("grace period: " + grace.text());
         terminal.out().println("steward: this node; run \"omerta node admit PEER\" for each member that joins");
@@ -86,14 +76,18 @@ final class NodeCreateCommand implements Callable<Integer> {
         try {
             grace = GracePeriod.parse(graceDays);
         } catch (IllegalArgumentException e) {
-            grace = GracePeriod.NONE;
+            throw new InvalidInputException(graceRule(), e);
         }
         if (grace.days() < Network.GRACE_DAYS_MIN) {
-            throw new InvalidInputException(
-                    "--grace: a grace period is " + Network.GRACE_DAYS_MIN + " to " + MoneyTerms.GRACE_DAYS_MAX
-                            + " whole days, usually " + MoneyTerms.GRACE_DAYS + ", but was \"" + graceDays + "\"");
+            throw new InvalidInputException(graceRule() + "; only protocol v2 had shorter ones. Use --grace "
+                    + Network.GRACE_DAYS_MIN + ", or leave it out");
         }
         return grace;
+    }
+
+    private String graceRule() {
+        return "--grace: a grace period is " + Network.GRACE_DAYS_MIN + " to " + MoneyTerms.GRACE_DAYS_MAX
+                + " whole days, usually " + MoneyTerms.GRACE_DAYS + ", but was \"" + graceDays + "\"";
     }
 
     /** What {@code create} and {@code join} say about the money. */

@@ -12,7 +12,7 @@ import picocli.CommandLine.Mixin;
 @Command(
         name = "identity",
         description =
-                "Create an identity for a co-founder of a network. The founder can then give it money; \"omerta node join\" creates its node later.",
+                "Create a node's identity in advance. The steward can then admit its key; \"omerta node join\" creates its node later.",
         sortOptions = false)
 final class NodeIdentityCommand implements Callable<Integer> {
     private final Terminal terminal;

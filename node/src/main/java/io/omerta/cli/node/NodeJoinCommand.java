@@ -64,7 +64,7 @@ final class NodeJoinCommand implements Callable<Integer> {
         Map<ConfigKey<?>, String> settings = first.settings(terminal);
         long grantMicros = InviteDetails.of(read).grantMicros();
         PeerId made = node.folder().joinNetwork(read, node.newPassphrase());
-        NodeInitCommand.tell(terminal, node.folder(), made);
+        NewNodeOptions.tell(terminal, node.folder(), made);
         NewNodeOptions.write(settings, node.folder(), terminal);
         (terms.v3() == null ? new GrantFile(node.folder()).notice() : NodeCreateCommand.notice(grantMicros))
                 .forEach(terminal.out()::println);

@@ -8,6 +8,7 @@ import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
+import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.service.AgreedTerms;
 import io.omerta.node.wallet.Amount;
@@ -16,7 +17,9 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
@@ -102,7 +105,7 @@ final class NodeMoneyCommand implements Callable<Integer> {
             JsonNode request = JsonNodeFactory.instance
                     .objectNode()
                     .put("command", "grace")
-                    .put("days", NodeInitCommand.grace(graceDays).days())
+                    .put("days", grace(graceDays).days())
                     .put("hours", hours);
             NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), false, terminal);
         } else if (carriesOver) {
@@ -184,8 +187,31 @@ final class NodeMoneyCommand implements Callable<Integer> {
 
     private SortedMap<PeerId, Long> named() {
         TreeMap<PeerId, Long> accounts = new TreeMap<>();
-        given.forEach(account -> NodeInitCommand.add("an account", account, accounts));
+        given.forEach(account -> add(account, accounts));
         return accounts;
+    }
+
+    private static GracePeriod grace(String days) {
+        try {
+            return GracePeriod.parse(days);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException("--grace: " + e.getMessage(), e);
+        }
+    }
+
+    /** Reads PEER=AMOUNT. */
+    private static void add(String account, Map<PeerId, Long> accounts) {
+        int equals = account.indexOf('=');
+        String key = equals < 0 ? "" : account.substring(0, equals).strip();
+        if (!key.matches("[0-9a-fA-F]{64}")) {
+            throw new InvalidInputException(
+                    "an account is written PEER=AMOUNT, with the 64 digits of the peer's key, but was \"" + account
+                            + "\"");
+        }
+        PeerId peer = PeerId.of(HexFormat.of().parseHex(key));
+        if (accounts.put(peer, AmountArgument.micros("an account", account.substring(equals + 1))) != null) {
+            throw new InvalidInputException("an account names " + key + " twice");
+        }
     }
 
     private NetworkTerms.Metered invited(String link) {

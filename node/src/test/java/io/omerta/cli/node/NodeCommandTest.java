@@ -12,7 +12,9 @@ import io.omerta.cli.Transcript;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.service.NodeFolder;
+import io.omerta.node.service.V2Folder;
 import io.omerta.node.store.FileJournal;
+import io.omerta.protocol.supply.Grant;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -75,13 +77,11 @@ class NodeCommandTest {
     @Test
     void aNodeIsMadeStartedAskedStoppedAndReplayed() throws Exception {
         Path folder = made("node");
-        // A node that still listens records nothing.
-        Files.writeString(new NodeFolder(folder).config(), CONFIG + "start: {listen: 0}\n");
         List<Integer> exits = new ArrayList<>();
         Thread thread = started(folder, exits);
         assertEquals(0, node("status", folder, "--json"), transcript.err());
         JsonNode status = new JsonMapper().readTree(transcript.out());
-        assertEquals(0, status.path("chain_height").asInt(-1));
+        assertEquals("v3", status.path("protocol").asText());
         assertEquals(0, node("chain", folder), transcript.err());
         assertTrue(transcript.out().contains("GENESIS"), transcript.out());
         assertEquals(0, node("peers", folder));
@@ -97,7 +97,7 @@ class NodeCommandTest {
         assertEquals(3, node("chain", folder, "many"));
         assertEquals(0, node("wallet", folder, "--json"), transcript.err());
         assertEquals(
-                "1000000",
+                "" + Grant.V3_CREDITS,
                 new JsonMapper().readTree(transcript.out()).path("free_credits").asText());
         assertEquals(3, node("pay", folder, "1234567812345678", "5"));
         assertTrue(transcript.err().startsWith("error: no peer \"1234567812345678\" is known"), transcript.err());
@@ -144,26 +144,34 @@ class NodeCommandTest {
     }
 
     @Test
-    void aNetworkIsFoundedWithMoneyForWhoeverHasAKey() throws IOException {
-        Path later = temporary.resolve("later");
-        assertEquals(0, node("identity", later), transcript.err());
-        String key = transcript.out().strip().replace("peer: ", "");
-        assertEquals(
-                0,
-                node("init", temporary.resolve("founder"), "--money", "1 000 cr", "--founder", key + "=0.5"),
-                transcript.err());
-        assertTrue(transcript.out().contains("money: 1000 credits of 1000.5 in the network"), transcript.out());
+    void initIsCreate() {
+        Path folder = temporary.resolve("founder");
+
+        assertEquals(0, node("init", folder, "--grant", "1 000 cr", "--grace", "7"), transcript.err());
+
+        assertEquals(1_000_000_000, new NodeFolder(folder).v3().orElseThrow().grantMicros());
+        assertTrue(transcript.out().contains("grace period: 7 days"), transcript.out());
+        assertEquals("", transcript.err());
     }
 
     @Test
-    void aNetworkWithoutMoneyGetsSomeOnceAndItsFounderPaysANewcomer() throws Exception {
+    void anEarlierNetworkWithoutMoneyGetsSomeOnce() {
         Path founder = temporary.resolve("founder");
-        assertEquals(0, node("init", founder, "--money", "0"), transcript.err());
-        String key = transcript.out().lines().findFirst().orElseThrow().replace("peer: ", "");
-        Files.writeString(new NodeFolder(founder).config(), CONFIG + "start: {listen: 0}\n");
+        String key = V2Folder.found(new NodeFolder(founder), 0).toHex();
+
+        assertEquals(3, node("money", founder, "bob=3"));
+        assertTrue(transcript.err().startsWith("error: an account is written PEER=AMOUNT"), transcript.err());
         assertEquals(0, node("money", founder, key + "=100"), transcript.err());
         assertEquals(3, node("money", founder, key + "=100"));
         assertTrue(transcript.err().startsWith("error: this network has money already"), transcript.err());
+    }
+
+    @Test
+    void aFounderPaysANewcomerWhichSetsItsTrust() throws Exception {
+        Path founder = temporary.resolve("founder");
+        assertEquals(0, node("init", founder, "--grant", "100"), transcript.err());
+        String key = transcript.out().lines().findFirst().orElseThrow().replace("peer: ", "");
+        Files.writeString(new NodeFolder(founder).config(), CONFIG);
 
         List<Integer> exits = new CopyOnWriteArrayList<>();
         Thread first = started(founder, exits);
@@ -174,13 +182,13 @@ class NodeCommandTest {
         Path newcomer = temporary.resolve("newcomer");
         assertEquals(0, node("join", newcomer, invite), transcript.err());
         String payee = transcript.out().lines().findFirst().orElseThrow().replace("peer: ", "");
-        Files.writeString(new NodeFolder(newcomer).config(), CONFIG + "start: {listen: 0}\n");
+        Files.writeString(new NodeFolder(newcomer).config(), CONFIG);
         Thread second = started(newcomer, exits);
         while (node("ping", founder, payee) != 0) {
             Thread.sleep(50);
         }
         assertEquals(3, node("pay", founder, payee, "100"));
-        assertTrue(transcript.err().startsWith("error: this node can spend 99.99 credits now"), transcript.err());
+        assertTrue(transcript.err().startsWith("error: this node can spend 99.989 credits now"), transcript.err());
         assertEquals(0, node("pay", founder, payee, "2.5 cr"), transcript.err());
         assertTrue(transcript.out().startsWith("paid: "), transcript.out());
         assertEquals(0, node("wallet", newcomer, "--json"), transcript.err());
@@ -190,7 +198,6 @@ class NodeCommandTest {
                         .readTree(transcript.out())
                         .path("incoming_credits")
                         .asText());
-        assertTrue(transcript.out().contains("\"anchor: "), transcript.out());
         assertEquals(3, node("trust", newcomer, key));
         assertTrue(transcript.err().startsWith("error: trust is set by PEER=AMOUNT"), transcript.err());
         assertEquals(3, node("trust", newcomer, key + "=-1"));
@@ -211,14 +218,41 @@ class NodeCommandTest {
     @CsvSource(
             delimiter = '|',
             value = {
-                "--money | 1,000 | --money: in \"1,000\" the comma may mean two things",
-                "--money | lots | --money: an amount of credits is written like 2, 0.25 or 0.25 cr, but was \"lots\"",
-                "--founder | bob=3 | --founder is written PEER=AMOUNT, with the 64 digits of the peer's key"
+                "--grant | 1,000 | --grant: in \"1,000\" the comma may mean two things",
+                "--grant | lots | --grant: an amount of credits is written like 2, 0.25 or 0.25 cr, but was \"lots\"",
+                "--grant | 0 | --grant must be above 0",
+                "--grace | soon | --grace: a grace period is 7 to 30 whole days",
+                "--grace | 31 | --grace: a grace period is 7 to 30 whole days"
             })
-    void aNetworkWithoutAProperAmountIsNotFounded(String option, String value, String reason) {
+    void aNetworkWithoutProperTermsIsNotFounded(String option, String value, String reason) {
         Path folder = temporary.resolve("none");
         assertEquals(3, node("init", folder, option, value));
         assertTrue(transcript.err().startsWith("error: " + reason), transcript.err());
+        assertFalse(Files.exists(folder));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            node init --money 100          | --money belonged to protocol v2   | --grant
+            node create --money=100        | --money belonged to protocol v2   | omerta node admit
+            node init --founder ab=5       | --founder belonged to protocol v2 | omerta node admit
+            node init --grant 5 --reserve  | --reserve belonged to protocol v2 | omerta node admit
+            node init --grace 0            | only protocol v2 had shorter ones | --grace 7
+            node create --grace 6          | only protocol v2 had shorter ones | --grace 7
+            devnet --ledger v2             | --ledger v2 belonged to protocol  | leave it out
+            devnet --ledger=v2             | --ledger v2 belonged to protocol  | leave it out
+            """)
+    void whatOnlyProtocolV2HadIsRefusedWithItsSuccessor(String line, String refusal, String successor) {
+        Path folder = temporary.resolve("none");
+        List<String> arguments = new ArrayList<>(List.of(line.split(" ")));
+        arguments.add("--data=" + folder);
+
+        assertEquals(3, run(arguments.toArray(String[]::new)));
+
+        assertTrue(transcript.err().contains(refusal) && transcript.err().contains(successor), transcript.err());
         assertFalse(Files.exists(folder));
     }
 
@@ -254,7 +288,7 @@ class NodeCommandTest {
 
     @Test
     void aDevnetNeedsACabalAndTwoParties() {
-        assertEquals(3, run("devnet", "--nodes", "6"));
+        assertEquals(3, run("devnet", "--ledger", "v3", "--nodes", "6"));
         assertTrue(transcript.err().startsWith("error: a devnet has 7 to 64 nodes"), transcript.err());
     }
 
@@ -268,15 +302,6 @@ class NodeCommandTest {
         }
         assertEquals(3, run("devnet", "--seconds", "-1"));
         assertTrue(transcript.err().contains("--seconds cannot be negative"), transcript.err());
-    }
-
-    @Test
-    void aFounderThatNamesItselfIsToldWhatItHas() {
-        Path folder = temporary.resolve("founder");
-        assertEquals(0, node("identity", folder));
-        String peer = transcript.out().strip().substring("peer: ".length());
-        assertEquals(0, node("init", folder, "--founder", peer + "=5"), transcript.err());
-        assertTrue(transcript.out().contains("money: 5 credits of 5 in"), transcript.out());
     }
 
     @Test
@@ -344,8 +369,12 @@ class NodeCommandTest {
     }
 
     @Test
-    void aRecordingWithoutInputsIsNotCalledIdentical() throws IOException {
+    void aRecordingWithoutInputsIsNotCalledIdentical() throws Exception {
         Path folder = made("node");
+        Thread thread = started(folder, new ArrayList<>());
+        node("stop", folder);
+        thread.join();
+        Files.delete(new NodeFolder(folder).recording());
         FileJournal.open(new NodeFolder(folder).recording()).close();
         assertEquals(2, node("replay", folder), transcript.out());
     }

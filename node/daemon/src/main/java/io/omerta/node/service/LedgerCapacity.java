@@ -48,7 +48,7 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
         if (heapShare() < WARNING_SHARE) {
             return Optional.of(String.format(
                     Locale.ROOT,
-                    "the ledger holds %,d of the %,.0f locks that a journal supports; members must make fewer payments and longer rentals, or found a new network with a shorter grace period (\"omerta node init --grace DAYS\")",
+                    "the ledger holds %,d of the %,.0f locks that a journal supports; members must make fewer payments and longer rentals, or found a new network with a shorter grace period (\"omerta node create --grace DAYS\")",
                     locks,
                     LOCKS_MAX));
         }

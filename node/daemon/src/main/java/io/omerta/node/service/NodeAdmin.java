@@ -358,7 +358,7 @@ final class NodeAdmin implements AdminSocket.Handler {
         return terms.grace().days() == 0
                 ? answer
                 : answer.put(
-                        "needs", "a version of omerta that has \"node init --grace\"; older ones refuse this invite");
+                        "needs", "a version of omerta that knows grace periods; older ones refuse this invite");
     }
 
     private ObjectNode reload() {

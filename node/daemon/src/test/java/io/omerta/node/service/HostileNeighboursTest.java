@@ -31,6 +31,8 @@ class HostileNeighboursTest {
 
     private void start(RunningNode... inviters) throws Exception {
         folder = TestNodes.made(temporary.resolve("node"));
+        // However slow its start, it gives a twin no time to end first.
+        Files.writeString(folder.config(), Files.readString(folder.config()).replace("{listen: 100 ms}", "{listen: 0}"));
         folder.introduce(List.of(inviters).stream().map(TestNodes::address).toList());
         process = NodeProcess.start(folder, temporary.resolve("log"), "-Xmx128m", "-XX:+ExitOnOutOfMemoryError");
         while (!Files.exists(folder.machineSocket())

@@ -33,6 +33,6 @@ class LedgerCapacityTest {
         assertTrue(new LedgerCapacity(350_000, 20_000, 64L << 30)
                 .warning()
                 .orElseThrow()
-                .contains("omerta node init --grace"));
+                .contains("omerta node create --grace"));
     }
 }
