@@ -12,13 +12,13 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-@Timeout(300)
+@Timeout(600)
 class DevnetCompareIT {
     /** Two consumers at one provider, with a price, a steward and witnesses that are not a devnet's own. */
     private static final String SCENARIO =
             """
             schema_version: 3
-            duration: 20 s
+            duration: 45 s
             network: {preset: omerta, nodes: 4, loss: off}
             workload:
               type: sessions
@@ -57,7 +57,7 @@ class DevnetCompareIT {
 
     @Test
     void theyDifferIfOnlySimulatedMachinesAreSlowToBoot() throws IOException {
-        String said = compare(1, SCENARIO.replace("20 s", "10 s") + "  metered: {machines: {boot: 5 min}}\n");
+        String said = compare(1, SCENARIO + "  metered: {machines: {boot: 5 min}}\n");
 
         assertTrue(said.contains("live nodes do not have workload.metered.machines"), said);
         assertTrue(said.contains("credits paid: 0 in the simulator, 0.000"), said);

@@ -357,8 +357,7 @@ final class NodeAdmin implements AdminSocket.Handler {
         }
         return terms.grace().days() == 0
                 ? answer
-                : answer.put(
-                        "needs", "a version of omerta that knows grace periods; older ones refuse this invite");
+                : answer.put("needs", "a version of omerta that knows grace periods; older ones refuse this invite");
     }
 
     private ObjectNode reload() {

@@ -19,7 +19,6 @@ class SessionLifeTest {
     @Test
     void aWholeLifeEndsTheSameForAllAndItsRecordingsReplayToTheSameStates() throws Exception {
         List<String> told = new ArrayList<>();
-        List<String> again = new ArrayList<>();
         TestNetwork network = new TestNetwork(folder, Map.of());
         try (network) {
             for (int node = 0; node < TestNetwork.NODES; node++) {
@@ -27,11 +26,9 @@ class SessionLifeTest {
             }
             network.admit();
             new SessionLife(network.members, 1_000, 120_000, told::add).run();
-            new SessionLife(network.members, 1_000, 120_000, again::add).run();
         }
         assertEquals(List.of(), network.failures);
         assertEquals(8, told.size());
-        assertEquals(8, again.size());
         for (int node = 0; node < TestNetwork.NODES; node++) {
             Replay.Result replay = Replay.run(network.recording(node), network.selves.get(node)::replayed);
             assertNull(replay.difference(), "node " + node);

@@ -31,8 +31,6 @@ class HostileNeighboursTest {
 
     private void start(RunningNode... inviters) throws Exception {
         folder = TestNodes.made(temporary.resolve("node"));
-        // However slow its start, it gives a twin no time to end first.
-        Files.writeString(folder.config(), Files.readString(folder.config()).replace("{listen: 100 ms}", "{listen: 0}"));
         folder.introduce(List.of(inviters).stream().map(TestNodes::address).toList());
         process = NodeProcess.start(folder, temporary.resolve("log"), "-Xmx128m", "-XX:+ExitOnOutOfMemoryError");
         while (!Files.exists(folder.machineSocket())
@@ -115,9 +113,11 @@ class HostileNeighboursTest {
         start();
         RawMember only = anotherName();
 
-        only.claimATwin();
+        do { // as a neighbour does: a node that has run for a while first gives its twin time to end
+            only.claimATwin();
+        } while (!process.waitFor(1, TimeUnit.SECONDS));
 
-        assertEquals(1, process.waitFor());
+        assertEquals(1, process.exitValue());
         assertTrue(Files.readString(temporary.resolve("log")).contains("This one began later and ends"));
     }
 }

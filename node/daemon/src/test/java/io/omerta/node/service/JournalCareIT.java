@@ -75,7 +75,7 @@ class JournalCareIT {
     }
 
     private static boolean compact(RunningNode node) {
-        return node.journalCare().compact(node.peer(), node.invariants()::check);
+        return node.journalCare().compact(node.peer(), checkpoint -> false);
     }
 
     private static String warnings(RunningNode node) {
@@ -173,7 +173,7 @@ class JournalCareIT {
                                 HostClock.system(),
                                 new NodeEnd(NodeMetrics.rejections(new PrometheusRegistry()))),
                         new SessionBook())) {
-            care.watch(peer, sound -> true);
+            care.watch(peer, checkpoint -> false);
             addBlocks(peer, 20);
             TestNodes.await(() -> care.failures() > 0);
             assertEquals(

@@ -11,6 +11,7 @@ import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.identity.NetworkKey;
+import io.omerta.node.peer.GracePeriod;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -184,9 +185,9 @@ class NodeBackupTest {
     void anInviteToAnotherNetworkIsRefusedAndLeavesNothing() throws Exception {
         Path backup = temporary.resolve("backup");
         NodeBackup.write(made("node"), backup, null, null);
-        NodeFolder stranger = made("stranger");
-        stranger.networkKeys()
-                .change(new NetworkKey("k".repeat(NetworkKey.BYTES).getBytes(StandardCharsets.UTF_8)));
+        NodeFolder stranger = new NodeFolder(temporary.resolve("stranger"));
+        stranger.createNetwork(null, 1_000_000, GracePeriod.DEFAULT);
+        TestNodes.configure(stranger);
         NodeFolder restored = new NodeFolder(temporary.resolve("restored"));
         try (RunningNode running = TestNodes.start(stranger)) {
             Invite invite = invite(running);
