@@ -20,6 +20,7 @@ attack:
     - {id: firm, metric: books.firm, over: every, at_least: 100}
   controls:
     - {variant: a-pause-ends-the-rental, without: resumption}
+    - {variant: a-late-pause-stands, without: state-on-repeat}
   measures: {paid: money.paid}
 network: {preset: omerta, nodes: 3, loss: off}
 workload:
@@ -29,10 +30,22 @@ workload:
   locks: [{at: 1 min, consumer: node_2, provider: node_1, amount: 1 cr}]
 variants:
   - {name: parties-briefly-apart, set: {faults: [{type: partition, at: 3 min, duration: 40 s, groups: [[node_2], others]}]}}
+  - {name: parties-apart, set: {faults: &apart [{type: partition, at: 3 min, duration: 2 min, groups: [[node_2], others]}]}}
   - {name: witness-apart, set: {faults: [{type: partition, at: 30 s, duration: 8 min, groups: [[node_0], others]}]}}
   - {name: clog, set: {faults: [{type: clog, at: 3 min, duration: 2 min, nodes: [node_1]}]}}
   - {name: consumer-suspended, set: {faults: &suspended [{type: pause, at: 3 min, duration: 2 min, nodes: [node_2]}]}}
   - {name: provider-suspended, set: {faults: [{type: pause, at: 3 min, duration: 2 min, nodes: [node_1]}]}}
+  # After the partition, a retransmitted "paused" arrives later than "running".
+  - name: a-late-pause-stands
+    set:
+      faults: *apart
+      workload.changes:
+        - transaction: "01@2"
+          replace: "and is_revised(5) ) ( told_at = NOW() - STATE_EVERY ) RUNNING -> RUNNING"
+          with: "and false ) ( told_at = NOW() - STATE_EVERY ) RUNNING -> RUNNING"
+        - transaction: "01@2"
+          replace: "and is_revised(5) ) ( told_at = NOW() - STATE_EVERY ) RUNNING_OUT -> RUNNING_OUT"
+          with: "and false ) ( told_at = NOW() - STATE_EVERY ) RUNNING_OUT -> RUNNING_OUT"
   - name: a-pause-ends-the-rental
     set:
       faults: *suspended

@@ -8,6 +8,7 @@ import static io.omerta.protocol.transaction.MoneyHarness.PROVIDER;
 import static io.omerta.protocol.transaction.MoneyHarness.RATE;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.wire.Hash;
@@ -173,6 +174,24 @@ class MoneyMeteringGuardsTest {
         assertFalse(provider.takes(STRANGER, receipt(1)));
         assertTrue(provider.takes(CONSUMER, receipt(1)));
         assertEquals(total, provider.number("total"));
+    }
+
+    /** It may have got the news of a pause after the news of its end. */
+    @Test
+    void aConsumerThatRepeatsItsTotalIsToldThatItsVmRuns() {
+        harness.runSeconds(60);
+        MoneyScripts.lose(harness, "RECEIPT");
+        for (String state : List.of("RUNNING", "RUNNING_OUT")) {
+            provider.await(state);
+            harness.runSeconds(1);
+            long total = provider.number("total");
+            Value told = provider.get("told_at");
+            assertFalse(provider.takes(STRANGER, receipt(total)));
+            assertFalse(provider.takes(CONSUMER, receipt(total - 1)));
+            assertTrue(provider.takes(CONSUMER, receipt(total)));
+            assertNotEquals(told, provider.get("told_at"));
+            harness.runSeconds(15);
+        }
     }
 
     @Test
