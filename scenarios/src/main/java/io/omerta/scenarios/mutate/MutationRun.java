@@ -45,18 +45,22 @@ public final class MutationRun {
                             + " guard. --mutate works with the workloads protocol, sessions, plan and club");
         }
         for (String text : wanted) {
-            if (all.keySet().stream().noneMatch(name -> name.contains(text))) {
+            if (all.keySet().stream().noneMatch(name -> selects(text, name))) {
                 throw new InvalidInputException("--mutants: no mutant's name contains \"" + text
                         + "\"; a name looks like \"" + all.keySet().iterator().next() + "\"");
             }
         }
         this.chosen = all.values().stream()
-                .filter(each -> wanted.isEmpty() || wanted.stream().anyMatch(each.name()::contains))
+                .filter(each -> wanted.isEmpty() || wanted.stream().anyMatch(text -> selects(text, each.name())))
                 .sorted(Comparator.comparing((Subject each) ->
                                 each.protocol().name(each.condition().mutant(), suiteFolder))
                         .thenComparingInt(
                                 each -> each.condition().mutant().place().start()))
                 .toList();
+    }
+
+    private static boolean selects(String text, String name) {
+        return AcceptedMutants.key(name).contains(AcceptedMutants.key(text));
     }
 
     private void add(String name, RunningProtocol protocol, Condition condition) {
