@@ -178,7 +178,7 @@ class MeasuredNetworkTest {
         assertRefused("a,b,1\nb,c,1\n", "there is no delay above 0 for 2 pairs: a to c, c to a");
         assertRefused("a,b,1\na,b,2\n", "line 2: the delay from a to b was given before as 1.0");
         assertRefused(
-                "from,to,delay\na,b,\"1,230.5\"\n", "line 2: \"1,230.5\" is not a valid delay; write a number without");
+                "from,to,delay\na,b,\"1,23,0\"\n", "line 2: \"1,23,0\" is not a valid delay; write a number without");
         assertRefused(",a,b\na,0,slow\nb,1,0\n", "line 2: \"slow\" is not a valid delay");
         assertRefused("", "the table has no rows");
         assertRefused("a,b,-3\n", "line 1: the delay \"-3\" between two hosts is not above 0");

@@ -127,6 +127,8 @@ class DataTablesTest {
             rtt_us,a,b / a,0,7000 / b,7000,0 ! `` ! 7
             von;nach;Laufzeit / a;b;1.250 ! unit: ms, decimal: comma, columns: {from: von, to: nach, delay: Laufzeit} ! 1250
             from;to;delay_ms / a;b;1,250 / b;a;1,5 ! `` ! 1.25
+            from,to,delay_ms / a,b,"1,330.25" ! `` ! 1330.25
+            from;to;delay_ms / a;b;1.330,25 ! `` ! 1330.25
             n,x,y,t / 1,a,b,7 ! unit: ms, columns: {from: x, to: "y", delay: t} ! 7
             a,b,1 / a,b,1 / a,b,NA / a,b,10 ! unit: ms, repeated: mean ! 4
             a,b,9 / a,b,1 / a,b,2 ! unit: ms, repeated: median ! 2

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * decide, and otherwise it is refused.
  *
  * @param mark the decimal mark; null if nothing shows it
- * @param declared whether the scenario gives the mark; only then may the other one separate thousands
+ * @param declared whether the scenario gives the mark; only then, or in a number with both marks, may the other one separate thousands
  * @param pointsDoubtful whether the file comes from where points separate thousands, as semicolons between fields suggest
  */
 public record Numbers(@Nullable Mark mark, boolean declared, boolean pointsDoubtful) {
@@ -84,7 +84,7 @@ public record Numbers(@Nullable Mark mark, boolean declared, boolean pointsDoubt
         if (text.indexOf(',') >= 0 || pointsDoubtful || declared) {
             Matcher grouped = GROUPED.matcher(text);
             if (grouped.matches() && mark != (grouped.group(1).equals(",") ? Mark.COMMA : Mark.POINT)) {
-                if (declared) {
+                if (declared || grouped.group(3) != null) {
                     digits = text.replace(grouped.group(1), "");
                 } else if (ONE_MARK.matcher(text).matches()) {
                     throw new DataError(
