@@ -17,6 +17,11 @@ final class LedgerHeap {
     private static final double FULL_NODE_BYTES = 20_000;
     private static final double LINK_BYTES = 400;
     private static final double LOCK_COPY_BYTES = 500;
+    private static final double HISTORY_BYTES = 1_500;
+
+    /** A node marks each shared row that it has, and a rental has at least a lock and a closing. */
+    private static final double HISTORY_MARK_BYTES = 2;
+
     private static final double V1_PAIR_BYTES = 800;
     private static final double PAYER_BYTES = 3_000;
     private static final double SHARED_LOCK_BYTES = 2_000;
@@ -42,27 +47,36 @@ final class LedgerHeap {
                     "each full node of protocol v1 holds the chain heads of all others",
                     "protocol v2 alone, or v1 with \"knowledge: given\""));
         }
-        // Nodes of protocol v3 share their history, and keep a copy only of the locks that the daily seal has yet to
-        // reach.
-        double locks = heldLocks(
+        int consumers = UnusedSettings.count(sessions.roles().consumers(), scenario);
+        // A ledger of protocol v2 holds a lock for the grace period and at least one more day. Nodes of protocol v3
+        // share their
+        // history, none of which is pruned, and keep a copy only of the locks that the daily seal has yet to reach.
+        boolean isV3 = sessions.version() == 3;
+        double locks = locks(
                 sessions,
-                UnusedSettings.count(sessions.roles().consumers(), scenario),
-                sessions.version() == 3 ? Math.min(days, 1) : days);
+                consumers,
+                Math.min(days, isV3 ? 1 : sessions.metered().graceDays() + 1));
+        double history = isV3 ? locks(sessions, consumers, days) : 0;
         double links = neighbours(scenario.mesh().network().overlay(), nodes);
         return Optional.of(new Need(
-                nodes * (FULL_NODE_BYTES + LINK_BYTES * links + LOCK_COPY_BYTES * locks),
+                nodes * (FULL_NODE_BYTES + LINK_BYTES * links + LOCK_COPY_BYTES * locks)
+                        + history * (HISTORY_BYTES + HISTORY_MARK_BYTES * nodes),
                 String.format(
                         Locale.ROOT,
-                        "each of %,d full nodes holds %,.0f locks%s",
+                        "each of %,d full nodes holds %,.0f locks%s%s",
                         nodes,
                         locks,
-                        links > 0 ? " and " + (long) links + " links" : ""),
-                "fewer of these, or \"workload.type: payments\", in which nodes share a ledger"));
+                        links > 0 ? " and " + (long) links + " links" : "",
+                        history > locks
+                                ? String.format(Locale.ROOT, ", and all keep the history of %,.0f rentals", history)
+                                : ""),
+                isV3
+                        ? "fewer of these, fewer days, or \"economy.type: nodes\", in which members share a ledger"
+                        : "fewer of these, or \"workload.type: payments\", in which nodes share a ledger"));
     }
 
-    /** A ledger holds a lock for the grace period and at least one more day. */
-    private static double heldLocks(SessionsSpec spec, int consumers, double runDays) {
-        double days = Math.min(runDays, spec.metered().graceDays() + 1);
+    /** Those that are made in so many days. */
+    private static double locks(SessionsSpec spec, int consumers, double days) {
         SessionsSpec.Arrivals arrivals = spec.arrivals();
         return consumers
                         * spec.daily().perConsumer()

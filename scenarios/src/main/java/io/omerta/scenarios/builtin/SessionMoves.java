@@ -48,9 +48,9 @@ final class SessionMoves implements Moves {
 
     private static final String ABSENCE = "workload.metered.away";
 
-    /** What a choice of a length sets, in its order. */
+    /** What a choice of a length sets, in its order; the amount only if the scenario's would run out. */
     private static final List<String> TIMES =
-            List.of("workload.session_duration", "workload.metered.lock_duration", "duration");
+            List.of("workload.session_duration", "workload.metered.lock_duration", "duration", "workload.amount");
 
     private static final String HIS = "HIS_NODE";
 
@@ -139,11 +139,15 @@ final class SessionMoves implements Moves {
         for (long minutes : LENGTHS) {
             long whole = TimeUnit.NANOSECONDS.toMinutes(busyNanos) + 1 + minutes + LOCK_MINUTES + COUNTED_MINUTES;
             if (TimeUnit.MINUTES.toNanos(minutes) > sessions.sessionNanos()) {
+                long credits = (minutes * sessions.arrivals().hourlyRateMicros() + 59_999_999) / 60_000_000;
+                boolean runsOut = 60 * sessions.arrivals().amountMicros()
+                        < minutes * sessions.arrivals().hourlyRateMicros();
                 lengths.add(String.join(
-                        AND,
-                        minutes + " min",
-                        (minutes + LOCK_MINUTES) + " min",
-                        Math.max(whole, TimeUnit.NANOSECONDS.toMinutes(wholeNanos) + 1) + " min"));
+                                AND,
+                                minutes + " min",
+                                (minutes + LOCK_MINUTES) + " min",
+                                Math.max(whole, TimeUnit.NANOSECONDS.toMinutes(wholeNanos) + 1) + " min")
+                        + (runsOut ? AND + credits + " cr" : ""));
             }
         }
         if (!lengths.isEmpty()) {

@@ -10,6 +10,7 @@ import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;
 import io.omerta.sim.network.session.behaviour.Behaviour;
+import io.omerta.sim.network.session.wire.Tampering;
 import io.omerta.sim.network.workload.BadProviders;
 import io.omerta.sim.network.workload.JobSharing;
 import io.omerta.sim.network.workload.LedgerSpec;
@@ -136,12 +137,6 @@ final class UnusedSessionKeys {
     }
 
     private static void addLedger(Scenario scenario, SessionsSpec spec, LedgerSpec ledger, List<Warning> idle) {
-        int graceDays = LedgerSpec.graceDays(spec.metered().graceDays());
-        if (graceDays != spec.metered().graceDays()) {
-            idle.add(new Warning(
-                    WarningId.CONFLICTING_SETTINGS,
-                    "workload.metered.grace is raised to " + graceDays + " d, the least that protocol v3 allows"));
-        }
         if (!ledger.backups().isEmpty() && scenario.mesh().faults().stream().noneMatch(Fault::loseDurableState)) {
             idle.add(unused("ledger.backups", "no crash has \"lose_durable_state: true\""));
         }
@@ -151,7 +146,8 @@ final class UnusedSessionKeys {
                 idle.add(unused("ledger.backups[" + i + "]", "the run ends before it"));
             }
         }
-        if (spec.signing() == SessionsSpec.Signing.UNVERIFIED && !spec.wire().isNone()) {
+        if (spec.signing() == SessionsSpec.Signing.UNVERIFIED
+                && spec.wire().ways().contains(Tampering.ALTER)) {
             idle.add(new Warning(
                     WarningId.CONFLICTING_SETTINGS,
                     "with workload.signer unverified, each statement that workload.wire alters is a new one, which protocol v3"

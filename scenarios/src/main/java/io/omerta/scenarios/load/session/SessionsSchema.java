@@ -103,7 +103,7 @@ public final class SessionsSchema {
             "Age of every node at the start. In protocol v1 the trust score grows with it. Protocol v2 ignores"
                     + " age; its newcomers are \"metered.strangers\".");
 
-    private static final Key<Long> SESSIONS = Key.withDefault(
+    static final Key<Long> SESSIONS = Key.withDefault(
             "sessions",
             new IntegerSchema(0, 10_000_000),
             "0",
@@ -118,9 +118,9 @@ public final class SessionsSchema {
             QuantitySchema.durationAtLeast(1),
             "1 s",
             "Mean time between generated sessions, network-wide.");
-    private static final Key<Long> AMOUNT = Key.withDefault(
+    static final Key<Long> AMOUNT = Key.withDefault(
             "amount", QuantitySchema.moneyAtLeast(1), "10 cr", "Amount locked for each generated session.");
-    private static final Key<Long> HOURLY_RATE =
+    static final Key<Long> HOURLY_RATE =
             Key.withDefault("hourly_rate", QuantitySchema.moneyAtLeast(1), "1 cr", "Price of a VM per hour.");
 
     private static final Key<Long> AT =
@@ -131,7 +131,7 @@ public final class SessionsSchema {
             Key.required("provider", TextSchema.reference(Names.Kind.NODE, "node_1"), "The provider.");
     private static final Key<Long> LOCK_AMOUNT = Key.required(
             "amount", QuantitySchema.moneyAtLeast(1), "Amount to lock, whether or not the consumer has it.");
-    private static final Key<List<Lock>> LOCKS = Key.withDefault(
+    static final Key<List<Lock>> LOCKS = Key.withDefault(
             "locks",
             new ListSchema<>(
                     "locks",
@@ -149,14 +149,14 @@ public final class SessionsSchema {
             "[]",
             "Sessions that begin at given times between given nodes.");
 
-    private static final Key<Reach> REACH = Key.withDefault(
+    static final Key<Reach> REACH = Key.withDefault(
             "until",
             ChoiceSchema.of(Reach.class),
             "settlement",
             "The last stage of a session: the lock (released at expiry, or in protocol v2 closed without"
                     + " payment); the attestation of the VM's running time, which needs a duration of the run; or the"
                     + " settlement, which pays for it.");
-    private static final Key<Long> SESSION_DURATION = Key.withDefault(
+    static final Key<Long> SESSION_DURATION = Key.withDefault(
             "session_duration", QuantitySchema.durationAtLeast(1), "10 min", "How long a consumer uses a VM.");
     private static final Key<Signing> SIGNER = Key.withDefault(
             "signer",
@@ -290,7 +290,7 @@ public final class SessionsSchema {
             ChoiceSchema.of(SessionsSpec.Delivery.class),
             "once",
             "Whether a message is sent once, or retransmitted for up to a minute as on live nodes (repeated). The default in protocol v3 is repeated.");
-    private static final Key<Double> PER_DAY = Key.withDefault(
+    static final Key<Double> PER_DAY = Key.withDefault(
             "per_day",
             new NumberSchema(new Range(0, true, 100, true)),
             "0",
@@ -342,6 +342,7 @@ public final class SessionsSchema {
                             SessionsSchema::bind)
                     .checking(LedgerSchema::check)
                     .checking(SessionsSchema::checkSteward)
+                    .checking(OverriddenSettings::check)
                     .checking(SessionsSchema::checkReachOfWholePeers));
 
     private SessionsSchema() {}
