@@ -74,7 +74,15 @@ public final class ModelChanges {
             Change.ofWorkload(
                     workload -> workload instanceof PlanSpec plan && plan.impliesGrace(),
                     "a rent move without \"grace\" now offers the grace period that its provider requires; run the"
-                            + " scenario again, or add \"grace: false\" to the move"));
+                            + " scenario again, or add \"grace: false\" to the move"),
+            Change.ofMesh(
+                    ModelChanges::hasQueues,
+                    "in queues a message that meets no other now costs one event, and simultaneous arrivals are ordered by their sender"),
+            new Change(
+                    scenario -> scenario.subject() instanceof Subject.Economy economy
+                            && economy.study().type().equals("nodes")
+                            && scenario.schemaVersion() >= 3,
+                    "members of the node economy now handle outages, renewals and links as live nodes do"));
 
     private ModelChanges() {}
 
@@ -109,9 +117,13 @@ public final class ModelChanges {
                 .toList();
     }
 
-    private static boolean hasQueuesOrThrottles(Scenario scenario) {
+    private static boolean hasQueues(Scenario scenario) {
         return scenario.mesh().network().contention() == Contention.QUEUES
-                || (scenario.swarm() != null && scenario.swarm().varies("network.contention"))
+                || (scenario.swarm() != null && scenario.swarm().varies("network.contention"));
+    }
+
+    private static boolean hasQueuesOrThrottles(Scenario scenario) {
+        return hasQueues(scenario)
                 || scenario.mesh().faults().stream()
                         .anyMatch(fault -> fault instanceof NodeFault atNodes && atNodes.rateFactor() != 1);
     }

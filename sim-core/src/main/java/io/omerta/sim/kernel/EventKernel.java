@@ -1,6 +1,9 @@
 package io.omerta.sim.kernel;
 
+import java.util.ArrayList;
 import java.util.BitSet;
+import java.util.List;
+import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -67,6 +70,24 @@ public interface EventKernel {
                 .forEach(type -> forEachPending(
                         type, (pending, time, source, target, a, b, c, body) -> found[0] |= pending == handle));
         return found[0] && cancel(handle);
+    }
+
+    /**
+     * Gives a pending event another time and type. Its handle names nothing afterwards.
+     *
+     * @param type the one that it has
+     * @return false if the handle names no such event
+     */
+    @API(status = API.Status.INTERNAL)
+    default boolean move(long handle, int type, long newTimeNanos, int newType) {
+        List<Runnable> moved = new ArrayList<>();
+        forEachPending(type, (pending, time, source, target, a, b, c, body) -> {
+            if (pending == handle) {
+                moved.add(() -> schedule(newTimeNanos, source, newType, target, a, b, c, body));
+            }
+        });
+        moved.forEach(Runnable::run);
+        return !moved.isEmpty() && cancel(handle);
     }
 
     /** Number of events that are scheduled and neither executed nor cancelled. */

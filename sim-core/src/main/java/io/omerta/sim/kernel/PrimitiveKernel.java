@@ -147,6 +147,24 @@ public final class PrimitiveKernel implements EventKernel {
     }
 
     @Override
+    public boolean move(long handle, int type, long newTimeNanos, int newType) {
+        int slot = cells.slotOf(handle);
+        if (slot < 0 || cells.type(slot) != type) {
+            return false;
+        }
+        schedule(
+                newTimeNanos,
+                cells.source(slot),
+                newType,
+                cells.target(slot),
+                cells.a(slot),
+                cells.b(slot),
+                cells.c(slot),
+                cells.body(slot));
+        return cancel(handle);
+    }
+
+    @Override
     public int pending() {
         return queue.size() - cancelledInQueue;
     }

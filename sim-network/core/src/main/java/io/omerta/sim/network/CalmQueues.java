@@ -5,7 +5,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Queued datagrams in a run without faults and edges. No turn can change there, so a link needs only the time at which it is free.
- * The trace equals that of the {@link LinkScheduler}, at half the cost.
+ * Datagrams arrive when they would under the {@link LinkScheduler}. One whose downlink looks free {@linkplain Reservations reserves}
+ * its turn and is scheduled to arrive, so where no link is busy the trace is that of {@link Contention#NONE}.
  */
 final class CalmQueues {
     private final EventKernel kernel;
@@ -15,6 +16,11 @@ final class CalmQueues {
     private final long bufferNanos;
     private final long[] uplinkFree;
     private final long[] downlinkFree;
+    private final Reservations reservations;
+    private final Reservations.Displaced queueAfterAll = this::queueAfterAll;
+
+    /** The latest of {@link #downlinkFree}, which spares a large network a cache miss for each datagram. */
+    private long allFree;
 
     CalmQueues(EventKernel kernel, Links links, PathDraws draws, Endpoints endpoints, long bufferNanos) {
         this.kernel = kernel;
@@ -24,6 +30,7 @@ final class CalmQueues {
         this.bufferNanos = bufferNanos;
         this.uplinkFree = new long[links.nodes()];
         this.downlinkFree = new long[links.nodes()];
+        this.reservations = new Reservations(links.nodes());
     }
 
     boolean send(
@@ -39,19 +46,35 @@ final class CalmQueues {
         if (lost) {
             return endpoints.drop(kind, to, payload, envelope, DropReason.LOSS);
         }
-        long entry = Math.max(start, uplinkFree[from] - downloadNanos(to, envelope)) + delayNanos;
+        long nanos = downloadNanos(to, envelope);
+        long entry = Math.max(start, uplinkFree[from] - nanos) + delayNanos;
+        if ((entry >= allFree || entry >= downlinkFree[to])
+                && reservations.isFree(to, entry, entry + nanos, kernel.now())) {
+            long event = kernel.schedule(entry + nanos, from + 1, kind.delivery, to, payload, envelope, sentAt, body);
+            reservations.add(to, entry, entry + nanos, event, kind.index);
+            return true;
+        }
         kernel.schedule(entry, from + 1, kind.downlink, to, payload, envelope, sentAt, body);
         return true;
     }
 
     void enterDownlink(MessageKind kind, int to, long payload, long envelope, long sentAt, @Nullable Object body) {
-        long start = Math.max(kernel.now(), downlinkFree[to]);
-        if (start - kernel.now() > bufferNanos) {
+        long now = kernel.now();
+        long start = Math.max(reservations.servedUntil(to, now), downlinkFree[to]);
+        if (start - now > bufferNanos) {
             endpoints.drop(kind, to, payload, envelope, DropReason.QUEUE_FULL);
-        } else {
-            downlinkFree[to] = start + downloadNanos(to, envelope);
-            kernel.schedule(downlinkFree[to], to + 1, kind.delivery, to, payload, envelope, sentAt, body);
+            return;
         }
+        long end = start + downloadNanos(to, envelope);
+        downlinkFree[to] = end;
+        allFree = Math.max(allFree, end);
+        kernel.schedule(end, Envelope.from(envelope) + 1, kind.delivery, to, payload, envelope, sentAt, body);
+        reservations.displace(to, now, end, queueAfterAll);
+    }
+
+    private void queueAfterAll(long entryNanos, long event, int kindIndex) {
+        MessageKind kind = endpoints.kind(kindIndex);
+        kernel.move(event, kind.delivery, entryNanos, kind.downlink);
     }
 
     private long downloadNanos(int to, long envelope) {

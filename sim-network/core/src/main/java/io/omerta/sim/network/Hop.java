@@ -9,6 +9,8 @@ final class Hop {
         UNPLANNED,
         /** Its event will put it into the queue. */
         EXPECTED,
+        /** It has a downlink to itself so far, from start to end, and is not in the queue. Its event is the arrival. */
+        RESERVED,
         /** In the queue of an uplink; its event is its departure. */
         WAITING,
         /** In the queue, with a start and an end. On a downlink its event is the arrival. */
@@ -79,7 +81,7 @@ final class Hop {
     boolean hasBegun(long now) {
         return bytesLeft < transit.sizeBytes
                 || (state == State.BOOKED && start < now)
-                || (state == State.EXPECTED && firstByte < now);
+                || ((state == State.EXPECTED || state == State.RESERVED) && firstByte < now);
     }
 
     long duration() {

@@ -23,6 +23,9 @@ final class LinkQueue {
     /** The first turn that has to be booked again. Changes mostly affect the last few turns of a long queue. */
     private long staleTicket = NONE;
 
+    /** The reserved turns, in order of time and linked by {@link Hop#behind}. They lie behind the queue and never overlap. */
+    private @Nullable Hop reserved;
+
     LinkQueue(double nanosPerByte) {
         this.nanosPerByte = nanosPerByte;
     }
@@ -79,6 +82,48 @@ final class LinkQueue {
             last.behind = hop;
         }
         last = hop;
+    }
+
+    /** Reserves a turn if nothing else has that time, and few are before it. */
+    boolean reserve(Hop hop, long start, long end) {
+        Hop before = null;
+        Hop after = reserved;
+        for (int passed = 0; after != null && after.end <= start && passed < Reservations.MOST; passed++) {
+            before = after;
+            after = after.behind;
+        }
+        if (start < freeNanos || (after != null && (after.start < end || after.end <= start))) {
+            return false;
+        }
+        hop.start = start;
+        hop.end = end;
+        hop.state = Hop.State.RESERVED;
+        hop.behind = after;
+        if (before == null) {
+            reserved = hop;
+        } else {
+            before.behind = hop;
+        }
+        return true;
+    }
+
+    /** The first reserved turn. */
+    @Nullable
+    Hop reserved() {
+        return reserved;
+    }
+
+    void unreserve(Hop hop) {
+        Hop before = null;
+        for (Hop each = reserved; each != null && !each.equals(hop); each = each.behind) {
+            before = each;
+        }
+        if (before == null) {
+            reserved = hop.behind;
+        } else {
+            before.behind = hop.behind;
+        }
+        hop.behind = null;
     }
 
     /** Forgets the turns that have ended. */

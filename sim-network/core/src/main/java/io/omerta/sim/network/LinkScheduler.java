@@ -19,6 +19,9 @@ import org.jspecify.annotations.Nullable;
  * joins a queue when its first bit gets there or, behind a slower link, just in time to end with its last bit. Each link tells the
  * next when the bytes will come. If a fault or an unforeseen wait changes that, the later links plan the remaining bytes again.
  *
+ * <p>A message whose downlink looks free reserves its turn there, which saves an event. Reservations are {@linkplain #settle settled}
+ * before anything else happens to that link.
+ *
  * <p>Whoever hears of a drop may send again, so drops are reported last, when all queues are consistent.
  */
 final class LinkScheduler {
@@ -144,6 +147,7 @@ final class LinkScheduler {
         }
         boolean shortened = false;
         if (hop.state != State.UNPLANNED) {
+            settle(hop.link);
             shortened = hop.countTrickled(kernel.now());
             hop.bytesToCome = hop.bytesToComeAfter(since + hop.delay);
         }
@@ -167,6 +171,10 @@ final class LinkScheduler {
     private void expect(Hop hop, long since) {
         long duration = hop.duration();
         long entry = Math.max(kernel.now(), hop.earliestEnd() - duration);
+        if (hop.state == State.UNPLANNED && links.routes() == null && hop.link.reserve(hop, entry, entry + duration)) {
+            hop.event = hop.transit.scheduleArrival(hop.end);
+            return;
+        }
         cancel(hop);
         hop.state = State.EXPECTED;
         Hop next = hop.next;
@@ -183,9 +191,24 @@ final class LinkScheduler {
         }
     }
 
+    /** A reserved turn that has begun joins the queue as of its start; a later one will join it when it gets there. */
+    private void settle(LinkQueue link) {
+        for (Hop hop = link.reserved(); hop != null; hop = link.reserved()) {
+            link.unreserve(hop);
+            if (hop.start <= kernel.now()) {
+                admit(hop, hop.start);
+            } else {
+                cancel(hop);
+                hop.state = State.EXPECTED;
+                hop.event = hop.transit.scheduleDownlink(hop.start, hop);
+            }
+        }
+    }
+
     /** A hop joins the queue of an edge or a downlink. */
     void enter(Hop hop) {
         hop.event = 0;
+        settle(hop.link);
         if (!hop.admitted && hop.link.isFull(kernel.now(), bufferNanos)) {
             abandon(hop);
             boolean wasLive = live.remove(hop.transit);
@@ -225,6 +248,11 @@ final class LinkScheduler {
         live.remove(transit);
         queues.uplink(transit.from).release(kernel.now());
         for (Hop hop = transit.onward; hop != null; hop = hop.next) {
+            if (hop.state == State.RESERVED) {
+                hop.link.unreserve(hop);
+                hop.link.charge(hop.end - hop.start);
+                hop.state = State.OVER;
+            }
             hop.link.release(kernel.now());
         }
     }
@@ -237,6 +265,7 @@ final class LinkScheduler {
 
     private void rebookStale() {
         for (LinkQueue link = stale.poll(); link != null; link = stale.poll()) {
+            settle(link);
             for (Hop hop : link.removeStale(kernel.now())) {
                 if (hop.isQueued()) {
                     rebook(hop);
@@ -262,6 +291,7 @@ final class LinkScheduler {
 
     void setRates(int node, double factor) {
         long now = kernel.now();
+        settle(queues.downlink(node));
         List<Hop> inbound = new ArrayList<>();
         for (Transit transit : live.boundFor(node)) {
             Hop hop = transit.downlink();
@@ -346,6 +376,8 @@ final class LinkScheduler {
         for (Hop hop = first; hop != null; hop = hop.next) {
             if (hop.state == State.BOOKED && hop.end > kernel.now()) {
                 markStale(hop.link, hop.ticket);
+            } else if (hop.state == State.RESERVED) {
+                hop.link.unreserve(hop);
             }
             cancel(hop);
             hop.state = State.OVER;

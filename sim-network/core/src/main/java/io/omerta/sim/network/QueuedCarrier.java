@@ -133,7 +133,7 @@ final class QueuedCarrier implements Carrier {
 
         @Override
         long scheduleArrival(long atNanos) {
-            return kernel.schedule(atNanos, to + 1, kind.delivery, to, payload, envelope, sentAt, this);
+            return kernel.schedule(atNanos, from + 1, kind.delivery, to, payload, envelope, sentAt, this);
         }
 
         @Override

@@ -13,6 +13,9 @@ import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How messages share links under {@link Contention#QUEUES}. */
 final class LinkQueueTest {
@@ -23,27 +26,54 @@ final class LinkQueueTest {
         return TestNetwork.queued(TestNetworks.near(access));
     }
 
-    @Test
-    void theFasterQueuesOfARunWithoutFaultsGiveTheSameTrace() {
-        assertEquals(traceOfRandomTraffic(false), traceOfRandomTraffic(true));
+    /** From links that are seldom busy to ones that overflow, and to more datagrams under way than a link can reserve turns for. */
+    @ParameterizedTest
+    @CsvSource({"3000, 100", "3000, 3000", "300, 3000", "100, 30"})
+    void theFasterQueuesOfARunWithoutFaultsDeliverAtTheSameTimes(int millis, int largestBytes) {
+        TestNetwork scheduled = randomTraffic(Contention.QUEUES, false, millis, largestBytes);
+        TestNetwork calm = randomTraffic(Contention.QUEUES, true, millis, largestBytes);
+
+        assertEquals(scheduled.arrivalTimes(), calm.arrivalTimes());
+        assertEquals(scheduled.arrived(), calm.arrived());
+        assertEquals(scheduled.dropReasons(), calm.dropReasons());
+        assertEquals(largestBytes == 3000, calm.dropReasons().contains(DropReason.QUEUE_FULL));
     }
 
-    private static String traceOfRandomTraffic(boolean calm) {
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void whereNoLinkIsBusyTheTraceIsThatWithoutContention(boolean calm) {
+        assertEquals(
+                randomTraffic(Contention.NONE, true, 30_000_000, 100)
+                        .kernel()
+                        .trace()
+                        .sha256(),
+                randomTraffic(Contention.QUEUES, calm, 30_000_000, 100)
+                        .kernel()
+                        .trace()
+                        .sha256());
+    }
+
+    private static TestNetwork randomTraffic(Contention contention, boolean calm, int millis, int largestBytes) {
         TestNetwork network = TestNetwork.of(
                 TestNetworks.population(TestNetworks.PARETO, "fast", "slow-up", "far:slow-down", "lossy"),
-                new NetworkOptions(Contention.QUEUES, true, 20 * MILLIS, 0, List.of()));
+                new NetworkOptions(contention, true, 20 * MILLIS, 0, List.of()));
         if (calm) {
             network.network().promiseNoOwnFaults();
         }
         RandomStream random = new RandomStreams(1).stream("traffic");
         for (int i = 0; i < 2000; i++) {
             network.sendAt(
-                    random.nextInt(3000) * MILLIS, random.nextInt(4), random.nextInt(4), random.nextInt(3000), i);
+                    random.nextInt(millis) * MILLIS,
+                    random.nextInt(4),
+                    random.nextInt(4),
+                    1 + random.nextInt(largestBytes),
+                    i);
         }
         network.at(
-                1000 * MILLIS, () -> assertTrue(network.network().accounting().balances()));
-        assertTrue(network.run().dropReasons().containsAll(List.of(DropReason.LOSS, DropReason.QUEUE_FULL)));
-        return network.kernel().trace().sha256();
+                millis / 3 * MILLIS,
+                () -> assertTrue(network.network().accounting().balances()));
+        assertTrue(network.run().dropReasons().contains(DropReason.LOSS));
+        return network;
     }
 
     @Test

@@ -69,8 +69,8 @@ final class MessageFaultTest {
         assertEquals(
                 List.of(
                         new TestNetwork.Arrival(first, 0, 1, 1),
-                        new TestNetwork.Arrival(first + TURN, 0, 1, 1),
-                        new TestNetwork.Arrival(first + TURN, 0, 2, 2)),
+                        new TestNetwork.Arrival(first + TURN, 0, 2, 2),
+                        new TestNetwork.Arrival(first + TURN, 0, 1, 1)),
                 network.arrivals());
     }
 
