@@ -9,7 +9,7 @@ replications: 1
 economy:
   type: nodes
   days: 1825
-  details: [lasting-links, attackers-everywhere]
+  details: [attackers-everywhere]
   groups:
     - name: members
       count: 30

@@ -10,7 +10,7 @@ economy:
   days: 300
   supply: {type: grant}
   neighbours: 16
-  details: [lasting-links, attackers-everywhere]
+  details: [attackers-everywhere]
   groups:
     - name: members
       count: 50

@@ -11,7 +11,7 @@ economy:
   days: 425
   supply: {type: grant}
   neighbours: 16
-  details: [lasting-links, attackers-everywhere]
+  details: [attackers-everywhere]
   groups:
     - name: members
       count: 50

@@ -10,7 +10,6 @@ economy:
   type: nodes
   days: 1825
   supply: {type: grant}
-  details: [lasting-links]
   cloud: {price: 0.10}
   groups:
     - name: traders

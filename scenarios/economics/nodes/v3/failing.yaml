@@ -11,7 +11,7 @@ economy:
   type: nodes
   days: 1825
   supply: {type: grant}
-  details: [lasting-links, attackers-everywhere]
+  details: [attackers-everywhere]
   groups:
     - name: members
       count: 200

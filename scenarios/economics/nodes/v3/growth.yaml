@@ -11,7 +11,6 @@ economy:
   type: nodes
   days: 1825
   supply: {type: grant}
-  details: [lasting-links]
   shocks: [{at: 730 d, group: members, demand: 2, for: 90 d}]
   groups:
     - name: members

@@ -11,7 +11,6 @@ economy:
   type: nodes
   days: 1825
   supply: {type: grant}
-  details: [lasting-links]
   groups:
     - name: members
       count: 200

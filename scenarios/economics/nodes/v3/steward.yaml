@@ -10,7 +10,6 @@ economy:
   type: nodes
   days: 1825
   supply: {type: grant}
-  details: [lasting-links]
   shocks: [{at: 730 d, group: steward, steward_admits: 52}]
   groups:
     - name: members

@@ -10,7 +10,7 @@ replications: 10
 economy:
   type: nodes
   days: 1825
-  details: [lasting-links, attackers-everywhere]
+  details: [attackers-everywhere]
   groups:
     - name: members
       count: 200

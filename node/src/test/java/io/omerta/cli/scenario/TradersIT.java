@@ -93,7 +93,7 @@ class TradersIT {
                 economy:
                   type: nodes
                   days: %d
-                  details: [lasting-links, attackers-everywhere]
+                  details: [attackers-everywhere]
                   groups:
                     - {name: members, count: 30, buys: {per_day: 0.1, hours: 4}, sells: {price: 2 cr}, decides: {type: node}}
                     - {name: insiders, count: 20, buys: {per_day: 0.1}, sells: {price: 2 cr, machines: 4}, decides: {%s}}

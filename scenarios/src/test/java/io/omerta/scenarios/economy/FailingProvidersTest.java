@@ -24,7 +24,7 @@ class FailingProvidersTest {
             economy:
               type: nodes
               days: 465
-              details: [lasting-links, attackers-everywhere]
+              details: [attackers-everywhere]
               groups:
                 - {name: members, count: 50, buys: {per_day: 0.1, hours: 4}, sells: {}, decides: {type: node}}
                 - name: insiders

@@ -10,6 +10,7 @@ import io.omerta.sim.economics.study.EconomicStudy;
 import io.omerta.sim.economics.study.StudyKinds;
 import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.schema.BooleanSchema;
+import io.omerta.sim.schema.ChoiceSchema;
 import io.omerta.sim.schema.Dimension;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
@@ -215,6 +216,11 @@ public final class NodesSchema implements StudyKinds {
                     "protocol v3 has no grace period of " + rules.graceDays() + " d",
                     "give " + Network.GRACE_DAYS_MIN + " d to " + MoneyTerms.GRACE_DAYS_MAX + " d");
         }
+        rules.details().stream().filter(Detail::isOfLiveNodes).forEach(detail -> fields.reading()
+                .notes()
+                .unused(
+                        "the detail " + ChoiceSchema.word(detail),
+                        "members always behave as live nodes do; remove it"));
         if (rules.has(Detail.AWAY_WITNESSES)) {
             fields.problem(
                     Detail.KEY,

@@ -56,7 +56,7 @@ record NodesStudy(
             boolean isPrepaid,
             List<Detail> details) {
         boolean has(Detail detail) {
-            return details.contains(detail);
+            return (isV3 && detail.isOfLiveNodes()) || details.contains(detail);
         }
     }
 
@@ -104,7 +104,7 @@ record NodesStudy(
         if (rules.has(Detail.AWAY_WITNESSES) && !rules.hasWitnesses()) {
             idle.add("the detail away-witnesses has no effect without \"witnesses: true\"");
         }
-        if (!hasNodes() && rules.details().stream().anyMatch(Detail::needsNodes)) {
+        if (!rules.isV3() && !hasNodes() && rules.details().stream().anyMatch(Detail::needsNodes)) {
             idle.add("details of outages and renewals have no effect without \"decides: {type: node}\"");
         }
         for (Shock shock : shocks) {
@@ -124,6 +124,15 @@ record NodesStudy(
                 .sum();
         idle.addAll(supply.spec().warnings((int) Math.min(admission.most(), Math.round(admitted))));
         return idle;
+    }
+
+    public boolean runsProtocolV3() {
+        return rules.isV3();
+    }
+
+    @Override
+    public double paidRentalsKept() {
+        return rules.isV3() ? ExpectedRentals.of(this) : 0;
     }
 
     @Override

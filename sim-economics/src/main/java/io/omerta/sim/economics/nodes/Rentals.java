@@ -57,17 +57,24 @@ final class Rentals {
 
     /** Declaring an event type changes the trace, so these are declared only in scenarios that use them. */
     void start() {
-        if (study.rules().has(Detail.AWAY_CONSUMERS)
+        if (study.rules().details().contains(Detail.AWAY_CONSUMERS)
                 || study.groups().stream().anyMatch(group -> group.habits().waitsSeconds() > 0)) {
-            queuedType = kernel.eventType(
-                    "economy: waiting job asks again",
-                    (target, source, a, b, c, body) -> place((Rental) Objects.requireNonNull(body)));
+            queuedType();
         }
         if (study.hasNodes()) {
             renewalType = kernel.eventType(
                     "economy: renewal is due",
                     (target, source, a, b, c, body) -> renewEarly((Session) Objects.requireNonNull(body)));
         }
+    }
+
+    private int queuedType() {
+        if (queuedType < 0) {
+            queuedType = kernel.eventType(
+                    "economy: waiting job asks again",
+                    (target, source, a, b, c, body) -> place((Rental) Objects.requireNonNull(body)));
+        }
+        return queuedType;
     }
 
     List<Offer> offers(Identity consumer) {
@@ -134,7 +141,7 @@ final class Rentals {
             finish(rental, Flow.FAILED);
         } else if (rental.isDemand && !isClosing()) {
             rental.loseProvider();
-            after(MoneyTerms.DAY, queuedType, rental.consumer, rental);
+            after(MoneyTerms.DAY, queuedType(), rental.consumer, rental);
         }
     }
 
@@ -147,7 +154,7 @@ final class Rentals {
         }
         rental.loseProvider();
         rental.queuedSeconds += seconds;
-        after(seconds, queuedType, consumer, rental);
+        after(seconds, queuedType(), consumer, rental);
         return true;
     }
 

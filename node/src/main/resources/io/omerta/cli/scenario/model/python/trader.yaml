@@ -5,7 +5,7 @@ replications: 3
 economy:
   type: nodes
   days: 730
-  details: [lasting-links, attackers-everywhere]
+  details: [attackers-everywhere]
   groups:
     - name: members
       count: 30

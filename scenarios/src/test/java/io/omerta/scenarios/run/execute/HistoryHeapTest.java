@@ -1,0 +1,43 @@
+package io.omerta.scenarios.run.execute;
+
+import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertTrue;
+
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.Scenario;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import org.junit.jupiter.api.Test;
+
+/** No history of protocol v3 is pruned, so the estimate of the heap grows with the length of a run. */
+class HistoryHeapTest {
+    @Test
+    void theHistoryOfProtocolV3CountsForTheWholeRun() {
+        String shortage = HeapEstimate.shortage(
+                        years("protocol/thousand-nodes-v3.yaml", "duration=1825 d", "workload.days=1825"), 2L << 30)
+                .orElseThrow();
+
+        assertTrue(shortage.contains("the history of 1,825,000 rentals"), shortage);
+        assertEquals(Optional.empty(), HeapEstimate.shortage(years("protocol/thousand-nodes-v3.yaml"), 2L << 30));
+    }
+
+    @Test
+    void anEconomyCountsTheRentalsThatCanBePaidFor() {
+        String file = "economics/nodes/v3/growth.yaml";
+        String large =
+                "economy.groups=[{name: members, count: 100000, buys: {per_day: 0.1, hours: 4}, sells: {price: 1 cr}}]";
+        String shortage = HeapEstimate.shortage(years(file, "variants=[]", large), 2L << 30)
+                .orElseThrow();
+
+        assertTrue(shortage.contains("about 18,250,000 rentals"), shortage);
+        assertEquals(Optional.empty(), HeapEstimate.shortage(years(file), 1L << 30));
+        assertEquals(
+                Optional.empty(),
+                HeapEstimate.shortage(years(file, "variants=[]", large.replace("1 cr", "0 cr")), 2L << 30));
+    }
+
+    private static Scenario years(String file, String... settings) {
+        return ScenarioLoader.load(Path.of(file), List.of(settings));
+    }
+}
