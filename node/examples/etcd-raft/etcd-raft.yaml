@@ -1,4 +1,4 @@
-schema_version: 2
+schema_version: 3
 title: etcd's Raft library
 replications: 30
 duration: 3 s

@@ -79,6 +79,7 @@ class Link(sim.Node):
             self.storage.flush(self.pass_on, update)
 
     def apply(self, update: Update) -> None:
+        self.decide(f"update {update['number']}", update["request"])
         result = execute(self.values, update["request"])
         if self.id == self.tail:
             self.acknowledged = update["number"]

@@ -105,6 +105,7 @@ class Server(sim.Node):
         if answer["ballot"] == attempt.ballot and (sender not in attempt.accepts or self.bug == "counts-twice"):
             attempt.accepts.append(sender)
             if len(attempt.accepts) == self.majority:
+                self.decide(f"slot {attempt.slot}", attempt.request)
                 self.broadcast("chosen", {"slot": attempt.slot, "requests": [attempt.request]})
 
     def learn(self, slot: int, requests: list[Request]) -> None:

@@ -138,6 +138,8 @@ class Replica(sim.Node):
         if len(self.stored) < self.majority:
             return
         safe = sorted(self.stored.values())[-self.majority]
+        for index in range(self.committed["count"] if self.committed else 0, safe):
+            self.decide(f"request number {index + 1}", self.copy["executed"][index])
         self.committed = self.sent.get(safe, self.committed)
         self.sent = {count: state for count, state in self.sent.items() if count > safe}
         while self.waiting and self.waiting[0][0] <= safe:

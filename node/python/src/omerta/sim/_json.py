@@ -1,6 +1,7 @@
 """The JSON in which bodies and stored values travel."""
 
 import json
+from collections.abc import Mapping
 from functools import lru_cache
 from typing import Any
 
@@ -8,6 +9,8 @@ from typing import Any
 def _plain(value: Any) -> Any:
     if hasattr(value, "tolist"):  # NumPy's numbers and arrays
         return value.tolist()
+    if isinstance(value, Mapping):  # such as Node.disk
+        return dict(value)
     raise TypeError(f"{type(value).__name__} is not JSON; use dict, list, str, numbers, bool or None")
 
 

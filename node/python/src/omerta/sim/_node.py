@@ -1,7 +1,7 @@
 """The base class of a model's nodes. Its methods collect the effects that answer the present event."""
 
 import itertools
-from collections.abc import Callable, Iterator, Mapping, Sequence
+from collections.abc import Callable, Iterator, Mapping, MutableMapping, Sequence
 from functools import cached_property
 from random import Random
 from typing import Any, ClassVar, Generic, Literal, Self, TypeVar
@@ -69,8 +69,8 @@ class Node:
     """`workload.settings` of the scenario."""
     random: Random
     """Seeded by the replication and the node."""
-    disk: dict[Any, Any]
-    """Survives a crash with all changes, unless the disk is lost. `storage` is closer to a real disk."""
+    disk: MutableMapping[Any, Any]
+    """Stores a copy of each assigned value, which is durable at once. `storage` is closer to a real disk."""
     now_ns: int
     """Its wall clock in nanoseconds."""
 
@@ -191,6 +191,10 @@ class Node:
         """Violates the property `id` unless `ok` is true. The run goes on."""
         outcome = "true" if ok else f'false,"detail":{encode(str(detail))}'
         self._sim.effects.append(f'{{"do":"check","id":{encode_name(id)},"ok":{outcome}}}')
+
+    def decide(self, key: Any, value: Any) -> None:
+        """States its final decision for a key. Another value for that key, at any node and time, violates `agreement`."""
+        self._sim_act(f'{{"do":"decide","key":{encode(key)},"value":{encode(value)}}}')
 
     def _sim_flush(self, callback: Callable[..., object], arguments: tuple[Any, ...]) -> None:
         flush = next(self._sim.timer_ids)

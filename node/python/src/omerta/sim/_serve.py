@@ -7,7 +7,7 @@ import os
 import random
 import signal
 import sys
-from collections.abc import Callable, Coroutine, Generator, Iterator, Mapping
+from collections.abc import Callable, Coroutine, Generator, Iterator, Mapping, MutableMapping
 from typing import Any
 
 from omerta.sim._disk import Disk
@@ -116,7 +116,7 @@ class Host:
         uses = ["storage", "clocks", *(["disconnect"] if self.listens else [])]
         self.emit(do="declare", messages=list(cls.messages), metrics=cls.metrics, checks=cls.checks, uses=uses)
 
-    def create(self, id: int, stream: random.Random, disk: dict[Any, Any]) -> Node:
+    def create(self, id: int, stream: random.Random, disk: MutableMapping[Any, Any]) -> Node:
         """`__init__` runs at the start, so that it can use all attributes and methods."""
         node = self.node_class.__new__(self.node_class)
         node._sim_id, node.random, node.disk, node._sim_up = id, stream, disk, True
@@ -128,11 +128,6 @@ class Host:
     def start(self, event: dict[str, Any]) -> None:
         node = self.nodes[event["node"]]
         if not node._sim_up:
-            for key in node.disk.changed_in_place() if isinstance(node.disk, Disk) else ():
-                self.warn_once(
-                    f"disk[{key!r}] was changed in place and not assigned again, yet the change survived a crash;"
-                    " a real disk would have lost it. Assign it after each change, or use self.storage"
-                )
             node = self.nodes[event["node"]] = self.create(event["node"], node.random, node.disk)
         node.name, node.now_ns = event["name"], event["now"]
         node._sim_event, node._sim_liar = event, "liar" in event

@@ -72,6 +72,10 @@ class Storage:
         """Makes the writes so far durable, and then calls `callback(*arguments)`. The node goes on meanwhile."""
         self._await_flush(callback or (lambda: None), arguments)
 
+    def sync(self) -> None:
+        """A flush that blocks: later effects and the node's next events wait for it, as after `busy`."""
+        self._act('{"do":"sync"}')
+
     def read(self, key: str, default: Any = None) -> Any:
         """A copy of the value."""
         return _decode(self._values[key]) if key in self._values else default

@@ -1,5 +1,6 @@
 package io.omerta.cli.hunt;
 
+import java.util.Locale;
 import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
@@ -24,17 +25,13 @@ import io.omerta.scenarios.run.KnownReplications;
 import io.omerta.scenarios.run.model.UnmeasuredMetric;
 import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.scenarios.run.warning.Warnings;
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.replication.CancellationToken;
-import io.omerta.sim.study.Notice;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
-import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -50,8 +47,8 @@ import picocli.CommandLine.Option;
                 "Fuzz a scenario to find a property violation. Varies faults, sessions and the messages of one Byzantine node.",
         sortOptions = false)
 public final class HuntCommand implements Callable<Integer> {
-    /** Of the model, each shown once. */
-    private static final int WARNINGS_MAX = 10;
+    /** A search that runs out of time before so many runs has hardly begun. */
+    private static final int RUNS_MIN = 20;
 
     private final Terminal terminal;
 
@@ -160,14 +157,12 @@ public final class HuntCommand implements Callable<Integer> {
             String variant, Scenario scenario, CancellationToken token, ProgressLine progress, HuntTries tries) {
         long sinceNanos = ProcessorTime.nanos();
         Budget budget = new Budget(runs, time.toNanos(), ProcessorTime::nanos, token);
-        Map<String, String> warnings = new LinkedHashMap<>();
+        HuntWarnings warnings = new HuntWarnings(tries.file().resolveSibling(""));
         AtomicBoolean judged = new AtomicBoolean();
         Hunt.Watcher watcher = (draft, trial, covered) -> {
             judged.set(true);
-            for (Notice notice : trial == null ? List.<Notice>of() : trial.notices()) {
-                if (notice.id() == WarningId.MODEL && !notice.unanimous() && warnings.size() < WARNINGS_MAX) {
-                    warnings.putIfAbsent(notice.subject(), notice.sentence());
-                }
+            if (trial != null) {
+                warnings.add(draft, trial.notices());
             }
             tries.add(variant, draft, trial);
             progress.update(() -> "run " + budget.runs() + ", covered " + covered + " transitions and kinds of faults");
@@ -176,7 +171,7 @@ public final class HuntCommand implements Callable<Integer> {
         Hunt.Result result = isUnguided
                 ? Hunt.runUnguided(scenario, new TreeSet<>(known), faults, trials, watcher)
                 : Hunt.run(scenario, new TreeSet<>(known), faults, trials, watcher);
-        warnings.values()
+        warnings.sentences()
                 .forEach(sentence ->
                         progress.println(Warnings.note((variant.isEmpty() ? "" : variant + ": ") + sentence)));
         boolean isInconclusive = !judged.get() && !token.isCancelled();
@@ -206,8 +201,33 @@ public final class HuntCommand implements Callable<Integer> {
             progress.println((variant.isEmpty() ? scenario.name() : variant) + ": inconclusive, because "
                     + withoutVerdict + " of " + FoundFile.runs(budget.runs()) + " had no verdict");
         }
+        long nanos = ProcessorTime.nanos() - sinceNanos;
+        String tooShort = result.failing() != null || isInconclusive || token.isCancelled()
+                ? ""
+                : tooShort(scenario, result, budget.runs(), nanos);
+        if (!tooShort.isEmpty()) {
+            isInconclusive = true;
+            progress.println((variant.isEmpty() ? scenario.name() : variant) + ": inconclusive, because " + tooShort);
+        }
         undecided |= isInconclusive;
-        return new Prey(result, budget.runs(), ProcessorTime.nanos() - sinceNanos, isInconclusive);
+        return new Prey(result, budget.runs(), nanos, isInconclusive);
+    }
+
+    /** Why a search has not tried its faults, and what would; empty if it has. */
+    private String tooShort(Scenario scenario, Hunt.Result result, long made, long nanos) {
+        boolean hasFaults = Hunt.injectsFaults(scenario, faults(scenario));
+        String lack = !result.untried().isEmpty()
+                ? " did not try " + String.join(", ", result.untried())
+                : hasFaults && made < Math.max(2, Math.min(runs, RUNS_MIN)) ? " cannot have tried the faults" : "";
+        return lack.isEmpty()
+                ? ""
+                : String.format(
+                        Locale.ROOT,
+                        "%s%s; a run took %.2f s of CPU time: %s",
+                        FoundFile.runs(made),
+                        lack,
+                        nanos / 1e9 / made,
+                        made < runs ? "raise --budget, or shorten the scenario" : "raise --runs");
     }
 
     private Budget smaller(CancellationToken token) {

@@ -1,5 +1,7 @@
 package io.omerta.cli.process;
 
+import io.omerta.scenarios.run.model.PluginLog;
+import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import ch.qos.logback.classic.LoggerContext;
@@ -17,7 +19,8 @@ import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
 
 /**
- * Lets libraries warn on standard error, and keeps them quiet otherwise. Logback finds this class as a service; the same
+ * Lets libraries warn on standard error, and keeps them quiet otherwise. What they log within a simulation, from the level INFO, goes to
+ * its {@link PluginLog} instead. Logback finds this class as a service; the same
  * in a logback.xml costs a tenth of a second more at every start.
  */
 public final class LibraryLogging extends ContextAwareBase implements Configurator {
@@ -28,7 +31,7 @@ public final class LibraryLogging extends ContextAwareBase implements Configurat
         encoder.setPattern("%level %logger{0}: %msg%n");
         encoder.start();
 
-        ConsoleAppender<ILoggingEvent> appender = new ConsoleAppender<>();
+        ConsoleAppender<ILoggingEvent> appender = new StepOrConsole();
         appender.setContext(context);
         appender.setName("stderr");
         appender.setTarget("System.err");
@@ -61,6 +64,22 @@ public final class LibraryLogging extends ContextAwareBase implements Configurat
         }
     }
 
+    private static final class StepOrConsole extends ConsoleAppender<ILoggingEvent> {
+        @Override
+        protected void append(ILoggingEvent event) {
+            PluginLog log = PluginLog.current();
+            if (log == null) {
+                super.append(event);
+                return;
+            }
+            log.add(
+                    event.getLevel().toString(),
+                    event.getLoggerName(),
+                    String.valueOf(event.getFormattedMessage()),
+                    event.getThrowableProxy() instanceof ThrowableProxy proxy ? proxy.getThrowable() : null);
+        }
+    }
+
     /** Acts on the whole context, because DSOL gives its loggers levels and appenders of their own. */
     private static final class WarningsOnly extends TurboFilter {
         @Override
@@ -71,7 +90,8 @@ public final class LibraryLogging extends ContextAwareBase implements Configurat
                 @Nullable String format,
                 Object @Nullable [] arguments,
                 @Nullable Throwable thrown) {
-            return level.isGreaterOrEqual(Level.WARN) ? FilterReply.NEUTRAL : FilterReply.DENY;
+            boolean isOfStep = level.isGreaterOrEqual(Level.INFO) && logger.isAdditive() && PluginLog.current() != null;
+            return isOfStep || level.isGreaterOrEqual(Level.WARN) ? FilterReply.NEUTRAL : FilterReply.DENY;
         }
     }
 }

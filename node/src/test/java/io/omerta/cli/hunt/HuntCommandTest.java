@@ -117,10 +117,10 @@ class HuntCommandTest {
     @Test
     void aHuntThatFindsNothingSaysHowMuchItLookedAt() {
         String unfailing = SmallScenario.expecting("- {metric: gossip.t90, over: every, at_most: 999999999}");
-        assertEquals(0, run("hunt", unfailing, "--runs", "4", "--to", "{}/found.yaml"), transcript.err());
+        assertEquals(0, run("hunt", unfailing, "--runs", "30", "--to", "{}/found.yaml"), transcript.err());
 
         assertTrue(
-                transcript.out().startsWith("small: nothing was violated in 4 runs, which covered "), transcript.out());
+                transcript.out().startsWith("small: nothing was violated in 30 runs, which covered "), transcript.out());
         assertFalse(Files.exists(folder.resolve("found.yaml")));
     }
 
@@ -141,16 +141,16 @@ class HuntCommandTest {
                 workload: {type: protocol, file: storm.omt, sessions: 3, calls: ['Caller.greet(Host, "hi")']}
                 """;
 
-        assertEquals(0, run("hunt", storm, "--runs", "20", "--to", "{}/found.yaml"), transcript.err());
+        assertEquals(0, run("hunt", storm, "--runs", "40", "--to", "{}/found.yaml"), transcript.err());
 
-        assertTrue(transcript.err().contains(" of 20 runs did not finish"), transcript.err());
+        assertTrue(transcript.err().contains(" of 40 runs did not finish"), transcript.err());
     }
 
     /** Whoever wants to know whether a run of the table is true gives its seed and its settings to {@code omerta run}. */
     @Test
     void everyRunIsARowThatCanBeRunAgain() throws IOException {
         String unfailing = SmallScenario.expecting("- {metric: gossip.t90, over: every, at_most: 999999999}");
-        assertEquals(0, run("hunt", unfailing, "--runs", "6", "--to", "{}/found.yaml"), transcript.err());
+        assertEquals(0, run("hunt", unfailing, "--runs", "6", "--faults", "crash", "--to", "{}/found.yaml"), transcript.err());
 
         List<String> rows = tries();
         assertEquals(1 + 6, rows.size());

@@ -174,6 +174,34 @@ class MaelstromIT {
     }
 
     @Test
+    void aNodeThatMaelstromFailsDoesNotHold() throws IOException {
+        user.write("own.py", user.read("echo.py").replace("return {", "return {'also': 1, "));
+        scenario("own.py", "-w echo --node-count 1 --time-limit 2");
+        assertSays(user.omerta(1, "run ~/s.yaml"), "has the further field \"also\"");
+
+        user.write(
+                "own.py",
+                """
+                from node import Node
+                node, values = Node(), {}
+                @node.on
+                async def read(body): return {'value': values.get(body['key'])}
+                @node.on
+                async def write(body): values[body['key']] = body['value']; return {}
+                @node.on
+                async def cas(body): return {'type': 'error', 'code': 22}
+                node.run()
+                """);
+        assertSays(user.omerta(2, "run ~/s.yaml", "workload.test=lin-kv", "workload.availability=0"), "no cas succeeded");
+    }
+
+    @Test
+    void aSearchWhoseTimeEndsAfterAFewRunsIsInconclusive() throws IOException {
+        echo("import hashlib; hashlib.pbkdf2_hmac('sha256', b'', b'', 100_000)");
+        assertSays(user.omerta(2, "hunt ~/s.yaml --budget 3s --to ~/none.yaml"), "inconclusive", "raise --budget");
+    }
+
+    @Test
     void aServiceIsALatencyAway() throws IOException {
         echo("await node.call('lin-kv', {'type': 'read', 'key': 1})");
         String said = user.omerta(0, "run ~/s.yaml", "network.preset.latency=40 ms");

@@ -43,6 +43,8 @@ class ClientsIT {
             {type: pause, at: 1 s, duration: 2 s, nodes: [node_3]}, \
             {type: partition, at: 3 s, duration: 20 s, groups: [[node_1], others]}]""";
 
+    private static final String NO_LAST_PHASE = "workload.clients.final_reads=false";
+
     private final Workspace user;
 
     ClientsIT(@TempDir Path folder) throws IOException {
@@ -190,7 +192,7 @@ class ClientsIT {
                 user.omerta(
                         1,
                         "run ~/s.yaml",
-                        "faults=[{type: duplicate, at: 2 s, duration: 2 s, nodes: all, probability: 1}]"),
+                        "faults=[{type: duplicate-message, messages: [request], duration: 2 s, probability: 1, delay: 1 ms}]"),
                 "a read returned");
     }
 
@@ -206,10 +208,12 @@ class ClientsIT {
     }
 
     @Test
-    void serversThatNeverReplyAreInconclusive() throws IOException {
+    void serversThatNeverReplyMakeNoProgress() throws IOException {
         model("def receive(self, sender, type, body): assert len(self.nodes) == 3 and max(self.neighbours) < 3");
-        assertSays(user.omerta(2, "run ~/s.yaml"), "no operation succeeded");
-        assertSays(user.omerta(2, "run ~/s.yaml", "workload.clients.operations=[]"), "no operation was called");
+        assertSays(user.omerta(1, "run ~/s.yaml"), "no read succeeded in 18 tries", "no operation succeeded");
+        assertSays(
+                user.omerta(2, "run ~/s.yaml", NO_LAST_PHASE, "workload.clients.operations=[]"),
+                "no operation was called");
     }
 
     @Test
@@ -219,8 +223,8 @@ class ClientsIT {
                 user.omerta(2, "hunt ~/s.yaml --faults crash-stop --runs 4 --to ~/found.yaml", set),
                 "set was inconclusive in 3 of 4 runs; in the first, no final read succeeded");
         model("def receive(self, sender, type, body): pass");
-        assertSays(user.omerta(2, "hunt ~/s.yaml --runs 2 --to ~/found.yaml"), "no operation succeeded");
-        assertSays(user.omerta(2, "minimize ~/s.yaml --to ~/found.yaml"), "inconclusive in 2 of 2 runs");
+        assertSays(user.omerta(2, "hunt ~/s.yaml --runs 2 --to ~/found.yaml", NO_LAST_PHASE), "no operation succeeded");
+        assertSays(user.omerta(2, "minimize ~/s.yaml --to ~/found.yaml", NO_LAST_PHASE), "inconclusive in 2 of 2 runs");
     }
 
     /** A set whose servers tell each other of an element once, after a lag. It tolerates any delay, but no loss. */
@@ -311,9 +315,9 @@ class ClientsIT {
             self.send(sender, "reply", {"id": body["id"], "vaule": 1}) => 3 => optionally "value"
             self.send(sender, "reply", {"id": body["id"], "outcome": "no"}) => 3 => must be ok, failed or unknown
             self.send(sender, "request", body) => 3 => the servers are the nodes 0 to 2
-            self.reply({**body, "id": 999}) => 2 => a reply with the id 999, which that client has not called
+            self.reply({**body, "id": 999}) => 1 => a reply with the id 999, which that client has not called
             self.call("read") => 3 => the ready-made clients record the history
-            self.refuse(body) => 2 => no operation succeeded
+            self.refuse(body) => 1 => no operation succeeded
             """)
     void aWrongReplyIsExplained(String action, int status, String message) throws IOException {
         model("def receive(self, sender, type, body): " + action);

@@ -131,13 +131,13 @@ class HuntedProgramsIT {
         writeModel(
                 """
                 def start(self):
-                    self.seen = self.disk.setdefault("seen", [])
-                    self.after(0.001, self.seen.append, 1)
+                    if self.now > 0:
+                        breakpoint()
                 """);
 
         assertSays(
                 user.omerta(0, "hunt ~/s.yaml --faults crash=1 --runs 10 --to ~/found.yaml"),
-                "disk['seen'] was changed in place");
+                "a breakpoint was skipped");
     }
 
     /** Each run has a child use half a CPU second, so at most eight fit, however fast the rest is. */

@@ -1,5 +1,6 @@
 package io.omerta.cli.scenario;
 
+import java.nio.file.Files;
 import static io.omerta.cli.scenario.Workspace.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
@@ -100,23 +101,52 @@ class PythonFaultsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"pass, true", "self.disk['log'] = self.log, false"})
-    void aChangeInPlaceThatSurvivesACrashIsNamed(String store, boolean warns) throws IOException {
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            value = {"pass | 1", "self.disk['log'].append(0) | 1", "self.disk['log'] = self.log | 0"})
+    void onlyAnAssignmentChangesWhatSurvivesACrash(String store, int status) throws IOException {
         model(
                 """
                 def start(self):
                     self.storage = self.monotonic = self.liar = "a model's own"
-                    self.disk["nodes"], self.disk["same"] = self.nodes, [{"a"}, object()]
+                    self.disk["any"] = [{"a"}, b"b"]
+                    assert self.disk.pop("any") == [{"a"}, b"b"]
                     self.log = self.disk.setdefault("log", [])
                     self.log.append(self.now)
                     %s
                     self.check("right", len(self.log) == 1 + (self.now > 0))
                 """
                         .formatted(store));
-        String output = user.omerta(0, "run ~/s.yaml", "faults=[{type: disk, at: 0 s, nodes: all}, " + CRASH + "]");
-        assertSays(output, "the fault disk has no effect");
-        assertEquals(warns ? 1 : 0, output.split("changed in place", -1).length - 1, output);
-        assertEquals(warns, output.contains("disk['log'] was changed in place"));
+        assertSays(
+                user.omerta(status, "run ~/s.yaml", "faults=[{type: disk, at: 0 s, nodes: all}, " + CRASH + "]"),
+                "the fault disk has no effect");
+    }
+
+    @Test
+    void whatFollowsABlockingFlushWaitsForIt() throws IOException {
+        model(
+                """
+                def start(self):
+                    if self.id == 0 and self.now == 0:
+                        self.after(0.001, self.store)
+                    elif self.id == 0:
+                        self.decide("x", self.storage.read("x"))
+                def store(self):
+                    self.storage.write("x", 1)
+                    self.storage.sync()
+                    self.decide("x", 1)
+                    self.send(1, "m")
+                def receive(self, sender, type, body):
+                    self.check("right", self.now > 0.5)
+                    print("arrived")
+                """);
+        for (String flushTime : List.of("500 ms", "4 s")) {
+            String disk = "{type: disk, at: 0 s, nodes: all, unflushed: lose, flush_time: " + flushTime + "}";
+            String output = user.omerta(0, "run ~/s.yaml", "faults=[" + disk + ", " + CRASH + "]");
+            assertSays(output, "held          all nodes decide the same");
+            assertEquals(flushTime.equals("500 ms"), Files.exists(user.folder().resolve("out/latest/log.csv.gz")));
+        }
     }
 
     @Test

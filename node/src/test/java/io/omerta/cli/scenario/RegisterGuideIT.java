@@ -60,6 +60,9 @@ class RegisterGuideIT {
                 execute(folder, "p self.cell\nc\n".repeat(10), "sh", "-c", commands),
                 "(Pdb) {'version': [0, 0], 'value': None}");
 
+        user.write("model.py", model.replace("+ 1, id]", "+ 1, self.id]"));
+        assertSays(user.omerta(1, "run ~/scenario.yaml"), "violated      all nodes decide the same");
+
         user.write("model.py", patched(model, 1));
         user.omerta(0, "run ~/found.yaml");
         user.omerta(0, "hunt ~/scenario.yaml --to ~/none.yaml --budget 1h --runs " + RUNS);

@@ -1,6 +1,7 @@
 package io.omerta.cli.scenario;
 
 import static io.omerta.cli.scenario.Workspace.assertSays;
+import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.node.machine.Guests;
 import java.io.IOException;
@@ -17,6 +18,15 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Each bug of examples/textbook-bugs shows under the schedule that its README describes, whether or not the fuzzer finds it. */
 class TextbookBugsIT {
+    /** The bugs whose schedules let servers decide differently. */
+    private static final List<String> DISAGREEING = List.of(
+            "sends-before-flush",
+            "longest-history",
+            "obeys-old-primary",
+            "overwrites-in-place",
+            "counts-old-promises",
+            "counts-twice");
+
     @TempDir
     static Path folder;
 
@@ -154,6 +164,10 @@ class TextbookBugsIT {
                 output,
                 "violated      planted: the history is linearizable",
                 "held          correct: the history is linearizable");
+        assertEquals(
+                DISAGREEING.contains(schedule.bug()),
+                output.contains("violated      planted: all nodes decide the same"),
+                output);
     }
 
     @ParameterizedTest

@@ -79,6 +79,13 @@ public final class FoundScenario {
         return again.trace();
     }
 
+    /** Writes one run of a search as it was, and names its files from the new place. */
+    public static void save(ScenarioDraft run, Path file) throws IOException {
+        Path folder = file.toAbsolutePath().normalize().resolveSibling("");
+        Files.createDirectories(folder);
+        WholeFile.write(file, movedTo(folder, Minimiser.withoutDefaults(run)).text());
+    }
+
     /** Copies a scenario file, and names its files from the new place. */
     public static void copy(Path from, Path to) throws IOException {
         Path folder = to.toAbsolutePath().normalize().resolveSibling("");

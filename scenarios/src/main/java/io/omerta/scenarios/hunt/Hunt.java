@@ -98,8 +98,15 @@ public final class Hunt implements Experiment {
      * @param covered transitions and kinds of faults that any run came by
      * @param anyway properties that were violated, but would have been without the scenario's changes of the protocol, too
      * @param unjudged runs that came to no result, such as those that grew too long
+     * @param untried kinds of fault that it should have tried, and that no run with a result had
      */
-    public record Result(@Nullable Failing failing, int covered, Set<String> anyway, int unjudged) {
+    public record Result(
+            @Nullable Failing failing, int covered, Set<String> anyway, int unjudged, List<String> untried) {
+        /** Of a hunt that tried all its faults. */
+        public Result(@Nullable Failing failing, int covered, Set<String> anyway, int unjudged) {
+            this(failing, covered, anyway, unjudged, List.of());
+        }
+
         /** Of a hunt in which every run was judged. */
         public Result(@Nullable Failing failing, int covered, Set<String> anyway) {
             this(failing, covered, anyway, 0);
@@ -144,6 +151,12 @@ public final class Hunt implements Experiment {
     /** Whether the fuzzer injects faults into the scenario's workload. */
     public static boolean injectsFaults(Scenario scenario) {
         return Attacker.of(scenario).faults() != Attacker.Faults.NONE;
+    }
+
+    /** The same, and whether a model allows any. */
+    public static boolean injectsFaults(Scenario scenario, FaultModel faults) {
+        return injectsFaults(scenario)
+                && !(aimsFaults(scenario) ? faults.widened() : faults).after(List.of()).isEmpty();
     }
 
     /** Hunts with the faults that a model allows. */
@@ -218,7 +231,7 @@ public final class Hunt implements Experiment {
                     hunt,
                     new RandomStreams(scenario.seed()).stream("hunt.search"));
         }
-        return new Result(hunt.found, hunt.covered(), hunt.anyway, hunt.unjudged);
+        return new Result(hunt.found, hunt.covered(), hunt.anyway, hunt.unjudged, hunt.swarm == null ? List.of() : hunt.swarm.untried());
     }
 
     @Override

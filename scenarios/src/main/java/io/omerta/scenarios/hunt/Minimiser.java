@@ -7,6 +7,7 @@ import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.ScenarioReplication;
 import io.omerta.scenarios.workload.Attacker;
+import io.omerta.sim.network.client.Clients;
 import io.omerta.sim.network.client.ClientsSpec;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -233,6 +234,8 @@ public final class Minimiser {
         return KEPT.matcher(place).matches()
                 || (isProgram && place.startsWith("workload"))
                 || (hasClients && isWithin(place, OF_CLIENTS))
+                // With too few servers or a slower network, a correct service makes no progress either.
+                || (hasClients && least.violation().id().equals(Clients.PROGRESS) && isWithin(place, List.of("network")))
                 || keepsWork && WORK.matcher(place).matches();
     }
 

@@ -131,17 +131,21 @@ final class ScheduleMinimiser {
             }
         }
         ClientsSpec clients = clients();
-        if (clients != null && clients.operations() == null) {
-            ScenarioDraft listed = subject.least();
-            for (Map.Entry<String, String> key :
-                    ClientsSchema.listing(clients, history).entrySet()) {
-                listed = listed.with(CLIENTS + "." + key.getKey(), key.getValue());
-            }
-            attempt(listed);
+        // A lack of progress shows only in a last phase.
+        if (clients != null && clients.operations() == null && !list(ClientsSchema.listing(clients, history))) {
+            list(ClientsSchema.listing(history, false));
         }
         if (strikes.isComplete()) {
             attempt(with(entries(Naming.BY_ORDER)));
         }
+    }
+
+    private boolean list(Map<String, String> keysOfClients) {
+        ScenarioDraft listed = subject.least();
+        for (Map.Entry<String, String> key : keysOfClients.entrySet()) {
+            listed = listed.with(CLIENTS + "." + key.getKey(), key.getValue());
+        }
+        return attempt(listed);
     }
 
     /** Makes the same run, with a delay for each message in the place of the faults that have reordered it. */

@@ -29,6 +29,8 @@ final class SwarmFaults {
 
     private static final double ASYNCHRONOUS_SHARE = 0.25;
 
+    private static final double COMMON_SHARE = 0.25;
+
     /** The faults of a run, each as YAML, and their kinds. */
     record Schedule(List<String> faults, List<FaultKind> kinds) {}
 
@@ -93,6 +95,14 @@ final class SwarmFaults {
         List<FaultKind> useful =
                 allowed.stream().filter(kind -> share(kind) > 0).toList();
         return useful.isEmpty() ? allowed : useful;
+    }
+
+    /** The kinds without which a search has not tried its model: the common ones, or if it has none, all that can act. */
+    List<FaultKind> mainKinds() {
+        List<FaultKind> useful = kindsAfter(List.of());
+        List<FaultKind> common =
+                useful.stream().filter(kind -> share(kind) >= COMMON_SHARE).toList();
+        return common.isEmpty() ? useful : common;
     }
 
     /** One of some kinds, by their shares. */
@@ -213,9 +223,10 @@ final class SwarmFaults {
             if (kind.isOfMessage()) {
                 long late = delayOf(kind);
                 String how = kind == FaultKind.DROP_MESSAGE ? "" : ", delay: " + text(late);
+                String from = kind == FaultKind.DUPLICATE_MESSAGE ? ", from: " + arena.allServers() : "";
                 add(
                         kind,
-                        "{type: " + kind.word() + names("messages", Set.of(message.name)) + nth + how
+                        "{type: " + kind.word() + from + names("messages", Set.of(message.name)) + nth + how
                                 + window(places.time(), end, late) + "}",
                         schedule);
             } else if (atSteps && kind.isCrash() && kind != FaultKind.CRASH_STOP) {
@@ -237,7 +248,8 @@ final class SwarmFaults {
         double probability = draws.between(most / 8, most);
         Set<String> types = new TreeSet<>();
         String servers = arena.allServers();
-        String from = isCopy || !census.hasMessages() || draws.chance(0.2) ? "all" : servers;
+        // Clients repeat no request, and a fault that names its type would.
+        String from = !isCopy && (!census.hasMessages() || draws.chance(0.2)) ? "all" : servers;
         String to = servers;
         if (isGuided && draws.chance(isCopy ? 0.5 : 0.65)) {
             count = 0;

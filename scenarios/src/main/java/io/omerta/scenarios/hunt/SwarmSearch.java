@@ -1,5 +1,6 @@
 package io.omerta.scenarios.hunt;
 
+import java.util.EnumSet;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.ScenarioReplication;
@@ -66,6 +67,7 @@ final class SwarmSearch {
     private final RaceRestarts restarts = new RaceRestarts();
     private final Set<Targets.Behaviour> seen = new HashSet<>();
     private final List<Parent> parents = new ArrayList<>();
+    private final Set<FaultKind> tried = EnumSet.noneOf(FaultKind.class);
     private long runs;
     private boolean hasResult;
 
@@ -136,6 +138,14 @@ final class SwarmSearch {
         this.hasResult = hasResult;
     }
 
+    /** The main kinds of fault that no run with a result has had. */
+    List<String> untried() {
+        return swarm.mainKinds().stream()
+                .filter(kind -> !tried.contains(kind))
+                .map(FaultKind::word)
+                .toList();
+    }
+
     /** Distinct behaviours of nodes in all runs so far. */
     int behaviours() {
         return seen.size();
@@ -156,6 +166,7 @@ final class SwarmSearch {
             }
         });
         if (hasResult) {
+            tried.addAll(kinds);
             learn(new Parent(draft, seed, kinds, targets));
         } else {
             swarm.hadNoResult(kinds);

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.load;
 
+import java.util.TreeMap;
 import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.scenarios.load.plugin.HiddenClasses;
 import io.omerta.scenarios.load.plugin.PluginClasses;
@@ -116,11 +117,24 @@ final class Plugins {
         synchronized (KNOWN) {
             Extensions known = KNOWN.get(key);
             if (known == null) {
-                URL[] urls = urls(plugins, problems);
+                Map<Integer, Path> classes = classes(plugins, problems);
+                List<URL> urls = new ArrayList<>();
+                Set<Integer> libraries = new HashSet<>();
+                try {
+                    for (Path each : classes.values()) {
+                        if (plugins.size() > 1 && PluginClasses.isLibrary(each)) {
+                            libraries.add(urls.size());
+                        }
+                        urls.add(each.toUri().toURL());
+                    }
+                } catch (IOException e) {
+                    throw new UncheckedIOException(e);
+                }
                 known = new Extensions(
-                        new URLClassLoader(urls, Plugins.class.getClassLoader()),
-                        Stream.of(urls).map(URL::toString).toList());
-                if (urls.length == plugins.size()) {
+                        new URLClassLoader(urls.toArray(URL[]::new), Plugins.class.getClassLoader()),
+                        urls.stream().map(URL::toString).toList(),
+                        libraries);
+                if (urls.size() == plugins.size()) {
                     KNOWN.put(key, known);
                 }
             }
@@ -128,29 +142,41 @@ final class Plugins {
         }
     }
 
-    /** Of those that can add something; each other one is a problem. */
-    private static URL[] urls(List<Listed> plugins, Problems problems) {
+    /**
+     * By position, of those that can add something; each other one is a problem. Sources come last, so that they can use all jars, and
+     * the sources before them.
+     */
+    private static Map<Integer, Path> classes(List<Listed> plugins, Problems problems) {
         HiddenClasses hidden = new HiddenClasses();
-        List<URL> urls = new ArrayList<>();
+        Map<Integer, Path> usable = new TreeMap<>();
         try {
-            for (Listed listed : plugins) {
-                PluginContent plugin = listed.content();
-                Path classes = PluginClasses.of(plugin);
-                String wrong = plugin.isSource() ? "" : PluginClasses.wrong(plugin, classes);
-                if (wrong.isEmpty()) {
-                    hidden.refuse(plugin.path().toAbsolutePath(), classes, plugin.isSource());
-                    urls.add(classes.toUri().toURL());
-                } else {
-                    problems.add(
-                            listed.name().span(),
-                            "the plug-in \"" + listed.name().text() + "\" " + wrong,
-                            "");
+            for (boolean isSource : List.of(false, true)) {
+                for (int position = 0; position < plugins.size(); position++) {
+                    Listed listed = plugins.get(position);
+                    PluginContent plugin = listed.content();
+                    if (plugin.isSource() != isSource) {
+                        continue;
+                    }
+                    Path classes = PluginClasses.of(plugin, List.copyOf(usable.values()));
+                    String wrong = isSource ? "" : PluginClasses.wrong(plugin, classes, plugins.size() > 1);
+                    if (wrong.isEmpty()) {
+                        usable.put(position, classes);
+                    } else {
+                        problems.add(
+                                listed.name().span(),
+                                "the plug-in \"" + listed.name().text() + "\" " + wrong,
+                                "");
+                    }
                 }
+            }
+            for (Map.Entry<Integer, Path> each : usable.entrySet()) {
+                PluginContent plugin = plugins.get(each.getKey()).content();
+                hidden.refuse(plugin.path().toAbsolutePath(), each.getValue(), plugin.isSource());
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        return urls.toArray(URL[]::new);
+        return usable;
     }
 
     private static String hint(FilesBeside files, String path) {

@@ -60,11 +60,11 @@ final class Availability implements NetworkObserver {
         }
     }
 
-    /** Without those of the setup, and those that the end of the run has cut short. */
+    /** Without those of the setup, the writes that test progress, and those that the end of the run has cut short. */
     private List<Operation> counted(List<Operation> history, long setupNanos) {
         long owedFromNanos = hasFaults || setupNanos <= SETUP_NANOS_MAX ? setupNanos : 0;
         return history.stream()
-                .filter(each -> !each.ended().equals(Operation.Moment.NEVER))
+                .filter(each -> !each.isProbe() && !each.ended().equals(Operation.Moment.NEVER))
                 .filter(each -> each.called().nanos() >= owedFromNanos)
                 .toList();
     }

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.maelstrom;
 
+import java.util.TreeMap;
 import io.omerta.scenarios.program.Dialect;
 import io.omerta.scenarios.program.Excerpt;
 import io.omerta.sim.history.Call;
@@ -12,39 +13,36 @@ import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
-import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The requests of Maelstrom's clients, and what their replies mean. */
 final class ClientWire implements Dialect.Wire {
-    /** So many calls of one kind without a success are no accident. */
-    private static final int TELLING_CALLS = 5;
+    private static final int NOTICES_MAX = 20;
 
     private final MaelstromWorkload workload;
+    private final boolean isDrawn;
     private final Availability availability;
     private final Function<List<Operation>, List<Observation>> measure;
-
-    /** The kinds of operation that a node has carried out. */
-    private final Set<String> served = new HashSet<>();
 
     /** By client. As in Maelstrom, each counts its {@code msg_id} from 1. */
     private final Map<Integer, List<Request>> sent = new HashMap<>();
 
     private final Map<String, Notice> notices = new LinkedHashMap<>();
 
+    /** @param isDrawn false if the scenario lists the operations, which then need not be a fair sample of each kind */
     ClientWire(
             MaelstromWorkload workload,
+            boolean isDrawn,
             Availability availability,
             Function<List<Operation>, List<Observation>> measure) {
         this.availability = availability;
         this.workload = workload;
+        this.isDrawn = isDrawn;
         this.measure = measure;
     }
 
@@ -97,25 +95,18 @@ final class ClientWire implements Dialect.Wire {
         Call call = request.call();
         if (body.text("type").equals("error")) {
             long code = body.whole("code", -1);
-            if (call.is(Call.CAS)
-                    && (code == ErrorCodes.PRECONDITION_FAILED || code == ErrorCodes.KEY_DOES_NOT_EXIST)) {
-                served.add(call.op());
-            }
             if (code == ErrorCodes.KEY_DOES_NOT_EXIST && call.is(Call.READ) && call.key() != null) {
-                served.add(call.op());
                 return new Reply(request.id(), Outcome.OK, null);
             }
             return new Reply(request.id(), ErrorCodes.DEFINITE.contains(code) ? Outcome.FAILED : Outcome.UNKNOWN, null);
         }
         String field = result(call);
-        if (!body.text("type").equals(call.op() + "_ok") || (!field.isEmpty() && !body.has(field))) {
-            warn(
-                    "the outcome of a " + call.op() + " is unknown unless its reply has the type " + call.op() + "_ok"
-                            + (field.isEmpty() ? "" : " and the field \"" + field + "\""),
-                    letter);
+        boolean isCounter = workload == MaelstromWorkload.G_COUNTER || workload == MaelstromWorkload.PN_COUNTER;
+        String flaw = new ReplySchema(call.op(), field, isCounter).flaw(body);
+        if (!flaw.isEmpty()) {
+            warn("Maelstrom refuses a reply to " + call.op() + " that " + flaw + ", so it is no success", letter);
             return new Reply(request.id(), Outcome.UNKNOWN, null);
         }
-        served.add(call.op());
         return new Reply(
                 request.id(), Outcome.OK, field.isEmpty() ? acknowledged(call) : value(body.value(field), letter));
     }
@@ -138,12 +129,27 @@ final class ClientWire implements Dialect.Wire {
     }
 
     private void warn(String rule, Letter example) {
-        notices.putIfAbsent(rule, Notice.warning(rule, rule + "; the first was " + Excerpt.of(example.body())));
+        if (notices.size() < NOTICES_MAX) {
+            notices.putIfAbsent(rule, Notice.warning(rule, rule + "; the first was " + Excerpt.of(example.body())));
+        }
     }
 
     @Override
     public List<Observation> observations(List<Operation> history) {
         return measure.apply(history);
+    }
+
+    /** Maelstrom passes a run only if each kind of operation succeeds in it. */
+    @Override
+    public Check weighed(Check check, List<Operation> history) {
+        Map<String, Boolean> succeeded = new TreeMap<>();
+        history.stream()
+                .filter(each -> !each.isProbe())
+                .forEach(each -> succeeded.merge(each.call().op(), each.isOk(), Boolean::logicalOr));
+        succeeded.values().removeIf(Boolean::booleanValue);
+        return isDrawn && check.exercised() && !succeeded.isEmpty()
+                ? check.idle("no " + String.join(" and no ", succeeded.keySet()) + " succeeded")
+                : check;
     }
 
     @Override
@@ -155,15 +161,6 @@ final class ClientWire implements Dialect.Wire {
     public List<Notice> notices(List<Operation> history, long setupNanos) {
         List<Notice> all = new ArrayList<>(notices.values());
         availability.notice(history, setupNanos).ifPresent(all::add);
-        Map<String, Integer> calls = new TreeMap<>();
-        sent.values().forEach(own -> own.forEach(each -> calls.merge(each.call().op(), 1, Integer::sum)));
-        calls.forEach((op, count) -> {
-            if (count >= TELLING_CALLS && !served.contains(op)) {
-                String sentence =
-                        "no " + op + " succeeded, so the verdict says nothing of it; Maelstrom fails such a run";
-                all.add(Notice.warning(sentence, sentence));
-            }
-        });
         return all;
     }
 }

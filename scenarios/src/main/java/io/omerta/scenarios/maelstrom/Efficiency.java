@@ -41,11 +41,15 @@ final class Efficiency implements NetworkObserver {
 
     List<Observation> observations(List<Operation> history) {
         List<Observation> all = new ArrayList<>();
+        // A write that tests progress counts only if its messages do.
+        long operations = history.stream()
+                .filter(each -> !each.isProbe() || each.called().nanos() <= countedUntilNanos)
+                .count();
         all.add(new Observation(
                 MESSAGES,
                 "messages of servers and services per operation",
                 "",
-                history.isEmpty() ? Double.NaN : (double) messages / history.size()));
+                operations == 0 ? Double.NaN : (double) messages / operations));
         if (workload == MaelstromWorkload.BROADCAST || workload == MaelstromWorkload.G_SET) {
             EmpiricalDistribution millis = EmpiricalDistribution.of(stableMillis(history));
             all.add(new Observation(STABLE + ".p50", "stable latency, median", "ms", millis.quantile(0.5)));
@@ -59,7 +63,7 @@ final class Efficiency implements NetworkObserver {
     static double[] stableMillis(List<Operation> history) {
         Map<@Nullable Object, Long> knownNanos = new HashMap<>();
         for (Operation operation : history) {
-            if (operation.isOk() && !operation.call().is(Call.READ)) {
+            if (operation.isOk() && !operation.isProbe() && !operation.call().is(Call.READ)) {
                 knownNanos.putIfAbsent(
                         operation.call().value(), operation.ended().nanos());
             }

@@ -69,7 +69,7 @@ public record Maelstrom(
         context.network().addObserver(efficiency);
         Availability owed = new Availability(availability, cluster, clients.timeoutNanos(), context.faults());
         context.network().addObserver(owed);
-        return new ClientWire(workload, owed, efficiency::observations);
+        return new ClientWire(workload, clients.operations() == null, owed, efficiency::observations);
     }
 
     private List<String> servers() {

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.maelstrom;
 
+import java.util.List;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import com.fasterxml.jackson.core.JsonFactory;
@@ -53,6 +54,16 @@ final class Members {
 
     boolean has(String name) {
         return spelt.containsKey(name);
+    }
+
+    /** Sorted. */
+    List<String> names() {
+        return spelt.keySet().stream().sorted().toList();
+    }
+
+    /** Whether it is spelt as an integer; 1.0 is not. */
+    boolean isInteger(String name) {
+        return json(name).matches("-?\\d+");
     }
 
     /** As JSON; "null" if it is absent. */

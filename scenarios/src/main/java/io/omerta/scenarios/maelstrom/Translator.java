@@ -321,6 +321,13 @@ final class Translator implements Responder {
                             + spec.workload().word() + " needs " + request(server)
                             + "_ok; check that workload.test is the one that the program was written for");
         }
+        String flaw = server.phase == Phase.TOPOLOGY ? new ReplySchema("topology", "", false).flaw(reply) : "";
+        if (!flaw.isEmpty()) {
+            throw refusal(
+                    server,
+                    "answered topology with " + Excerpt.of(line) + "\n  Maelstrom refuses a reply that " + flaw
+                            + "; send only type, in_reply_to and msg_id");
+        }
         boolean needsTopology = server.phase == Phase.INIT && spec.workload() == MaelstromWorkload.BROADCAST;
         server.phase = needsTopology ? Phase.TOPOLOGY : Phase.READY;
         if (!needsTopology) {

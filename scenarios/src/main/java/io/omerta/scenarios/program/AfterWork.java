@@ -35,6 +35,13 @@ final class AfterWork implements NodeLifecycle {
         network.busy(node, nanos);
     }
 
+    /** A flush that blocks is work too. */
+    void sync(int node) {
+        long before = network.busyNanos(node);
+        network.disks().sync(node);
+        workNanos[node] += network.busyNanos(node) - before;
+    }
+
     /** Runs an action when the node's present work is done, or never if it crashes first. */
     void then(int node, Runnable action) {
         if (node < 0 || !network.isUp(node) || network.busyNanos(node) == 0) {

@@ -48,6 +48,9 @@ public interface Dialect {
 
         List<Observation> observations(List<Operation> history);
 
+        /** The check of a history, which is idle if the other tool would take that history for no evidence. */
+        Check weighed(Check check, List<Operation> history);
+
         /**
          * What is asked of a history besides its checker's property.
          *

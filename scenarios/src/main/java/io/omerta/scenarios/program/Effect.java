@@ -49,9 +49,11 @@ final class Effect {
         TRUNCATE("key", "length"),
         DELETE("key"),
         FLUSH("id"),
+        SYNC,
         STATE("name", "detail"),
         SAMPLE("name", "value"),
         CHECK("id", "ok", "detail"),
+        DECIDE("key", "value"),
         CALL("id", "op", "key", "value", "expected", "final"),
         RESULT("id", "outcome", "value"),
         WARN("text", "unanimous");

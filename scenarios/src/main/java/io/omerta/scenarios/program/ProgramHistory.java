@@ -1,5 +1,6 @@
 package io.omerta.scenarios.program;
 
+import java.util.ArrayList;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.history.Call;
 import io.omerta.sim.history.History;
@@ -149,11 +150,19 @@ final class ProgramHistory {
 
     /** @param isComplete false if the program failed, and so left its clients without a reply */
     Stream<Check> checks(boolean isComplete) {
-        return Stream.concat(
-                judged().map(JudgedHistory::check).stream(),
-                wire().filter(wire -> isComplete)
-                        .flatMap(wire ->
-                                wire.check(Objects.requireNonNull(history).operations(), setupNanos).stream()));
+        List<Check> checks = new ArrayList<>();
+        Dialect.Wire wire = clients == null ? null : clients.wire;
+        List<Operation> operations = history == null || wire == null ? List.of() : history.operations();
+        judged().map(JudgedHistory::check)
+                .map(check -> wire == null ? check : wire.weighed(check, operations))
+                .ifPresent(checks::add);
+        if (isComplete && clients != null) {
+            clients.clients.progress().ifPresent(checks::add);
+        }
+        if (isComplete && wire != null) {
+            wire.check(operations, setupNanos).ifPresent(checks::add);
+        }
+        return checks.stream();
     }
 
     private Stream<Dialect.Wire> wire() {

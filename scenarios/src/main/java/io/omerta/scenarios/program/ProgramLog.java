@@ -9,8 +9,11 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Stream;
 
-/** Gives each line that a program prints its node and true time: for the console, for {@code view} and for the table {@code log}. */
-final class ProgramLog {
+/**
+ * Gives each line that a program prints or a plug-in logs its node and true time: for the console, for {@code view} and for the table
+ * {@code log}.
+ */
+public final class ProgramLog {
     /** The lines of all replications stay in memory until the run is written, so they share these limits. */
     private static final int LINES_MAX = 100_000;
 
@@ -25,18 +28,18 @@ final class ProgramLog {
     private long characters;
     private boolean isTruncated;
 
-    ProgramLog(Network network) {
+    public ProgramLog(Network network) {
         this.network = network;
     }
 
     /** Before the first line. */
-    void follow(Supervision given, boolean mayUseConsole) {
+    public void follow(Supervision given, boolean mayUseConsole) {
         usesConsole = mayUseConsole && given.showsErrors();
         supervision = given;
     }
 
-    /** @param node negative at the end of the run */
-    void add(int node, String printed) {
+    /** @param node negative outside the steps of nodes, as at the end of the run */
+    public void add(int node, String printed) {
         if (printed.isEmpty()) {
             return;
         }
@@ -68,14 +71,14 @@ final class ProgramLog {
     }
 
     /** None if nothing was printed. */
-    Stream<Records> records() {
+    public Stream<Records> records() {
         return rows.isEmpty()
                 ? Stream.empty()
                 : Stream.of(new Records("log", List.of("time_s", "node"), rows.toArray(double[][]::new))
                         .withText("text", texts));
     }
 
-    Stream<Notice> notice() {
+    public Stream<Notice> notice() {
         return isTruncated
                 ? Stream.of(Notice.warning(
                         WarningId.TABLE_TRUNCATED,

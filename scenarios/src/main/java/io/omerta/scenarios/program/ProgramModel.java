@@ -1,5 +1,6 @@
 package io.omerta.scenarios.program;
 
+import io.omerta.sim.network.workload.Agreement;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.history.JudgedHistory;
@@ -58,6 +59,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     private final ProgramLog log;
     private final Backlog backlog;
     private final Liars liars;
+    private final Agreement agreement;
     private final ProgramHistory history;
     private final Map<String, Integer> messageKinds = new LinkedHashMap<>();
     private final Map<String, Samples> metrics = new LinkedHashMap<>();
@@ -79,6 +81,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
         this.log = new ProgramLog(network);
         this.backlog = new Backlog(network);
         this.liars = new Liars(network, context.streams(), spec.lies(), JsonAlteration::of, this::transmit);
+        this.agreement = new Agreement(network);
         Set<String> types = new LinkedHashSet<>(declaration.messages());
         if (spec.clients() != null && spec.dialect() == null) {
             types.addAll(List.of(ProgramClients.REQUEST, ProgramClients.REPLY));
@@ -257,6 +260,7 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                 long id = ProgramTimers.id(effect);
                 network.disks().flush(storing(node, effect), () -> onEvent("flushed", node, id));
             }
+            case SYNC -> work.sync(storing(node, effect));
             case STATE -> {
                 String detail = effect.detail();
                 String name = effect.text("name");
@@ -271,6 +275,12 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
                 String detail = effect.detail();
                 Declaration.find(invariants, effect.text("id"), "checks")
                         .require(effect.flag("ok"), () -> evidence(node, detail));
+            }
+            case DECIDE -> {
+                // What a liar says of itself binds nobody.
+                if (!liars.isLiar(running(node, effect))) {
+                    agreement.decide(node, effect.json("key"), effect.json("value"));
+                }
             }
             case CALL -> work.then(node, history.call(running(node, effect), effect));
             case RESULT -> work.then(node, history.result(running(node, effect), effect));
@@ -384,6 +394,9 @@ public final class ProgramModel implements ReplicationModel, NodeLifecycle {
     public List<ReplicationFindings.Check> checks() {
         List<ReplicationFindings.Check> checks = new ArrayList<>();
         history.checks(failure.isEmpty()).forEach(checks::add);
+        if (agreement.isUsed()) {
+            checks.add(agreement.check());
+        }
         invariants.values().forEach(invariant -> checks.add(invariant.check()));
         checks.add(new ReplicationFindings.Check(
                 COMPLETES,

@@ -122,7 +122,7 @@ class PluginsTest {
 
         Files.writeString(source, "class After {}");
 
-        assertEquals(List.of("Before"), PluginSources.classNames(PluginClasses.of(content)));
+        assertEquals(List.of("Before"), PluginSources.classNames(PluginClasses.of(content, List.of())));
     }
 
     /** Packs a folder of classes into a jar of its name. */

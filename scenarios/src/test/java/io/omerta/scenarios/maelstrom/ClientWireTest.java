@@ -32,7 +32,7 @@ class ClientWireTest {
     private static final Call READ = Call.of(Call.READ);
     private static final Call CAS = new Call(Call.CAS, 1, 7, 3);
 
-    private ClientWire wire = new ClientWire(LIN_KV, owed(0), history -> List.of());
+    private ClientWire wire = new ClientWire(LIN_KV, true, owed(0), history -> List.of());
     private long nanos;
 
     private static Availability owed(double share) {
@@ -40,7 +40,7 @@ class ClientWireTest {
     }
 
     private @Nullable Reply reply(MaelstromWorkload workload, Call call, String fields) {
-        wire = new ClientWire(workload, owed(0), history -> List.of());
+        wire = new ClientWire(workload, true, owed(0), history -> List.of());
         wire.request(new Request(42, 9, 0, call));
         return wire.reply(9, "{\"in_reply_to\":1," + fields.replace('\'', '"') + "}");
     }
@@ -59,7 +59,7 @@ class ClientWireTest {
                     LIN_KV     | {type:cas,key:N,from:N,to:N,msg_id:N} {type:read,key:N,msg_id:N} {type:write,key:N,value:N,msg_id:N}
                     """)
     void requestsHaveMaelstromsFields(MaelstromWorkload workload, String forms) {
-        wire = new ClientWire(workload, owed(0), history -> List.of());
+        wire = new ClientWire(workload, true, owed(0), history -> List.of());
         RandomStream random = new RandomStreams(1).stream("calls");
         Set<String> seen = new TreeSet<>();
         for (long id = 1; id <= 200; id++) {
@@ -117,14 +117,36 @@ class ClientWireTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"10, true", "13, true", "20, false", "22, false"})
-    void aKindOfOperationThatIsNeverCarriedOutIsReported(int code, boolean isReported) {
-        for (int id = 1; id <= 5; id++) {
-            assertEquals(List.of(), wire.notices(List.of(), 0));
-            wire.request(new Request(id, 9, 0, CAS));
-            wire.reply(9, "{\"type\":\"error\",\"code\":" + code + ",\"in_reply_to\":" + id + "}");
-        }
-        assertEquals(isReported, wire.notices(List.of(), 0).toString().contains("no cas succeeded"));
+    @CsvSource({"true, FAILED, false", "true, UNKNOWN, false", "true, OK, true", "false, FAILED, true"})
+    void aDrawnKindOfOperationThatNeverSucceedsLeavesNoEvidence(boolean isDrawn, Outcome ofCas, boolean isEvidence) {
+        History history = new History(LIN_KV.checker(), () -> nanos, Integer::toString);
+        record(history, 1, Call.of(Call.WRITE, 3).at(1), null);
+        record(history, 2, READ.at(1), 3);
+        history.call(3, 9, 0, CAS, false);
+        history.complete(3, 9, ofCas, true);
+
+        var check = new ClientWire(LIN_KV, isDrawn, owed(0), any -> List.of())
+                .weighed(history.judge(100).check(), history.operations());
+
+        assertEquals(isEvidence, check.exercised());
+        assertEquals(!isEvidence, check.measured().equals("no cas succeeded"));
+    }
+
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            quoteCharacter = '`',
+            textBlock =
+                    """
+                    BROADCAST | 'messages':[],'value':1 | has the further field "value"
+                    LIN_KV    | 'value':1,'key':1       | has the further field "key"
+                    LIN_KV    | 'value':1,'msg_id':null | has no integer as "msg_id"
+                    G_COUNTER | 'value':1.0             | has no integer as "value"
+                    G_SET     | 'elements':[]           | lacks the field "value"
+                    """)
+    void aReplyOutsideMaelstromsSchemaIsNamedAndNoSuccess(MaelstromWorkload workload, String fields, String flaw) {
+        assertEquals(new Reply(42, Outcome.UNKNOWN, null), reply(workload, READ, "'type':'read_ok'," + fields));
+        assertTrue(wire.notices(List.of(), 0).toString().contains(flaw));
     }
 
     @Test
@@ -147,7 +169,7 @@ class ClientWireTest {
         history.complete(4, 9, Outcome.UNKNOWN, null);
         history.call(5, 9, 0, READ, false); // still waits
         assertTrue(wire.check(history.operations(), 0).isEmpty());
-        wire = new ClientWire(BROADCAST, owed(share), operations -> List.of());
+        wire = new ClientWire(BROADCAST, true, owed(share), operations -> List.of());
         assertEquals(holds, wire.check(history.operations(), 0).orElseThrow().held());
     }
 

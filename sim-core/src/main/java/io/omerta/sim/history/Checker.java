@@ -38,7 +38,7 @@ public record Checker(String id, String statement, List<String> operations, Rule
      * @param steps limits the search for each key; unlike a time, it gives the same verdict on every computer
      */
     public Judgement judge(List<Operation> history, long steps) {
-        if (history.stream().noneMatch(Operation::isOk)) {
+        if (history.stream().noneMatch(each -> each.isOk() && !each.isProbe())) {
             return Judgement.idle(history.isEmpty() ? "no operation was called" : "no operation succeeded");
         }
         Map<@Nullable Object, List<Operation>> byKey = new LinkedHashMap<>();

@@ -109,6 +109,11 @@ public final class History {
         return List.copyOf(operations.values());
     }
 
+    /** An operation as an indented line of a verdict, after a line break. */
+    public String line(Operation operation) {
+        return JudgedHistory.line(operation, names);
+    }
+
     /** Earlier calls are left out of the metrics. They are still checked. */
     public void warmUpEnded() {
         measuredFromNanos = trueNanos.getAsLong();

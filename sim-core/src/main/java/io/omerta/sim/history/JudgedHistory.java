@@ -66,10 +66,10 @@ public final class JudgedHistory {
         int hidden = Math.max(0, witness.size() - SHOWN_MAX);
         return String.format(Locale.ROOT, "first at %.6f s: %s", judgement.nanos() / 1e9, judgement.reason())
                 + (hidden == 0 ? "" : "\n  " + hidden + " earlier operations, marked in history.csv.gz, and:")
-                + witness.stream().skip(hidden).map(this::line).collect(Collectors.joining());
+                + witness.stream().skip(hidden).map(each -> line(each, names)).collect(Collectors.joining());
     }
 
-    private String line(Operation operation) {
+    static String line(Operation operation, IntFunction<String> names) {
         HistoryTable.Row row = HistoryTable.Row.of(operation, true);
         return String.format(
                 Locale.ROOT,
@@ -86,7 +86,7 @@ public final class JudgedHistory {
         return HistoryTable.of(operations, judgement.witness());
     }
 
-    /** Counts and latencies after the warm-up, without the final reads. */
+    /** Counts and latencies after the warm-up, without the last phase. */
     public List<Observation> observations() {
         List<Operation> measured = operations.stream()
                 .filter(operation -> !operation.isFinal() && operation.called().nanos() >= measuredFromNanos)

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
  * A call and what became of it.
  *
  * @param server the node that was asked, or {@link #NO_SERVER}
- * @param isFinal whether it is a read of the last phase, when all replicas should have caught up
+ * @param isFinal whether it belongs to the last phase, when all replicas should have caught up
  * @param ended when its client learnt the outcome or gave up; {@link Moment#NEVER} if it did neither
  * @param result null unless the outcome is {@link Outcome#OK}
  */
@@ -50,6 +50,11 @@ public record Operation(
 
     public boolean isOk() {
         return outcome == Outcome.OK;
+    }
+
+    /** Whether it is a change in the last phase. It shows that the service still works; no read follows that could test it. */
+    public boolean isProbe() {
+        return isFinal && !call.is(Call.READ);
     }
 
     /** Whether it certainly took effect before the other was called. */

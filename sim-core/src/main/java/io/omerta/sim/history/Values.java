@@ -76,14 +76,23 @@ public final class Values {
     }
 
     /** For messages. */
-    static String excerpt(@Nullable Object value) {
-        return shortened(json(value));
+    public static String excerpt(@Nullable Object value) {
+        return excerpt(value, EXCERPT_MAX);
+    }
+
+    /** The same with up to so many characters. */
+    public static String excerpt(@Nullable Object value, int length) {
+        return shortened(json(value), length);
     }
 
     static String shortened(String json) {
-        return json.codePointCount(0, json.length()) <= EXCERPT_MAX
+        return shortened(json, EXCERPT_MAX);
+    }
+
+    private static String shortened(String json, int length) {
+        return json.codePointCount(0, json.length()) <= length
                 ? json
-                : json.substring(0, json.offsetByCodePoints(0, EXCERPT_MAX)) + "...";
+                : json.substring(0, json.offsetByCodePoints(0, length)) + "...";
     }
 
     private static String quoted(String text) {

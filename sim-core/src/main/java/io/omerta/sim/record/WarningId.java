@@ -40,6 +40,7 @@ public enum WarningId {
     AGENT_FALLBACK,
     LANGUAGE_MODEL,
     MODEL,
+    LOGGED_ERROR,
 
     // Statistics.
     PRECISION_MISSED,

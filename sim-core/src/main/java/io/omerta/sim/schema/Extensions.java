@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -20,6 +21,7 @@ public final class Extensions {
 
     private final ClassLoader classes;
     private final List<String> pluginLocations;
+    private final List<Integer> libraries;
     private final Map<Class<?>, Map<String, ?>> known = new LinkedHashMap<>();
     private final Map<Class<?>, Map<String, Class<?>>> declarers = new LinkedHashMap<>();
 
@@ -39,6 +41,12 @@ public final class Extensions {
 
     /** @param pluginLocations the URL that each plug-in's classes are loaded from, in the order of the plug-ins */
     public Extensions(ClassLoader classes, List<String> pluginLocations) {
+        this(classes, pluginLocations, Set.of());
+    }
+
+    /** @param libraries the positions of the plug-ins that declare nothing, and only serve the others */
+    public Extensions(ClassLoader classes, List<String> pluginLocations, Set<Integer> libraries) {
+        this.libraries = libraries.stream().sorted().toList();
         this.classes = classes;
         this.pluginLocations = List.copyOf(pluginLocations);
     }
@@ -85,8 +93,15 @@ public final class Extensions {
         return kinds;
     }
 
-    /** The position among the plug-ins of the one that declares a kind, or -1 if the kind is built in. */
-    synchronized int pluginOf(Class<?> point, String kindId) {
+    /** The positions of the plug-ins that a kind may need: its own and the libraries; only -1 if the kind is built in. */
+    List<Integer> pluginsOf(Class<?> point, String kindId) {
+        int own = pluginOf(point, kindId);
+        List<Integer> needed = new ArrayList<>(own < 0 ? List.of() : libraries);
+        needed.add(own);
+        return needed;
+    }
+
+    private synchronized int pluginOf(Class<?> point, String kindId) {
         Map<String, Class<?>> owners = declarers.get(point);
         Class<?> declarer = owners == null ? null : owners.get(kindId);
         if (declarer == null || pluginLocations.isEmpty()) {

@@ -25,7 +25,7 @@ public record OpenUnion<T, E extends Extension<T>>(String noun, String tag, Clas
                 ? union.kind(name.text(), reading.version())
                 : null;
         if (kind != null) {
-            reading.notes().usePlugin(reading.extensions().pluginOf(point, kind.id()));
+            reading.extensions().pluginsOf(point, kind.id()).forEach(reading.notes()::usePlugin);
         }
         return union.read(node, reading);
     }

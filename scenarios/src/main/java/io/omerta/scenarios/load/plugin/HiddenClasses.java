@@ -3,20 +3,16 @@ package io.omerta.scenarios.load.plugin;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
-import javax.lang.model.SourceVersion;
 
 /**
  * Finds classes of plug-ins that would never run, since Java takes the first of a name: the program's, or that of an earlier plug-in.
- * Of a jar only the classes that it registers are looked at, as jars may well bring the same libraries.
+ * Copies of one class do no harm, so jars may bring the same version of a library.
  */
 public final class HiddenClasses {
     private final Map<String, Owned> seen = new TreeMap<>();
@@ -38,9 +34,10 @@ public final class HiddenClasses {
     }
 
     private void refuseIn(Path plugin, Path root, boolean isSources) throws IOException {
-        for (String name : isSources ? PluginSources.classNames(root) : registered(root)) {
+        for (String name : PluginSources.classNames(root)) {
             String file = name.replace('.', '/') + ".class";
-            if (!Files.isRegularFile(root.resolve(file))) {
+            // Not module-info, package-info and what is under META-INF, which many jars have.
+            if (name.contains("-") || !Files.isRegularFile(root.resolve(file))) {
                 continue;
             }
             // A jar may hold the program's own classes, and a project that tests its model has that on the class path.
@@ -55,20 +52,5 @@ public final class HiddenClasses {
                         + first.plugin() + " has another of that name; rename it, or remove one of the two");
             }
         }
-    }
-
-    private static List<String> registered(Path root) throws IOException {
-        List<String> names = new ArrayList<>();
-        for (Class<?> point : PluginSources.POINTS) {
-            Path list = root.resolve("META-INF/services/" + point.getName());
-            if (Files.isRegularFile(list)) {
-                new String(Files.readAllBytes(list), StandardCharsets.UTF_8)
-                        .lines()
-                        .map(line -> line.replaceFirst("#.*", "").strip())
-                        .filter(SourceVersion::isName) // the service loader reports the others
-                        .forEach(names::add);
-            }
-        }
-        return names;
     }
 }

@@ -4,6 +4,7 @@ import io.omerta.sim.network.workload.WorkloadKinds;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
@@ -15,13 +16,17 @@ public final class PluginClasses {
 
     private PluginClasses() {}
 
-    /** A jar or a folder of classes that is made of what the plug-in held when it was read. */
-    public static Path of(PluginContent plugin) throws IOException {
+    /**
+     * A jar or a folder of classes that is made of what the plug-in held when it was read.
+     *
+     * @param libraries the classes of other plug-ins, which sources may use
+     */
+    public static Path of(PluginContent plugin, List<Path> libraries) throws IOException {
         if (!plugin.isFolder() && !plugin.isSource()) {
             return jar(plugin);
         }
         Path copy = copy(plugin);
-        return plugin.isSource() ? PluginSources.compile(copy) : copy;
+        return plugin.isSource() ? PluginSources.compile(copy, libraries) : copy;
     }
 
     private static Path copy(PluginContent plugin) throws IOException {
@@ -51,8 +56,12 @@ public final class PluginClasses {
         }
     }
 
-    /** Why a jar or a folder of classes can add nothing; empty if it can. */
-    public static String wrong(PluginContent plugin, Path classes) {
+    /**
+     * Why a jar or a folder of classes can add nothing; empty if it can.
+     *
+     * @param mayBeLibrary whether there are other plug-ins, which may use its classes
+     */
+    public static String wrong(PluginContent plugin, Path classes, boolean mayBeLibrary) {
         boolean registers;
         if (plugin.isFolder()) {
             // A copy has no empty folders.
@@ -65,9 +74,22 @@ public final class PluginClasses {
                 return "is neither a Java source nor a jar: " + e.getMessage();
             }
         }
-        return registers
+        return registers || mayBeLibrary
                 ? ""
                 : "registers no extension: it needs a service file such as " + SERVICES + WorkloadKinds.class.getName()
-                        + " that names the class";
+                        + " that names the class; if it is a library, also list the source that uses it";
+    }
+
+    /** Whether a jar or a folder of classes registers no extension of ours, and so only serves other plug-ins. */
+    public static boolean isLibrary(Path classes) throws IOException {
+        List<String> lists = PluginSources.POINTS.stream()
+                .map(point -> SERVICES + point.getName())
+                .toList();
+        if (Files.isDirectory(classes)) {
+            return lists.stream().noneMatch(list -> Files.exists(classes.resolve(list)));
+        }
+        try (ZipFile jar = new ZipFile(classes.toFile())) {
+            return lists.stream().allMatch(list -> jar.getEntry(list) == null);
+        }
     }
 }

@@ -1,5 +1,7 @@
 package io.omerta.scenarios.load.plugin;
 
+import java.util.stream.Collectors;
+import java.util.ArrayList;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.agents.decision.MindKinds;
 import io.omerta.sim.economics.nodes.api.SupplyKinds;
@@ -51,10 +53,11 @@ public final class PluginSources {
     /**
      * Compiles sources.
      *
+     * @param libraries jars and folders of classes that they may use
      * @return a folder with their classes, which goes when the program ends
      * @throws InvalidInputException with the first error
      */
-    static Path compile(Path path) {
+    static Path compile(Path path, List<Path> libraries) {
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
         if (compiler == null) {
             throw new InvalidInputException("this Java runtime has no compiler; use a JDK, or give a jar");
@@ -67,10 +70,15 @@ public final class PluginSources {
                 List<String> options = List.of(
                         "-proc:none",
                         "-nowarn",
+                        "-sourcepath",
+                        classes.toString(), // empty, so that no source within a library is compiled
                         "-d",
                         classes.toString(),
                         "-cp",
-                        System.getProperty("java.class.path"));
+                        Stream.concat(
+                                        Stream.of(System.getProperty("java.class.path")),
+                                        libraries.stream().map(Path::toString))
+                                .collect(Collectors.joining(File.pathSeparator)));
                 List<Path> sources = sources(path);
                 boolean compiled = compiler.getTask(
                                 null, files, problems, options, null, files.getJavaFileObjectsFromPaths(sources))
@@ -79,7 +87,7 @@ public final class PluginSources {
                     throw new InvalidInputException(firstError(problems));
                 }
             }
-            register(classes);
+            register(classes, libraries);
             return classes;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -98,24 +106,27 @@ public final class PluginSources {
                 .orElse("the sources do not compile");
     }
 
-    /** The names of what was compiled into a folder. */
+    /** The names of the classes in a folder, or in the root of a jar. */
     public static List<String> classNames(Path classes) throws IOException {
         try (Stream<Path> files = Files.walk(classes)) {
             return files.map(file -> classes.relativize(file).toString())
                     .filter(file -> file.endsWith(".class"))
                     .sorted()
                     .map(file ->
-                            file.substring(0, file.length() - ".class".length()).replace(File.separatorChar, '.'))
+                            file.substring(0, file.length() - ".class".length()).replace(classes.getFileSystem().getSeparator(), "."))
                     .toList();
         }
     }
 
     /** Writes which classes are extensions of what, where the service loader looks. */
-    private static void register(Path classes) throws IOException {
+    private static void register(Path classes, List<Path> libraries) throws IOException {
         List<String> names = classNames(classes);
         Path services = Files.createDirectories(classes.resolve("META-INF/services"));
-        try (URLClassLoader loader =
-                new URLClassLoader(new URL[] {classes.toUri().toURL()}, PluginSources.class.getClassLoader())) {
+        List<URL> urls = new ArrayList<>(List.of(classes.toUri().toURL()));
+        for (Path library : libraries) {
+            urls.add(library.toUri().toURL());
+        }
+        try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), PluginSources.class.getClassLoader())) {
             for (Class<?> point : POINTS) {
                 StringBuilder found = new StringBuilder();
                 for (String name : names) {

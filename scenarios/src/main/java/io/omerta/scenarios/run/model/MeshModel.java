@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.model;
 
+import io.omerta.scenarios.program.Supervision;
+import java.util.stream.Stream;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.scenarios.run.MeshNetwork;
 import io.omerta.scenarios.workload.Capabilities;
@@ -34,6 +36,7 @@ public final class MeshModel implements ReplicationModel {
     private final NetworkFindings findings;
     private final FaultInjector faults;
     private final NetworkUse use;
+    private final PluginLog log;
     private final @Nullable FaultHits hits;
 
     /**
@@ -45,9 +48,10 @@ public final class MeshModel implements ReplicationModel {
         WatchedOverlay overlay = new WatchedOverlay(Overlay.build(mesh.network().overlay(), network.nodes(), streams));
         this.use = new NetworkUse(mesh, network, overlay);
         WorkloadContext context = new WorkloadContext(network, overlay, streams, mesh.faults(), mesh.recovery());
-        this.workload = Capabilities.of(mesh.workload(), AgentWorkload.class)
+        this.log = new PluginLog(network);
+        this.workload = log.during(() -> Capabilities.of(mesh.workload(), AgentWorkload.class)
                 .map(own -> own.model(context, mesh.agents(), services))
-                .orElseGet(() -> ((ModelledWorkload) mesh.workload()).model(context));
+                .orElseGet(() -> ((ModelledWorkload) mesh.workload()).model(context)));
         this.findings = new NetworkFindings(network);
         this.faults = MeshNetwork.strike(network, mesh.faults(), streams);
         this.hits = isAttack && !mesh.faults().isEmpty() ? new FaultHits(faults.scheduled()) : null;
@@ -58,6 +62,15 @@ public final class MeshModel implements ReplicationModel {
 
     public Network network() {
         return network;
+    }
+
+    /** Runs the events of a workload in Java, and keeps what it logs. */
+    void host(Supervision supervision, Runnable simulation) {
+        log.follow(supervision);
+        log.during(() -> {
+            simulation.run();
+            return this;
+        });
     }
 
     /** For a run without a duration, which no fault is to keep going. */
@@ -112,7 +125,7 @@ public final class MeshModel implements ReplicationModel {
 
     @Override
     public List<Records> records() {
-        return workload.records();
+        return Stream.concat(workload.records().stream(), log.records()).toList();
     }
 
     @Override
@@ -139,6 +152,7 @@ public final class MeshModel implements ReplicationModel {
         List<Notice> all = new ArrayList<>(workload.notices());
         all.addAll(use.notices(findings.observations()));
         all.addAll(faults.unused());
+        log.notices().forEach(all::add);
         return all;
     }
 }

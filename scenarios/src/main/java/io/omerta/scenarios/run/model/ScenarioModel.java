@@ -81,6 +81,8 @@ public final class ScenarioModel extends AbstractDsolModel<Long, KernelSimulator
     public void run(Supervision supervision) {
         if (model instanceof MeshModel mesh && mesh.workload() instanceof ProgramModel program) {
             program.host(supervision, this::simulate);
+        } else if (model instanceof MeshModel mesh) {
+            mesh.host(supervision, this::simulate);
         } else {
             steered.showErrors(supervision.showsErrors());
             try (steered) {

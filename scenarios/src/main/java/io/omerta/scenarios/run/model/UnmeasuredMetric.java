@@ -1,5 +1,7 @@
 package io.omerta.scenarios.run.model;
 
+import io.omerta.sim.network.client.ServiceModel;
+import io.omerta.sim.network.workload.Agreement;
 import io.omerta.scenarios.load.ScenarioText;
 import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.model.Attack.Claim;
@@ -199,7 +201,12 @@ public final class UnmeasuredMetric {
 
     private static Set<String> checked(Scenario scenario) {
         Set<String> checked = new TreeSet<>();
-        model(scenario).model().checks().forEach(check -> checked.add(check.id()));
+        var model = model(scenario).model();
+        model.checks().forEach(check -> checked.add(check.id()));
+        if (ProgramSpec.of(scenario) != null
+                || (model instanceof MeshModel mesh && mesh.workload() instanceof ServiceModel)) {
+            checked.add(Agreement.ID); // these list it only once a node has decided
+        }
         return checked;
     }
 

@@ -9,6 +9,7 @@ import io.omerta.scenarios.maelstrom.runtime.NodeFailure.Kind;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.junit.jupiter.api.Assumptions;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -151,6 +152,17 @@ class JavaScriptShimIT {
                 [Math.random(), c.randomUUID(), c.randomBytes(8), c.randomInt(1e9), c.randomFillSync(Buffer.alloc(8)), process.pid,
                   c.getRandomValues(new Uint32Array(2)), (globalThis.crypto ?? c.webcrypto).randomUUID()].forEach((value) => log(value));
                 c.randomBytes(8, log)""");
+    }
+
+    @Test
+    void aTimeOrderedUuidFollowsTheVirtualClockAndTheSeed() throws Exception {
+        Assumptions.assumeTrue(
+                scripts.run(IMPORTS + "log('randomUUIDv7' in require('crypto'))").equals(List.of("0 true")),
+                "this needs a Node.js with crypto.randomUUIDv7");
+        String source = IMPORTS + "log(require('crypto').randomUUIDv7())";
+        scripts.assertFollowsSeed(source);
+        String id = scripts.run(source).get(0);
+        assertTrue(id.matches("0 018bcfe5-6800-7...-[89ab].{16}"), id);
     }
 
     @Test

@@ -112,6 +112,22 @@ class PythonShimIT {
                         time.sleep(9)"""));
     }
 
+    @Test
+    void datesAndTimeOrderedUuidsFollowTheVirtualClock() throws Exception {
+        assertEquals(
+                List.of("0 2023-11-14 2023-11-14 True True True", "0 1700000000000"),
+                scripts.run(
+                        IMPORTS
+                                + """
+                        import pickle
+                        from datetime import date
+                        now = datetime.datetime.today()
+                        print(date.today(), now.date(), isinstance(now, date), issubclass(datetime.datetime, date),
+                              pickle.loads(pickle.dumps([now.date(), date.today()])) == [date(2023, 11, 14)] * 2)
+                        print(uuid.uuid7().time if hasattr(uuid, 'uuid7') else time.time_ns() // 10**6)
+                        time.sleep(9)"""));
+    }
+
     @ParameterizedTest
     @ValueSource(
             strings = {

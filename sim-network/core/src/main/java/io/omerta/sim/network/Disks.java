@@ -123,6 +123,24 @@ public final class Disks {
         if (flushTimer < 0) {
             flushTimer = states.timerKind("flush", (at, payload, body) -> onFlushed(at), null);
         }
+        long doneNanos = begin(node, device);
+        device.flushes.add(new Flush(device.volume.written(), then));
+        states.scheduleTimer(node, flushTimer, doneNanos, 0, null);
+    }
+
+    /**
+     * A flush that blocks, as {@code fsync} does. It returns at once, but the node is {@linkplain Network#busy busy} until the writes are
+     * durable: what it sends and writes afterwards waits, as do its next events, and a crash before then discards all that.
+     */
+    public void sync(int node) {
+        Device device = running(node);
+        states.busy(node, begin(node, device) - kernel.now() - states.busyNanos(node));
+        long writes = device.volume.written();
+        states.afterWork(node, () -> makeDurable(node, writes));
+    }
+
+    /** Gives the device a flush, and returns the true time of its end. */
+    private long begin(int node, Device device) {
         long nanos = FLUSH_NANOS_MIN + streams.of(node, FLUSH_STREAM).nextInt(FLUSH_NANOS_SPREAD);
         for (NodeFault fault : conditions.faultsAt(node)) {
             nanos = fault instanceof DiskFault disk && disk.flushNanos() != DiskFault.USUAL_TIME
@@ -133,19 +151,22 @@ public final class Disks {
         long done = Math.max(device.freeNanos, begin + Math.min(nanos, EventKernel.MAX_TIME_NANOS - begin));
         device.freeNanos = Math.min(done + device.bytesSinceFlush * BYTE_NANOS, EventKernel.MAX_TIME_NANOS);
         device.bytesSinceFlush = 0;
-        device.flushes.add(new Flush(device.volume.written(), then));
-        states.scheduleTimer(node, flushTimer, device.freeNanos, 0, null);
         tell(node, new DiskEvent(DiskEvent.Kind.FLUSH, ""));
+        return device.freeNanos;
     }
 
     private void onFlushed(int node) {
-        Device device = device(node);
-        Flush flush = device.flushes.remove();
-        bytes -= device.volume.bytes();
-        device.volume.flush(flush.writes());
-        bytes += device.volume.bytes();
-        tell(node, new DiskEvent(DiskEvent.Kind.FLUSHED, ""));
+        Flush flush = device(node).flushes.remove();
+        makeDurable(node, flush.writes());
         flush.then().run();
+    }
+
+    private void makeDurable(int node, long writes) {
+        Volume volume = device(node).volume;
+        bytes -= volume.bytes();
+        volume.flush(writes);
+        bytes += volume.bytes();
+        tell(node, new DiskEvent(DiskEvent.Kind.FLUSHED, ""));
     }
 
     /** The value of a key with all the node's writes; null if it has none. */

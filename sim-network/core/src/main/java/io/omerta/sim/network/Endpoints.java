@@ -106,7 +106,9 @@ final class Endpoints {
             states.observer.onReceive(new NodeObserver.Message(kind.traffic.kind(), from, to, sentAt, payload, body));
         }
         conditions.triggers().onStep(to, Step.RECEIVE, kind.traffic.kind());
+        states.acting = to;
         kind.handler.onMessage(to, from, payload, sizeBytes, body);
+        states.acting = NodeStates.NOBODY;
     }
 
     /** Returns false, which is what {@code send} returns for a dropped message. */

@@ -330,6 +330,24 @@ public final class Network {
         states.busy(node, nanos);
     }
 
+    /** Runs an action when the node's present work is done, or never if it crashes first. */
+    @API(status = API.Status.INTERNAL)
+    public void afterWork(int node, Runnable action) {
+        states.afterWork(Objects.checkIndex(node, nodes()), action);
+    }
+
+    /** The node whose handler runs, or which crashes or restarts; negative in other events. */
+    @API(status = API.Status.INTERNAL)
+    public int actingNode() {
+        return states.acting;
+    }
+
+    /** Runs a node's code outside its handlers, as at its first start. */
+    @API(status = API.Status.INTERNAL)
+    public void actAs(int node, Runnable action) {
+        states.actAs(node, action);
+    }
+
     /** How much of the work given to {@link #busy} a node has left; 0 if it is idle. */
     public long busyNanos(int node) {
         return states.busyNanos(node);

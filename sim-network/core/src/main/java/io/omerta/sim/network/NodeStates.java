@@ -1,5 +1,6 @@
 package io.omerta.sim.network;
 
+import java.util.function.Consumer;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.fault.ChosenFault.Step;
 import io.omerta.sim.network.fault.Conditions;
@@ -13,6 +14,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Which nodes are up, paused or clogged, their timers, and what waits at those that cannot take it now. */
 final class NodeStates {
+    static final int NOBODY = -1;
+
     private final EventKernel kernel;
     private final Conditions conditions;
     private final int heldLimit;
@@ -35,6 +38,9 @@ final class NodeStates {
 
     /** The name of the timer whose handler runs. */
     private @Nullable String firing;
+
+    /** The node whose code runs, or {@link #NOBODY}. */
+    int acting = NOBODY;
 
     private final BitSet timerTypes = new BitSet();
 
@@ -140,8 +146,21 @@ final class NodeStates {
         }
         conditions.triggers().onStep(node, Step.TIMER, name);
         firing = name;
+        acting = node;
         handler.onTimer(node, payload, body);
+        acting = NOBODY;
         firing = null;
+    }
+
+    void actAs(int node, Runnable action) {
+        int before = acting;
+        acting = node;
+        action.run();
+        acting = before;
+    }
+
+    private void tell(int node, Consumer<NodeLifecycle> news) {
+        actAs(node, () -> lifecycles.forEach(news));
     }
 
     void busy(int node, long nanos) {
@@ -221,7 +240,7 @@ final class NodeStates {
             if (disks != null) {
                 disks.onCrash(node, durableStateLost);
             }
-            lifecycles.forEach(lifecycle -> lifecycle.onCrash(node, durableStateLost));
+            tell(node, lifecycle -> lifecycle.onCrash(node, durableStateLost));
         }
     }
 
@@ -233,7 +252,7 @@ final class NodeStates {
         if (pauses[node] > 0) {
             restarting.set(node);
         } else {
-            lifecycles.forEach(lifecycle -> lifecycle.onRestart(node));
+            tell(node, lifecycle -> lifecycle.onRestart(node));
         }
     }
 
@@ -243,7 +262,7 @@ final class NodeStates {
             if (processors != null) {
                 processors.onPause(node);
             }
-            lifecycles.forEach(lifecycle -> lifecycle.onPause(node));
+            tell(node, lifecycle -> lifecycle.onPause(node));
         }
     }
 
@@ -255,10 +274,10 @@ final class NodeStates {
         if (processors != null) {
             processors.onResume(node);
         }
-        lifecycles.forEach(lifecycle -> lifecycle.onResume(node));
+        tell(node, lifecycle -> lifecycle.onResume(node));
         if (restarting.get(node)) {
             restarting.clear(node);
-            lifecycles.forEach(lifecycle -> lifecycle.onRestart(node));
+            tell(node, lifecycle -> lifecycle.onRestart(node));
         }
         release(node);
     }

@@ -91,6 +91,26 @@ final class DisksTest {
     }
 
     @Test
+    void whatFollowsABlockingFlushWaitsAndIsLostInAnEarlierCrash() {
+        for (long crashNanos : List.of(FLUSH / 2, 3 * FLUSH / 2)) {
+            TestNetwork test = crashing(1, Unflushed.LOSE, crashNanos);
+            Network network = test.network();
+            List<Long> timers = new ArrayList<>();
+            NodeTimer timer = network.timer("next", node -> timers.add(network.kernel().now()));
+            test.at(1, () -> {
+                timer.start(0, 1);
+                network.disks().write(0, "before", "x", 0);
+                network.disks().sync(0);
+                network.disks().write(0, "after", "x", 0);
+            });
+            test.run();
+
+            assertEquals(crashNanos < FLUSH ? List.of() : List.of("before"), network.disks().keys(0));
+            assertEquals(crashNanos < FLUSH ? List.of() : List.of(1 + FLUSH), timers);
+        }
+    }
+
+    @Test
     void aFlushCoversOnlyEarlierWritesAndACrashSaysWhatItLost() {
         TestNetwork network = crashing(1, Unflushed.LOSE, FLUSH + 3 * MILLIS);
         Disks disks = network.network().disks();

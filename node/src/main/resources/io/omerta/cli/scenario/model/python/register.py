@@ -32,7 +32,7 @@ class Replica(sim.Node):
             self.collect(sender, type, body)
 
     def accept(self, request: Json) -> None:
-        """The network may deliver a request twice, but a write must not happen twice."""
+        """A fault may deliver a request twice, but a write must not happen twice."""
         last = f"last id of client {request['client']}"
         if request["id"] > self.storage.read(last, 0):
             self.storage.write(last, request["id"])
@@ -40,6 +40,7 @@ class Replica(sim.Node):
             self.storage.flush(self.ask_all, "query", {"id": request["id"]}, "value")
 
     def store(self, sender: int, body: Json) -> None:
+        self.decide(body["cell"]["version"], body["cell"]["value"])  # a version stands for one value everywhere
         if body["cell"]["version"] > self.cell["version"]:
             self.cell = body["cell"]
             self.storage.write("cell", self.cell)

@@ -31,11 +31,19 @@ function install(seed, processId) {
     return target;
   };
 
-  const randomUUID = () => {
-    const id = bytes(16);
-    id[6] = (id[6] & 0x0f) | 0x40;
+  /** @type {(version: number, id: Buffer) => string} */
+  const uuid = (version, id) => {
+    id[6] = (id[6] & 0x0f) | (version << 4);
     id[8] = (id[8] & 0x3f) | 0x80;
     return id.toString("hex").replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-");
+  };
+  const randomUUID = () => uuid(4, bytes(16));
+
+  /** RFC 9562, section 5.7: 48 bits of the wall clock in milliseconds, and the rest at random. */
+  const randomUUIDv7 = () => {
+    const id = bytes(16);
+    id.writeUIntBE(Math.max(0, Date.now()), 0, 6);
+    return uuid(7, id);
   };
 
   /** @type {(first: number, second?: number) => number} */
@@ -64,6 +72,7 @@ function install(seed, processId) {
     randomInt: withCallback(randomInt),
     randomUUID,
   });
+  if ("randomUUIDv7" in crypto) Object.assign(crypto, { randomUUIDv7 });
   // crypto.getRandomValues and the global crypto lead here.
   Object.defineProperties(crypto.webcrypto, { getRandomValues: { value: fill }, randomUUID: { value: randomUUID } });
   Object.defineProperties(process, { pid: { value: processId }, ppid: { value: 1 } });

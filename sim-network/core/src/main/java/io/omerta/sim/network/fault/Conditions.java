@@ -120,6 +120,15 @@ public final class Conditions {
         return troublesOfAll == 0 || (troubles[from] | troubles[to]) == 0;
     }
 
+    /**
+     * The nodes from this one on are ready-made clients. Their connections repeat nothing, so only a fault that names a type of message
+     * duplicates what they send.
+     */
+    @API(status = API.Status.INTERNAL)
+    public void setFirstClient(int node) {
+        triggers.firstClient = node;
+    }
+
     /** What counts messages and steps for the faults that strike chosen ones. */
     @API(status = API.Status.INTERNAL)
     public Triggers triggers() {
@@ -187,6 +196,7 @@ public final class Conditions {
         for (; next < ofRecipient.size(); next++) {
             ofRecipient.get(next).strike(to, stream, fate);
         }
+        fate.duplicated &= from < triggers.firstClient;
     }
 
     /** Whether a partition stands between two nodes, in this direction. */

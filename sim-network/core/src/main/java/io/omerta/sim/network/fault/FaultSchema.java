@@ -157,7 +157,7 @@ public final class FaultSchema implements FaultKinds {
                             fields.find(BURST))),
             kind(
                     "duplicate",
-                    "Messages from or to nodes arrive twice.",
+                    "Messages from or to nodes arrive twice, except the requests of ready-made clients.",
                     List.of(PROBABILITY),
                     fields -> new Fault.Duplicate(
                             fields.get(AT), fields.get(DURATION), fields.get(NODES), fields.get(PROBABILITY))),

@@ -22,6 +22,9 @@ public final class Triggers {
     private final List<Observer> observers = new ArrayList<>(0);
     private boolean isIdle = true;
 
+    /** See {@link Conditions#setFirstClient}. */
+    int firstClient = Integer.MAX_VALUE;
+
     /** Sees what can be struck, and what is. It must not influence the run. */
     public interface Observer {
         /** A message has reached its receiver, for the first time. */
@@ -65,6 +68,7 @@ public final class Triggers {
         private int lastNode;
         private boolean hasStruck;
         private boolean metTransport;
+        private boolean sparedRequest;
 
         /** @param effect receives the node at each strike */
         Armed(
@@ -110,6 +114,9 @@ public final class Triggers {
             String what = fault instanceof CrashAfter ? "step" : "message";
             if (metTransport) {
                 return "the reliable transport neither loses nor repeats a message; use delay-message, loss or a partition";
+            }
+            if (counted == 0 && sparedRequest) {
+                return "a client's request is duplicated only if \"messages\" names its type";
             }
             if (counted == 0) {
                 return "no " + what + " matched in its window"
@@ -169,7 +176,11 @@ public final class Triggers {
         }
         Fate fate = Fate.UNHARMED;
         for (Armed armed : atArrivals) {
-            if (armed.from.get(from) && armed.chooses(to, type)) {
+            if (from >= firstClient
+                    && armed.fault instanceof ChosenFault.DuplicateMessage
+                    && armed.fault.names().isEmpty()) {
+                armed.sparedRequest |= armed.from.get(from) && armed.nodes.get(to);
+            } else if (armed.from.get(from) && armed.chooses(to, type)) {
                 fate = struck(fate, armed, to, isReliable);
             }
         }

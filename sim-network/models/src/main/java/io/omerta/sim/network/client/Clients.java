@@ -1,5 +1,8 @@
 package io.omerta.sim.network.client;
 
+import java.util.Objects;
+import java.util.Optional;
+import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.history.Call;
 import io.omerta.sim.history.History;
 import io.omerta.sim.history.Operation;
@@ -27,12 +30,15 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The clients of one replication. Each calls one operation at a time. When all are done and the faults are over, they wait, make the
- * final reads, and end the run. The form of requests and replies is left to the model; {@link ServiceModel} has one.
+ * final reads, see whether the service makes {@link Progress}, and end the run. The form of requests and replies is left to the model; {@link ServiceModel} has one.
  *
  * <p>Clients keep true time. One that is crashed or paused when an operation is due leaves it out.
  */
 @API(status = API.Status.STABLE)
 public final class Clients {
+    /** The id of {@link #progress}. */
+    public static final String PROGRESS = "progress";
+
     private static final int FINAL_READ_TRIES = 5;
 
     private final ClientsSpec spec;
@@ -43,6 +49,7 @@ public final class Clients {
     private final long recoveredNanos;
     private final Consumer<Request> send;
     private final History history;
+    private final Progress progress;
     private final List<Client> clients;
     private final int servers;
     private final int firstClient;
@@ -52,7 +59,9 @@ public final class Clients {
     private final List<Notice> notices = new ArrayList<>();
     private int active;
     private long lastId;
+    private long settledNanos;
     private boolean isLastPhase;
+    private boolean isProbing;
     private boolean isFinished;
 
     private static final class Client {
@@ -88,6 +97,8 @@ public final class Clients {
                     spec.count() + " clients leave no server among " + network.nodes() + " nodes");
         }
         this.history = new History(spec.service().checker(), kernel::now, network.population()::id);
+        this.progress = new Progress(spec, history, streams, servers, firstClient);
+        network.conditions().setFirstClient(firstClient);
         this.clients = IntStream.range(firstClient, network.nodes())
                 .mapToObj(Client::new)
                 .toList();
@@ -141,6 +152,11 @@ public final class Clients {
             kernel.cancel(waiting.timeoutHandle);
             end(waiting, outcome, result);
         }
+    }
+
+    /** The property {@code progress}, once the run has ended; empty if the scenario has no last phase. */
+    public Optional<Check> progress() {
+        return spec.finalReads() ? Optional.of(progress.check(hasEndlessFault())) : Optional.empty();
     }
 
     /** Warnings, once the run has ended. */
@@ -221,10 +237,14 @@ public final class Clients {
         }
         if (history.find(request.id()) != null) {
             history.complete(request.id(), client.node, outcome, result);
-            remember(client, history.find(request.id()));
+            Operation ended = Objects.requireNonNull(history.find(request.id()));
+            remember(client, ended);
+            if (isLastPhase) {
+                progress.ended(ended);
+            }
         }
         boolean isLacking =
-                isLastPhase && outcome != Outcome.OK && spec.service().isEventuallyConsistent();
+                isLastPhase && !isProbing && outcome != Outcome.OK && spec.service().isEventuallyConsistent();
         if (isLacking && ++client.tries < FINAL_READ_TRIES) {
             client.queue.addFirst(finalRead(client, request.server(), request.call(), spec.intervalNanos()));
         } else {
@@ -233,8 +253,8 @@ public final class Clients {
         next(client);
     }
 
-    private static void remember(Client client, @Nullable Operation operation) {
-        if (operation != null && operation.isOk() && !Boolean.FALSE.equals(operation.result())) {
+    private static void remember(Client client, Operation operation) {
+        if (operation.isOk() && !Boolean.FALSE.equals(operation.result())) {
             Call call = operation.call();
             if ((call.is(Call.READ) ? operation.result() : call.value()) instanceof Long value) {
                 client.lastSeen.put(call.key(), value);
@@ -243,18 +263,39 @@ public final class Clients {
     }
 
     private void endPhase() {
-        Service service = spec.service();
-        if (isLastPhase
-                || !spec.finalReads()
-                || !service.checker().operations().contains(Call.READ)
-                || (service.isEventuallyConsistent() && hasEndlessFault())) {
-            isFinished = true;
-            kernel.stop();
+        if (isLastPhase) {
+            probe();
+        } else if (!spec.finalReads() || (spec.service().isEventuallyConsistent() && hasEndlessFault())) {
+            finish();
+        } else {
+            beginLastPhase();
+        }
+    }
+
+    private void finish() {
+        isFinished = true;
+        kernel.stop();
+    }
+
+    private void probe() {
+        isProbing = true;
+        Planned next = progress.next(++lastId, Math.max(kernel.now(), settledNanos));
+        if (next == null) {
+            finish();
             return;
         }
+        Client client = client(next.request().client());
+        client.queue.add(next);
+        active = 1;
+        next(client);
+    }
+
+    private void beginLastPhase() {
         isLastPhase = true;
-        long waitNanos = Math.max(quietNanos() + spec.settleNanos(), recoveredNanos) - kernel.now();
+        settledNanos = Math.max(quietNanos() + spec.settleNanos(), recoveredNanos);
+        long waitNanos = settledNanos - kernel.now();
         List<Call> reads = history.operations().stream()
+                .filter(operation -> spec.service().checker().operations().contains(Call.READ))
                 .map(operation -> Call.of(Call.READ).at(operation.call().key()))
                 .distinct()
                 .toList();

@@ -66,12 +66,12 @@ public final class ClientsSchema {
             "settle",
             QuantitySchema.durationAtLeast(0),
             "2 s",
-            "Time for replicas to catch up, from the end of the last operation and fault to the final reads.");
+            "Time for the service to recover and for replicas to catch up, from the end of the last operation and fault to the final reads.");
 
     /** The key {@code final_reads}, which the minimiser writes. */
     @API(status = API.Status.INTERNAL)
     public static final Key<Boolean> FINAL_READS = Key.withDefault(
-            "final_reads", new BooleanSchema(), "true", "Whether the run ends with a read of each key at each server.");
+            "final_reads", new BooleanSchema(), "true", "Whether the run has a last phase: a read of each key at each server, and the check of progress.");
 
     public static final SchemaNode<ClientsSpec> SCHEMA = ObjectSchema.of(
             "clients",
@@ -102,7 +102,12 @@ public final class ClientsSchema {
      */
     public static Map<String, String> listing(ClientsSpec spec, List<HistoryTable.Row> history) {
         // Where every read must be up to date, a final one is like any other, and a failure need not keep it.
-        boolean listsFinal = !spec.service().isEventuallyConsistent();
+        return listing(history, !spec.service().isEventuallyConsistent());
+    }
+
+    /** @param listsFinal whether the last phase is replaced by its operations; then progress is not checked */
+    @API(status = API.Status.INTERNAL)
+    public static Map<String, String> listing(List<HistoryTable.Row> history, boolean listsFinal) {
         Map<String, String> keys = new LinkedHashMap<>();
         keys.put(
                 ListedOperations.KEY.name(),

@@ -1,5 +1,7 @@
 package io.omerta.sim.network.client;
 
+import java.util.ArrayList;
+import io.omerta.sim.network.workload.Agreement;
 import io.omerta.sim.history.JudgedHistory;
 import io.omerta.sim.history.Operation.Outcome;
 import io.omerta.sim.history.Values;
@@ -21,7 +23,7 @@ import java.util.stream.Stream;
 import org.apiguardian.api.API;
 import org.jspecify.annotations.Nullable;
 
-/** The base of a plug-in's model that has only servers. It brings the clients, their messages, the check and the metrics. */
+/** The base of a plug-in's model that has only servers. It brings the clients, their messages, the checks and the metrics. */
 @API(status = API.Status.STABLE)
 public abstract class ServiceModel implements ReplicationModel {
     private static final int MESSAGE_BYTES = 64;
@@ -31,12 +33,14 @@ public abstract class ServiceModel implements ReplicationModel {
     private final ClientsSpec spec;
     private final Network network;
     private final Clients clients;
+    private final Agreement agreement;
     private final int replyKind;
     private @Nullable JudgedHistory judged;
 
     protected ServiceModel(ClientsSpec spec, WorkloadContext context) {
         this.spec = spec;
         this.network = context.network();
+        this.agreement = new Agreement(network);
         int requestKind = network.messageKind(
                 "request", (to, from, id, bytes, body) -> onRequest(to, (Request) Objects.requireNonNull(body)));
         this.clients = new Clients(spec, context, request -> context.network()
@@ -82,6 +86,11 @@ public abstract class ServiceModel implements ReplicationModel {
         send(server, request, new Reply(request.id(), Outcome.FAILED, null));
     }
 
+    /** States a server's final decision for a key; see {@link Agreement#decide}. */
+    protected final void decide(int server, @Nullable Object key, @Nullable Object value) {
+        agreement.decide(server, key, value);
+    }
+
     private void send(int server, Request request, Reply reply) {
         network.send(server, request.client(), replyKind, MESSAGE_BYTES, request.id(), reply);
     }
@@ -89,7 +98,8 @@ public abstract class ServiceModel implements ReplicationModel {
     @Override
     public final void start() {
         for (int server = 0; server < servers(); server++) {
-            startServer(server);
+            int starting = server;
+            network.actAs(server, () -> startServer(starting));
         }
         clients.start();
     }
@@ -121,7 +131,12 @@ public abstract class ServiceModel implements ReplicationModel {
 
     @Override
     public List<Check> checks() {
-        return List.of(judged().check());
+        List<Check> checks = new ArrayList<>(List.of(judged().check()));
+        clients.progress().ifPresent(checks::add);
+        if (agreement.isUsed()) {
+            checks.add(agreement.check());
+        }
+        return checks;
     }
 
     @Override

@@ -2,6 +2,7 @@
 
 from __future__ import annotations
 
+import copyreg
 import datetime
 import os
 import signal
@@ -12,7 +13,7 @@ from typing import Any
 from .replacing import refusal, replace
 from .scheduler import never, scheduler
 
-_Datetime = datetime.datetime
+_Date, _Datetime = datetime.date, datetime.datetime
 
 
 def _unix_ns() -> int:
@@ -43,15 +44,32 @@ class _Clock:
         return self._read(*arguments)
 
 
-class _AnyDatetime(type):
-    """Values that C code makes, such as datetime.min, still count as instances."""
+class _StandIn(type):
+    """Values that C code makes, such as datetime.min or the result of date(), still count as instances."""
 
     def __instancecheck__(cls, value: object) -> bool:
-        return isinstance(value, _Datetime) if cls is _VirtualDatetime else super().__instancecheck__(value)
+        return isinstance(value, _REAL[cls]) if cls in _REAL else super().__instancecheck__(value)
+
+    def __subclasscheck__(cls, other: type) -> bool:
+        return issubclass(other, _REAL[cls]) if cls in _REAL else super().__subclasscheck__(other)
 
 
-class _VirtualDatetime(_Datetime, metaclass=_AnyDatetime):
+class _VirtualDate(_Date, metaclass=_StandIn):
+    """From Python 3.15 on, the real today() reads the system's clock itself."""
+
     __slots__ = ()
+
+    @classmethod
+    def today(cls) -> Any:
+        return cls.fromtimestamp(time.time())
+
+
+class _VirtualDatetime(_Datetime, metaclass=_StandIn):
+    __slots__ = ()
+
+    @classmethod
+    def today(cls) -> Any:
+        return cls.now()
 
     @classmethod
     def now(cls, tz: datetime.tzinfo | None = None) -> Any:
@@ -60,6 +78,9 @@ class _VirtualDatetime(_Datetime, metaclass=_AnyDatetime):
     @classmethod
     def utcnow(cls) -> Any:
         return cls.now(datetime.timezone.utc).replace(tzinfo=None)
+
+
+_REAL: dict[type, type] = {_VirtualDate: _Date, _VirtualDatetime: _Datetime}
 
 
 def install() -> None:
@@ -81,7 +102,10 @@ def install() -> None:
         clocks[name + "_ns"] = scheduler.charge
     replace(time, **{name: _Clock(read) for name, read in clocks.items()})
     replace(os, times=lambda: os.times_result((time.monotonic(), 0.0, 0.0, 0.0, time.monotonic())))
-    replace(_VirtualDatetime, __name__="datetime", __qualname__="datetime", __module__="datetime")
-    replace(datetime, datetime=_VirtualDatetime)
+    for virtual, real in _REAL.items():
+        replace(virtual, __name__=real.__name__, __qualname__=real.__name__, __module__="datetime")
+        setattr(datetime, real.__name__, virtual)
+        # Pickle finds a class by its name, which now leads to the stand-in.
+        copyreg.pickle(real, lambda value: (getattr(datetime, type(value).__name__), value.__reduce__()[1]))
     alarm = refusal("sets a timer that sends a signal", "use threading.Timer, asyncio or the timeout of select")
     replace(signal, alarm=alarm, setitimer=alarm, sigtimedwait=alarm, pause=lambda: scheduler.wait(never))
