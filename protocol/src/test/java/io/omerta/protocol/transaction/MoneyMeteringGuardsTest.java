@@ -194,6 +194,24 @@ class MoneyMeteringGuardsTest {
         }
     }
 
+    /** A consumer answers the totals of its meters with a receipt, so each answer would cause the next. */
+    @Test
+    void aRepeatedTotalIsNotAnsweredWithTheTotalsOfMeters() {
+        harness.runSeconds(60);
+        MoneyScripts.lose(harness, "RECEIPT");
+        long total = provider.number("total") + 1;
+        Struct away = forge.away(CONSUMER, lock(), CREDIT);
+        for (int each = METER; each < METER + 3; each++) {
+            provider.takes(each, struct("METER_TOTAL", "away total", away, forge.total(each, lock(), total)));
+        }
+        assertEquals(total, provider.number("total"));
+
+        for (String state : List.of("RUNNING", "RUNNING_OUT")) {
+            provider.await(state);
+            assertFalse(provider.takes(CONSUMER, receipt(total)), state);
+        }
+    }
+
     @Test
     void onlyAHigherLimitReplacesWhatProviderAndMeterWereTold() {
         provider.await("RUNNING");
