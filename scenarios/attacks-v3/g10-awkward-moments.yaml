@@ -1,0 +1,68 @@
+# yaml-language-server: $schema=../scenario.schema.json
+schema_version: 3
+name: g10-awkward-moments
+title: An honest rental meets an outage or a stop at an awkward moment
+description: |
+  Each variant reaches a guard that ordinary rentals pass by. The rental must be completed all the same, and paid for what was served.
+replications: 1
+duration: 8 min
+attack:
+  id: G10
+  attacker: whoever can time a request, a stop or an outage
+  idea: The branches that are rarely taken are those that break unseen.
+  defence: The state machines have a rule for each of these moments.
+  happened:
+    - {metric: sessions.served, over: every, at_least: 1}
+  resisted:
+    - {id: completed, metric: sessions.ended.done, over: every, at_least: 1}
+  controls:
+    - {variant: no-patience, without: patience}
+  measures: {paid: money.paid}
+network: {preset: omerta, nodes: 3, loss: off}
+workload:
+  type: sessions
+  hourly_rate: 6 cr
+  session_duration: 68 s
+  locks: [&rental {at: 1 min, consumer: node_2, provider: node_1, amount: 5 cr}]
+variants:
+  - {name: stop-between-receipts}
+  - {name: stop-before-the-first-receipt, set: {workload.session_duration: 8 s}}
+  - {name: three-requests-at-once, set: {workload.locks: [*rental, *rental, *rental]}}
+  - name: first-report-is-lost
+    set:
+      workload.delivery: once
+      workload.metered.machines: {boot: 10 s, boot_failures: 0}
+      faults: [{type: drop-message, at: 69 s, duration: 4 s, from: node_1, to: node_2, probability: 1}]
+  - name: provider-sleeps-during-a-pause
+    set:
+      workload.session_duration: 6 min
+      faults: [{type: pause, at: 90 s, duration: 4 min, nodes: [node_2]}, {type: pause, at: 3 min, duration: 90 s, nodes: [node_1]}]
+  - name: consumer-returns-to-its-meters
+    set: &meters
+      network.nodes: 8
+      duration: 12 min
+      workload.session_duration: 10 min
+      workload.metered.away: {meters: [node_3, node_4, node_5, node_6, node_7], after: 20 s, limit: 0.6 cr}
+      faults: [{type: pause, at: 2 min, duration: 4 min, nodes: [node_2]}]
+  - name: only-the-meters-reach-the-vm
+    set:
+      <<: *meters
+      duration: 20 min
+      workload.session_duration: 18 min
+      workload.metered.away.limit: 3 cr
+      faults: [{type: partition, at: 100 s, duration: 15 min, groups: [[node_1], [node_2]]}]
+  - name: long-outage-late-in-a-rental
+    set: &outage
+      duration: 35 min
+      workload.session_duration: 32 min
+      faults: [{type: pause, at: 20 min, duration: 11 min, nodes: [node_1]}]
+  - name: no-patience
+    set:
+      <<: *outage
+      workload.changes: [{transaction: "01@2", replace: RETURN patience != null and, with: RETURN patience == null and}]
+expect:
+  - {id: the-last-seconds-are-paid, variant: stop-between-receipts, metric: money.paid, over: every, at_least: 0.105}
+  - {id: the-first-seconds-are-paid, variant: stop-before-the-first-receipt, metric: money.paid, over: every, at_least: 0.011}
+  - {id: all-three-complete, variant: three-requests-at-once, metric: sessions.completed, over: every, at_least: 3}
+  - {id: told-again-at-once, variant: first-report-is-lost, metric: money.paid, over: every, at_most: 0.13}
+  - {id: no-pause, variant: consumer-returns-to-its-meters, metric: metering.pauses, over: every, at_most: 0}
