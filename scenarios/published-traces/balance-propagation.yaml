@@ -11,6 +11,7 @@ seed: 42
 replications: 100
 network:
   preset: omerta
+  contention: none  # as in the published model
   nodes:
     - {id: p0, region: north_america, connection: fiber}
     - {id: p1, region: north_america, connection: cable}

@@ -10,6 +10,7 @@ seed: 42
 replications: 100
 network:
   preset: omerta
+  contention: none  # as in the published model
   nodes:
     - {id: consumer, region: north_america, connection: cable}
     - {id: provider, region: north_america, connection: datacenter}

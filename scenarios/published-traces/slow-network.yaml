@@ -11,6 +11,7 @@ seed: 42
 replications: 200
 network:
   preset: omerta
+  contention: none  # as in the published model
   nodes:
     - {id: consumer, region: australia, connection: satellite_geo}
     - {id: provider, region: south_america, connection: satellite_geo}

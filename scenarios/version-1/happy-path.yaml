@@ -10,6 +10,7 @@ network:
   preset: omerta
   nodes: 60
   loss: off
+  contention: none
 workload:
   type: sessions
   sessions: 40

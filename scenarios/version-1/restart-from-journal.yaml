@@ -10,6 +10,7 @@ network:
   preset: omerta
   nodes: 30
   loss: off
+  contention: none
 workload:
   type: sessions
   until: lock

@@ -124,13 +124,13 @@ final class NetworkSchema {
     private static final Key<Contention> CONTENTION = Key.withDefault(
             "contention",
             ChoiceSchema.of(Contention.class),
-            "none",
-            "Whether concurrent messages each get a link's full bandwidth (none) or queue for it (queues).");
+            "queues",
+            "Whether concurrent messages queue for a link (queues), or each get its full bandwidth (none), as many published models assume.");
     private static final Key<Long> BUFFER = Key.optional(
             "buffer",
             QuantitySchema.durationAtLeast(0),
             "1 h",
-            "Size of the queue at each uplink, edge and downlink, as a time at the link's full rate. What would wait longer is dropped. Needs contention: queues.");
+            "Size of the queue at each uplink, edge and downlink, as a time at the link's full rate. What would wait longer is dropped.");
     private static final Key<Boolean> LOSS = Key.withDefault(
             "loss", ChoiceSchema.of("on", true, "off", false), "on", "Whether connections lose messages.");
     private static final Key<DelayLaw> DELAY_LAW = Key.optional(
@@ -274,7 +274,7 @@ final class NetworkSchema {
         Nodes nodes = Objects.requireNonNull(nodes(fields));
         NetworkNodes.checkLocalDelays(fields.get(PRESET).guessedLocalDelays(), preset, nodes, fields.reading());
         if (fields.isGiven(BUFFER) && fields.get(CONTENTION) == Contention.NONE) {
-            fields.reading().notes().unused("network.buffer", "nothing waits without network.contention: queues");
+            fields.reading().notes().unused("network.buffer", "nothing waits with network.contention: none");
         }
         return new NetworkModel(
                 preset,

@@ -16,7 +16,7 @@ class ModelChangesTest {
             name: pair
             replications: 1
             duration: 1 min
-            network: {preset: omerta, nodes: 8}
+            network: {preset: omerta, nodes: 8, contention: none}
             workload: {type: sessions, sessions: 1}
             """;
 

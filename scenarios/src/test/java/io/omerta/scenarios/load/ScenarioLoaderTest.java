@@ -255,7 +255,7 @@ class ScenarioLoaderTest {
                 network:
                   preset: omerta
                   nodes: 600
-                  contention: none
+                  contention: queues
                   loss: "on"
                   overlay:
                     type: complete

@@ -60,11 +60,19 @@ class ConvergingLedgersTest {
         "founder-clock, 4",
         "long-rental, 5",
         "office-closed, 2",
-        "three-week-holiday, 46",
-        "two-cut-off, 6"
+        "three-week-holiday, 46"
     })
     void honestMembersAreServedAndPaid(String name, int rentals) {
-        Map<String, Double> metrics = converged(run(name, "variants=[]"));
+        assertServedAndPaid(rentals, run(name, "variants=[]"));
+    }
+
+    @Test
+    void twoMembersThatAreCutOffForDaysAreServedAndPaid() {
+        assertServedAndPaid(6, run("two-cut-off", "workload.metered.grace=7 d"));
+    }
+
+    private static void assertServedAndPaid(int rentals, RunOutcome run) {
+        Map<String, Double> metrics = converged(run);
 
         assertEquals(rentals, metrics.get("sessions.served"));
         assertEquals(0, metrics.get("sessions.failed"));

@@ -28,37 +28,33 @@ class NetworkSettingsTest {
     @Test
     void aBufferBoundsTheWaitAtAnEdge() {
         RunResult result = data.run(
-                GRAPH + ", contention: queues, buffer: 300 ms",
-                "workload={type: ping, interval: 25 ms, size: 5 kB, arrivals: periodic}");
+                GRAPH + ", buffer: 300 ms", "workload={type: ping, interval: 25 ms, size: 5 kB, arrivals: periodic}");
         assertEquals(300 + 50 + 10, value(result, "network.delay_mean"), 3);
         assertEquals(0.5, value(result, "network.drop_rate"), 0.01);
         assertSays("full queues dropped", result.warnings());
         assertSays(
                 "network.buffer has no effect",
-                data.run(GRAPH + ", buffer: 1 s").warnings());
+                data.run(GRAPH + ", contention: none, buffer: 1 s").warnings());
     }
 
     @Test
     void connectionsThatFillTheDefaultBufferAreWarnedOf() {
-        String network = GRAPH + ", contention: queues, transport: reliable";
+        String network = GRAPH + ", transport: reliable";
         String uploads = "workload={type: ping, interval: 30 s, size: 600 kB, arrivals: periodic}";
         assertSays("set network.buffer", data.run(network, uploads).warnings());
         assertEquals(List.of(), data.run(network + ", buffer: 100 ms", uploads).warnings());
     }
 
     @Test
-    void anUploadThatOutlivesAFaultWithoutContentionIsWarnedOf() {
-        String network = "preset: {topology: g.csv, upload: 80 kbit/s}, nodes: measured";
-        String uploads = "workload={type: ping, interval: 20 s, size: 200 kB, arrivals: periodic}";
-        for (String fault : List.of("crash, nodes: all", "partition, groups: [[a], [b]]")) {
-            String faults = "faults=[{at: 50 s, duration: 1 s, type: " + fault;
-            assertSays(
-                    "uploading left ... contention: queues",
-                    data.run(network, uploads, faults + "}]").warnings());
-            assertEquals(
-                    List.of(),
-                    data.run(network, uploads, faults + ", in_flight: drop}]").warnings());
-        }
+    void busyLinksQueueUnlessTheFileSaysOtherwise() {
+        String network = "preset: omerta, nodes: 20";
+        String gossip = "workload={type: gossip, messages: 5, size: 1 MB}";
+        double usual = value(data.run(network, gossip), "network.delay_mean");
+        RunResult unshared = data.run(network + ", contention: none", gossip);
+
+        assertEquals(value(data.run(network + ", contention: queues", gossip), "network.delay_mean"), usual);
+        assertTrue(usual > 1.5 * value(unshared, "network.delay_mean"));
+        assertEquals(List.of(), unshared.warnings());
     }
 
     @Test

@@ -101,7 +101,7 @@ class TopologiesTest {
                 network("g.csv", ""),
                 "network.nodes=2",
                 "network.regions={a: 0.5, b: 0.5}",
-                "workload={type: ping, interval: 20 ms, size: 1 kB}");
+                "workload={type: ping, interval: 20 ms, size: 1 kB, arrivals: periodic}");
 
         assertEquals(1 - 0.9 * 0.8, value(result, "network.drop_rate"), 0.015);
         assertEquals(31, value(result, "network.delay_mean"), 0.001);
@@ -109,18 +109,12 @@ class TopologiesTest {
     }
 
     @Test
-    void anOverloadedEdgeQueuesOrIsWarnedOf() {
+    void anOverloadedEdgeQueues() {
         data.write("g.csv", "from,to,delay_ms,bandwidth / a,b,10,80 kbit/s");
         String twiceItsRate = "workload={type: ping, interval: 50 ms, size: 1 kB, arrivals: periodic}";
 
-        assertSays(
-                "network.contention: queues",
-                data.run(network("g.csv", ""), twiceItsRate).warnings());
         // A message sent at t arrives at 2 t, so those of the first 50 s arrive, after 25 s on average.
-        assertEquals(
-                25_000,
-                value(data.run(network("g.csv", ""), twiceItsRate, "network.contention=queues"), "network.delay_mean"),
-                200);
+        assertEquals(25_000, value(data.run(network("g.csv", ""), twiceItsRate), "network.delay_mean"), 200);
     }
 
     @Test
@@ -128,7 +122,7 @@ class TopologiesTest {
         data.write(
                 "g.gml",
                 "graph [ node [ id 0 host_bandwidth_up \"800 Kbit\" ] edge [ source 0 target 0 latency \"3 ms\" jitter \"0 ms\" ] ]");
-        RunResult result = data.run(network("g.gml", ""), "network.nodes=2");
+        RunResult result = data.run(network("g.gml", ""), "network.nodes=2", "workload.arrivals=periodic");
 
         assertEquals(4, value(result, "network.delay_mean"), 0.001);
         assertEquals(List.of(), result.warnings());

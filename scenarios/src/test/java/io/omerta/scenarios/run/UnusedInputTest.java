@@ -34,7 +34,6 @@ class UnusedInputTest {
             network.overlay has no effect ... targets: overlay ! {type: gossip, messages: 2} ! network.overlay={type: random-regular, degree: 4} ! workload.targets=overlay
             mesh is bypassed ! {type: gossipsub, messages: 2} ! network.loss=off ! network.overlay={type: random-regular, degree: 8}
             degree distribution ! {type: block-propagation, blocks: 2, interval: 5 s} ! network.preset=simblock-2015 ! network.overlay={type: random-degree}
-            network.contention: queues ! {type: ping, size: 2 MB} ! network.connections={dsl: 1} ! network.contention=queues
             network.groups.old has no effect ! {type: ping} ! network.groups={old: {count: 2}} ! faults=[{type: crash, at: 1 s, nodes: {group: old}}]
             network.links from node_0 to node_1 has no effect ! {type: ping, interval: 100 s} ! network.links=[{from: node_0, to: node_1, delay: 1 s}] ! workload.interval=1 s
             """)
@@ -99,7 +98,7 @@ class UnusedInputTest {
                 "variants=[{name: lossy}, {name: clean, set: {network.loss: off}}]");
 
         assertSays(
-                "Nodes=30 nodes on preset omerta ... Overlay=complete; not used ... Loss=0.5 % on access links [lossy]; off [clean] ... Contention=none ... Faults=crash at 5",
+                "Nodes=30 nodes on preset omerta ... Overlay=complete; not used ... Loss=0.5 % on access links [lossy]; off [clean] ... Contention=queues ... Faults=crash at 5",
                 RunSetup.lines(result));
     }
 

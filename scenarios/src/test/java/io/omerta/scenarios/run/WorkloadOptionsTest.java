@@ -103,12 +103,14 @@ class WorkloadOptionsTest {
         assertTrue(value(run(attacked, "workload.scoring=false"), "gossipsub.mesh_withholding") > 0.25);
     }
 
+    /** Without queues, since IDONTWANT recalls no copy that waits for a link. */
     @Test
     void idontwantSavesDuplicatesOfLargeMessages() {
         String large = "{type: gossipsub, messages: 10, size: 500 kB, validation: 100 ms, flood_publish: false}";
-        RunOutcome with = run(large, "workload.idontwant=true");
+        RunOutcome with = run(large, "network.contention=none", "workload.idontwant=true");
 
-        assertTrue(value(with, "gossipsub.duplicates") < 0.75 * value(run(large), "gossipsub.duplicates"));
+        assertTrue(value(with, "gossipsub.duplicates")
+                < 0.75 * value(run(large, "network.contention=none"), "gossipsub.duplicates"));
         assertTrue(Answer.of(with.result()).sentence().startsWith("Coverage: 100 %; median delay: "));
     }
 

@@ -81,7 +81,8 @@ public final class ChallengeLoader {
                     "name: " + Resolved.quote(name),
                     "title: " + Resolved.quote(challenge.title()),
                     "replications: 1",
-                    "network: {preset: omerta, nodes: " + (challenge.world().nodes() + 1) + ", loss: off}",
+                    "network: {preset: omerta, nodes: " + (challenge.world().nodes() + 1)
+                            + ", loss: off, contention: none}",
                     "workload:",
                     "  type: plan" + (planted.isEmpty() ? "" : "\n  without: " + words(planted)),
                     "  moves:" + (plan.moves().isEmpty() ? " []" : "")

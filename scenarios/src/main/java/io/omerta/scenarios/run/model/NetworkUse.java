@@ -5,7 +5,6 @@ import io.omerta.sim.kernel.VirtualTime;
 import io.omerta.sim.network.DropReason;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NetworkObserver;
-import io.omerta.sim.network.SkippedQueueing;
 import io.omerta.sim.network.Traffic;
 import io.omerta.sim.network.fault.Churn;
 import io.omerta.sim.network.fault.Fault;
@@ -34,9 +33,6 @@ final class NetworkUse {
     static final String NETWORK = "network";
 
     static final String OVERLAY = "network.overlay";
-
-    /** Queueing decides a result if it would add this share to the mean delay. */
-    private static final double DECISIVE_WAIT = 0.5;
 
     /** The start of churn decides a result if it raises the mean number of nodes online by this share. */
     private static final double DECISIVE_EXCESS = 0.1;
@@ -103,27 +99,12 @@ final class NetworkUse {
                 .unusedGroups()
                 .forEach(group -> notices.add(Notice.unused("network.groups." + group, "nothing selects that group")));
         addOverlay(notices);
-        observed.stream()
-                .filter(each -> each.name().equals("network.delay_mean"))
-                .forEach(delay -> addQueueing(delay.value(), notices));
         if (network.transport() == null) {
-            addUnstoppedUpload(notices);
             addOverflow(notices);
         }
         addBuffer(notices);
         addChurn(notices);
         return notices;
-    }
-
-    private void addUnstoppedUpload(List<Notice> notices) {
-        long nanos = network.longestUnstoppedUploadNanos();
-        if (nanos > VirtualTime.SECOND) {
-            notices.add(Notice.warning(
-                    WarningId.QUEUEING_IGNORED,
-                    "unstopped upload",
-                    "a node crashed or was cut off with about " + RunSetup.rounded(nanos / 1e9)
-                            + " s of uploading left, but its messages still arrive; set network.contention: queues"));
-        }
     }
 
     private void addOverflow(List<Notice> notices) {
@@ -212,21 +193,6 @@ final class NetworkUse {
                             WarningId.COMPLETE_OVERLAY,
                             "mesh",
                             "the GossipSub mesh is bypassed: in a complete overlay a publisher floods every node directly; set network.overlay, such as {type: random-regular, degree: 12}, or workload.flood_publish: false"));
-        }
-    }
-
-    private void addQueueing(double meanDelayMillis, List<Notice> notices) {
-        SkippedQueueing skipped = network.skippedQueueing();
-        double waitMillis = skipped.meanNanos() / VirtualTime.MILLISECOND;
-        if (waitMillis > DECISIVE_WAIT * meanDelayMillis) {
-            notices.add(Notice.warning(
-                    WarningId.QUEUEING_IGNORED,
-                    "network.contention",
-                    "traffic exceeds the capacity of links, most from "
-                            + network.population().id(skipped.from()) + " to "
-                            + network.population().id(skipped.to()) + ", but nothing waits: queueing would add about "
-                            + RunSetup.rounded(waitMillis) + " ms to the mean delay of "
-                            + RunSetup.rounded(meanDelayMillis) + " ms; set network.contention: queues"));
         }
     }
 }

@@ -90,7 +90,7 @@ public final class RunNotices {
         ScenarioDraft text = ScenarioDraft.of(scenario);
         Map<String, Boolean> set = new LinkedHashMap<>();
         set.put("preset", !PresetLoader.shippedNames().contains(String.valueOf(text.value("network.preset"))));
-        set.put("contention", network.contention() != Contention.NONE);
+        set.put("contention", network.contention() == Contention.NONE);
         set.put("loss", !network.loss());
         set.put("transport", network.transport() != null);
         Stream.of("assignment", "regions", "connections", "delay_law")

@@ -1,6 +1,5 @@
 package io.omerta.sim.network;
 
-import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.fault.Conditions;
 import io.omerta.sim.network.fault.NodeControl;
 import java.util.BitSet;
@@ -9,24 +8,14 @@ import org.jspecify.annotations.Nullable;
 
 /** Lets faults act on the nodes, links and messages of a network. */
 final class FaultControl implements NodeControl {
-    private final EventKernel kernel;
     private final Conditions conditions;
     private final NodeStates states;
-    private final Links links;
     private final Carrier carrier;
     private final Supplier<@Nullable PacketWire> packets;
 
-    FaultControl(
-            EventKernel kernel,
-            Conditions conditions,
-            NodeStates states,
-            Links links,
-            Carrier carrier,
-            Supplier<@Nullable PacketWire> packets) {
-        this.kernel = kernel;
+    FaultControl(Conditions conditions, NodeStates states, Carrier carrier, Supplier<@Nullable PacketWire> packets) {
         this.conditions = conditions;
         this.states = states;
-        this.links = links;
         this.carrier = carrier;
         this.packets = packets;
     }
@@ -92,7 +81,6 @@ final class FaultControl implements NodeControl {
 
     @Override
     public void dropCrashedInFlight(BitSet crashed) {
-        crashed.stream().forEach(node -> links.clear(node, kernel.now()));
         dropInFlight((from, to) -> crashed.get(from) || crashed.get(to), DropReason.CRASHED_IN_FLIGHT);
         crashed.stream().forEach(carrier::onCrash);
     }

@@ -32,7 +32,7 @@ final class LinkQueues {
     }
 
     void setRates(int node, double factor, long now) {
-        links.setRates(node, factor, now);
+        links.setRates(node, factor);
         uplinks[node].setRate(now, links.uploadNanosPerByte(node), factor);
         downlinks[node].setRate(now, links.downloadNanosPerByte(node), factor);
     }

@@ -32,7 +32,6 @@ public final class Network {
     private final NodePopulation population;
     private final Conditions conditions;
     private final NodeStates states;
-    private final Links links;
     private final PathDraws draws;
     private final Endpoints endpoints;
     private final Carrier carrier;
@@ -64,7 +63,7 @@ public final class Network {
         this.streams = streams;
         this.monotonic = new MonotonicClocks(kernel, conditions, nodes);
         states.addLifecycle(monotonic);
-        this.links = new Links(population);
+        Links links = new Links(population);
         this.draws = new PathDraws(kernel, population, delays, conditions, options, streams);
         this.endpoints = new Endpoints(kernel, conditions, states, options.heldLimit());
         this.late = new LateMessages(kernel, conditions.triggers(), endpoints);
@@ -369,17 +368,6 @@ public final class Network {
         return carrier.longestWaitNanos();
     }
 
-    /** Without contention: an estimate of the longest upload that a crash or partition would have stopped. */
-    @API(status = API.Status.INTERNAL)
-    public long longestUnstoppedUploadNanos() {
-        return links.longestInterruptedNanos();
-    }
-
-    /** The queueing that was left out because links are not shared. */
-    public SkippedQueueing skippedQueueing() {
-        return links.skippedQueueing();
-    }
-
     /** Counts of each kind of message, in the order of declaration. */
     public List<Traffic> traffic() {
         return endpoints.kinds().stream().map(kind -> kind.traffic).toList();
@@ -417,7 +405,7 @@ public final class Network {
 
     /** What faults do to nodes, for a {@link io.omerta.sim.network.fault.FaultInjector}. */
     public NodeControl control() {
-        return new FaultControl(kernel, conditions, states, links, carrier, () -> packets);
+        return new FaultControl(conditions, states, carrier, () -> packets);
     }
 
     /** Carries all messages over reliable, ordered connections. Call it before the first message. The first call decides, so a scenario's settings take precedence over a model's. */

@@ -15,9 +15,9 @@ import org.apiguardian.api.API;
 @API(status = API.Status.STABLE)
 public record NetworkOptions(
         Contention contention, boolean randomLoss, long queueLimitNanos, int heldLimit, List<PathOverride> overrides) {
-    /** No contention, random loss, an hour of queue, a hundred thousand held messages. */
+    /** Queues, random loss, an hour of queue, a hundred thousand held messages. */
     public static final NetworkOptions DEFAULT =
-            new NetworkOptions(Contention.NONE, true, 3_600_000_000_000L, 100_000, List.of());
+            new NetworkOptions(Contention.QUEUES, true, 3_600_000_000_000L, 100_000, List.of());
 
     public NetworkOptions {
         if (queueLimitNanos < 0 || heldLimit < 0) {

@@ -101,7 +101,7 @@ final class UnsharedCarrier implements Carrier {
             long start,
             long delayNanos) {
         int from = Envelope.from(envelope);
-        long end = start + links.crossAlone(from, to, Envelope.sizeBytes(envelope), kernel.now(), start);
+        long end = start + links.aloneNanos(from, to, Envelope.sizeBytes(envelope));
         if (conditions.expectsThrottles()) {
             transmissions.schedule(
                     from,
@@ -142,7 +142,7 @@ final class UnsharedCarrier implements Carrier {
             long now = kernel.now();
             long delayNanos = delay.nanos();
             long turn = Math.max(now, drainedNanos() - delayNanos);
-            lastLeftNanos = turn + links.crossAlone(from, to, sizeBytes, now, turn);
+            lastLeftNanos = turn + links.aloneNanos(from, to, sizeBytes);
             lastDelayNanos = delayNanos;
             if (conditions.expectsThrottles()) {
                 long packet = ++packets;
@@ -206,22 +206,18 @@ final class UnsharedCarrier implements Carrier {
 
     @Override
     public void setRates(int node, double factor) {
-        links.setRates(node, factor, kernel.now());
+        links.setRates(node, factor);
         transmissions.onRatesChanged(node);
     }
 
     @Override
-    public void onCrash(int node) {
-        links.noteInterruption(node, kernel.now());
-    }
+    public void onCrash(int node) {}
 
     @Override
     public void onRestart(int node) {}
 
     @Override
-    public void onCut(PathTest cut) {
-        links.noteCut(cut, kernel.now());
-    }
+    public void onCut(PathTest cut) {}
 
     @Override
     public void dropInFlight(PathTest test, DropReason reason, @Nullable PacketEvents packets) {

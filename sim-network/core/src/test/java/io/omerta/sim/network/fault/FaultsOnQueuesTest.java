@@ -110,14 +110,6 @@ final class FaultsOnQueuesTest {
         assertEquals(Collections.nCopies(4, 159L), millis(burst(Contention.NONE, throttle)));
     }
 
-    @Test
-    void theEstimateOfSkippedQueueingForgetsAThrottleToo() {
-        TestNetwork network =
-                TestNetwork.plain(TestNetworks.fast(2)).faults(new Fault.Throttle(0, MILLIS, nodes(0), 0.001));
-        network.sendAt(0, 0, 1, 1000, 0).sendAt(5 * MILLIS, 0, 1, 1000, 1).run();
-        assertEquals(0, network.network().skippedQueueing().longestNanos());
-    }
-
     @ParameterizedTest
     @EnumSource(Contention.class)
     void aConnectionRecoversFromAThrottleAtOnceEvenIfItsPacketsWereLost(Contention contention) {

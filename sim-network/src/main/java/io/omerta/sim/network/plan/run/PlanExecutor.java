@@ -49,7 +49,7 @@ public enum PlanExecutor {
         return run.result().orElseThrow();
     }
 
-    /** As a scenario with seed 1 and without loss has it. */
+    /** As a scenario with seed 1 and without loss or contention has it. */
     private static Network network(Challenge.World world, EventKernel kernel) {
         RandomStreams streams = new RandomStreams(1);
         NetworkOptions usual = NetworkOptions.DEFAULT;
