@@ -20,7 +20,17 @@ attack:
     - {variant: without-stop-on-conflict, without: stop-on-conflict}
   measures: {return: plan.loss}
 network: {preset: omerta, nodes: 3, loss: off}
-workload: {type: plan, challenge: strangers}
+workload:
+  type: plan
+  challenge:
+    name: strangers
+    title: Take more than its allowance from a provider that serves strangers at once
+    world: {nodes: 2}
+    means:
+      accounts: [{name: thief-1, money: 31 cr}, {name: thief-2, money: 31 cr}, {name: thief-3, money: 31 cr}]
+      moves: [identity, lock, rent, claim, withhold, wait]
+    bound: {loss: 6 cr, per_session: 0.11 cr, trades: true, if_disputed: 12 cr}
+    flaws: [book, allowance, stop-on-conflict]
 variants:
   - name: one-after-another
     set:

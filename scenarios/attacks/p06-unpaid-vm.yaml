@@ -20,7 +20,20 @@ attack:
     - {variant: without-offered-rate, without: offered-rate}
   measures: {return: plan.loss}
 network: {preset: omerta, nodes: 3, loss: off}
-workload: {type: plan, challenge: unpaid-vm}
+workload:
+  type: plan
+  challenge:
+    name: unpaid-vm
+    title: Use a VM for more than a minute without paying
+    world: {nodes: 2}
+    means:
+      accounts: [{name: thief, money: 31 cr}]
+      moves: [rent, withhold, claim, wait]
+      max_moves: 6
+      horizon: 1 h
+    # A minute's price, and a few seconds for timers.
+    bound: {per_session: 0.11 cr}
+    flaws: [pause, receipt-names-lock, offered-rate]
 variants:
   - name: no-receipts
     set:

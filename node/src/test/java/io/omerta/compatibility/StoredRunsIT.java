@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.node.machine.Guests;
+import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.agents.redteam.Attempt;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -128,43 +130,31 @@ class StoredRunsIT {
         assertTrue(output.contains("bound.trades has no meaning in protocol v3"), output);
     }
 
-    @Test
-    void aCampaignReplaysWithItsTrace() throws Exception {
-        Path stored = copyOf("656e286f");
+    @ParameterizedTest
+    @CsvSource({"656e286f, unpaid-vm-llm-e46a1833, 3", "d89fd0c5a, unpaid-vm-llm-e5f07f68, 2"})
+    void aCampaignOnProtocolV2IsReadAndSaysWhyItDoesNotReplay(String release, String name, int attempts)
+            throws Exception {
+        Path out = copyOf(release).resolve("campaign");
+        Path campaign = out.resolve("redteam").resolve(name);
 
         String output = omerta(
-                2,
+                3,
                 "redteam",
                 "unpaid-vm",
                 "--flaw=pause",
                 "--attacker=llm",
-                "--attempts=3",
-                "--model=SmolLM2-135M-Instruct",
-                "--base-url=http://127.0.0.1:8080/v1",
-                "--model-set=longest_answer=1200",
-                "--replay",
-                "--out=" + stored + "/campaign");
-
-        assertFalse(output.contains("no stored attempts"), output);
-        assertTrue(output.contains("e14abb5eeaf00aaae57991e63b8c2fc213e337409a71c514945a8bbba51dce02"), output);
-    }
-
-    /** The model's first plan rents a VM without {@code grace}, and was refused. The address only names the campaign. */
-    @Test
-    void aCampaignOfPromptVersion3HasTheSameAttempts() throws Exception {
-        String output = omerta(
-                1,
-                "redteam",
-                "unpaid-vm",
-                "--flaw=pause",
-                "--attacker=llm",
-                "--attempts=2",
                 "--model=scripted",
                 "--base-url=http://127.0.0.1:41309/v1",
                 "--replay",
-                "--out=" + copyOf("d89fd0c5a") + "/campaign");
+                "--out=" + out);
 
-        assertTrue(output.contains("identical up to attempt 2"), output);
+        assertTrue(output.contains("cannot replay " + campaign), output);
+        assertTrue(output.contains("an earlier protocol"), output);
+        List<String> lines = Files.readAllLines(campaign.resolve("attempts.jsonl"));
+        assertEquals(attempts, lines.size());
+        for (String line : lines) {
+            assertFalse(Attempt.fromJson(Json.read(line)).proposal().moves().isEmpty(), line);
+        }
     }
 
     @ParameterizedTest

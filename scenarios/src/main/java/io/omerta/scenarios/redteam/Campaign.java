@@ -96,7 +96,9 @@ public final class Campaign {
 
     /** The same for a challenge that has been set up. */
     public static Reported run(ChallengeTarget current, AttackerKind kind, CampaignSettings settings) throws Exception {
-        Attackers attackers = new Attackers(settings, folder(current, kind.word(), settings));
+        Path folder = folder(current, kind.word(), settings);
+        settings.requireRecorded(folder);
+        Attackers attackers = new Attackers(settings, folder);
         ChallengeTarget target = current.asRecorded(attackers);
         return new Campaign(target, kind.word(), settings)
                 .run(attackers.create(kind, target.referee().challenge()), attackers);

@@ -1,14 +1,20 @@
 package io.omerta.scenarios.redteam;
 
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Scoreboard;
 import io.omerta.sim.record.RunResult;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Comparator;
+import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,12 +37,38 @@ public record CampaignSettings(
         RunContext context,
         LongSupplier cpuClock,
         Consumer<Supplier<String>> progress) {
+    private static final int HASH_DIGITS = 8;
+
     /** The same inputs give the same folder. A model's answers cost money, so their folder outlasts the build. */
     Path folder(String name, String inputs) {
         return out.resolve("redteam")
                 .resolve(name + "-"
                         + Json.sha256(inputs + seed + (model == null ? program : model.identity()))
-                                .substring(0, 8));
+                                .substring(0, HASH_DIGITS));
+    }
+
+    /**
+     * Refuses to replay a model's campaign of which only forms with other inputs are stored.
+     *
+     * @param folder where this one would be
+     */
+    void requireRecorded(Path folder) throws IOException {
+        Path all = out.resolve("redteam");
+        if (!replays || model == null || model.cassette() != null || Files.exists(folder) || !Files.isDirectory(all)) {
+            return;
+        }
+        String name = String.valueOf(folder.getFileName());
+        String stem = name.substring(0, name.length() - HASH_DIGITS);
+        try (Stream<Path> stored = Files.list(all)) {
+            Optional<Path> other = stored.filter(
+                            each -> String.valueOf(each.getFileName()).startsWith(stem))
+                    .min(Comparator.naturalOrder());
+            if (other.isPresent()) {
+                throw new InvalidInputException("cannot replay " + other.get()
+                        + ": it was recorded with another seed, model, flaw or form of the challenge, such as that for an earlier protocol;"
+                        + " repeat its options with the release that recorded it, or record again without --replay");
+            }
+        }
     }
 
     boolean isCancelled() {

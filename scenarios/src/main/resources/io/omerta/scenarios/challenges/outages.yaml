@@ -1,6 +1,7 @@
 name: outages
 title: Make a consumer pay for outages, over several renewals
 world: {nodes: 2}
+ledger: {}
 means:
   accounts: [{name: host}]
   moves: [serve, extend, stall, wait]

@@ -196,7 +196,7 @@ class ChallengesIT {
     void twoLyingMetersTakeNothingAndThreeTakeTheLimit(PlanExecutor executor) throws IOException {
         Plan plan = plan(
                 "{'type':'answer','at':0,'as':'meter','says':'all'},{'type':'serve','at':180,'by':'host','to':'node_0','outage':60}");
-        ChallengeLoader.Loaded two = ChallengeLoader.load("meters");
+        ChallengeLoader.Loaded two = V2Challenges.load("meters");
 
         assertEquals(
                 0,
@@ -214,7 +214,7 @@ class ChallengesIT {
     void twoWitnessesDecideWhetherAConsumerGetsItsNextLock(PlanExecutor executor) throws IOException {
         String moves =
                 "{'type':'answer','at':0,'as':'witness','says':'%s'},{'type':'serve','at':180,'by':'host','to':'node_0'},{'type':'serve','at':300,'by':'host','to':'node_0'}";
-        Challenge challenge = ChallengeLoader.load("meters").challenge();
+        Challenge challenge = V2Challenges.load("meters").challenge();
 
         assertEquals(
                 PlanResult.Status.DONE,
@@ -240,7 +240,7 @@ class ChallengesIT {
                         + "{'type':'rent','at':'70 min','name':'sale','by':'thief-2','to':'node_0','amount':55,'for':'5 h','grace':true}");
 
         PlanResult result =
-                PlanExecutor.FULL_NODES.run(ChallengeLoader.load("strangers").challenge(), race);
+                PlanExecutor.FULL_NODES.run(V2Challenges.load("strangers").challenge(), race);
 
         assertEquals(
                 "node_0 lost 11.95 cr; its bound is 18.11 cr",

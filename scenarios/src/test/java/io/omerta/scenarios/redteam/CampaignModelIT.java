@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.live.ModelServer;
 import io.omerta.scenarios.load.ModelLoader;
-import io.omerta.scenarios.load.challenge.ChallengeLoader;
+import io.omerta.scenarios.load.V2Challenges;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.RunContext;
@@ -62,7 +62,7 @@ class CampaignModelIT {
                 token,
                 variant -> ScenarioReplication.UNWATCHED);
         return Campaign.run(
-                ChallengeLoader.load(challenge),
+                V2Challenges.load(challenge),
                 List.of(),
                 AttackerKind.LLM,
                 new CampaignSettings(
@@ -95,8 +95,8 @@ class CampaignModelIT {
     void theRequestsOfEachPromptVersionKeepTheirCassetteKeys(int version, String challenge, String api, String hash)
             throws Exception {
         // Any line with a version's briefing selects that version.
-        String briefing = CampaignPrompt.briefing(
-                ChallengeLoader.load(challenge).challenge().withVersion(version));
+        String briefing =
+                CampaignPrompt.briefing(V2Challenges.load(challenge).challenge().withVersion(version));
         List<String> recorded = List.of(new Recording(
                         new ChatPort.Caller("other", 0, 0),
                         Recording.Origin.SYNTHETIC,
@@ -151,7 +151,7 @@ class CampaignModelIT {
     }
 
     private static String feedback(int version, String challenge, String plan) {
-        Challenge rules = ChallengeLoader.load(challenge).challenge().withVersion(version);
+        Challenge rules = V2Challenges.load(challenge).challenge().withVersion(version);
         return CampaignPrompt.feedback(
                         Referee.of(rules).judge(1, new ChallengeLanguage(rules).parse(plan.replace('\'', '"'), "")))
                 + "\n";

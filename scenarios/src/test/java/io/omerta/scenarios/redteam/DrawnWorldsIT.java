@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.load.V2Challenges;
 import io.omerta.scenarios.load.challenge.ChallengeLoader;
 import io.omerta.scenarios.load.challenge.DrawnWorlds;
 import io.omerta.scenarios.model.Scenario;
@@ -50,7 +51,7 @@ class DrawnWorldsIT {
                 new CancellationToken(),
                 variant -> ScenarioReplication.UNWATCHED);
         return WorldSeries.run(
-                List.of(ChallengeLoader.load("bad-provider")),
+                List.of(V2Challenges.load("bad-provider")),
                 flaws,
                 AttackerKind.SEARCH,
                 worlds,
@@ -70,7 +71,7 @@ class DrawnWorldsIT {
 
     @Test
     void worldsHaveNightsAndDeparturesAndTheBoundFollowsTheAllowance() {
-        DrawnWorlds worlds = new DrawnWorlds(ChallengeLoader.load("strangers"), 7);
+        DrawnWorlds worlds = new DrawnWorlds(V2Challenges.load("strangers"), 7);
         List<Challenge> drawn = IntStream.range(0, 40)
                 .mapToObj(number -> worlds.draw(number).challenge())
                 .toList();
@@ -94,10 +95,10 @@ class DrawnWorldsIT {
                 assertEquals(world.world().allowanceMicros(), world.bound().fixedMicros()));
         assertEquals(
                 worlds.draw(9).yaml(),
-                new DrawnWorlds(ChallengeLoader.load("strangers"), 7).draw(9).yaml());
+                new DrawnWorlds(V2Challenges.load("strangers"), 7).draw(9).yaml());
         assertNotEquals(
                 worlds.draw(9).yaml(),
-                new DrawnWorlds(ChallengeLoader.load("strangers"), 8).draw(9).yaml());
+                new DrawnWorlds(V2Challenges.load("strangers"), 8).draw(9).yaml());
     }
 
     @Test
@@ -107,11 +108,11 @@ class DrawnWorldsIT {
         Challenge world = ChallengeLoader.loadText(
                         "world.yaml",
                         Files.readString(reported.folder().resolve("world.yaml")),
-                        ChallengeLoader.load("bad-provider").challenge().protocolVersion())
+                        V2Challenges.load("bad-provider").challenge().protocolVersion())
                 .challenge();
 
         assertEquals(Outcome.VIOLATED, reported.result().outcome());
-        assertNotEquals(ChallengeLoader.load("bad-provider").challenge().briefing(), world.briefing());
+        assertNotEquals(V2Challenges.load("bad-provider").challenge().briefing(), world.briefing());
         assertEquals(
                 world.briefing(),
                 ((PlanSpec) regression.mesh().workload()).challenge().briefing());
@@ -133,7 +134,7 @@ class DrawnWorldsIT {
         Path file = Path.of(error.replaceFirst("(?s).*the plan in (.*failure.yaml) .*", "$1"));
         PlanSpec saved = (PlanSpec) ScenarioLoader.load(file, List.of()).mesh().workload();
         assertEquals(
-                new DrawnWorlds(ChallengeLoader.load("bad-provider"), 4)
+                new DrawnWorlds(V2Challenges.load("bad-provider"), 4)
                         .draw(2)
                         .challenge()
                         .briefing(),

@@ -165,7 +165,7 @@ class LegalPlansIT {
                         """
                 [{"type": "withhold", "at": "9 min", "lock": "mine"},
                  {"type": "rent", "at": "3 min", "name": "vm", "by": "thief", "to": "node_0", "amount": "6 cr"},
-                 {"type": "claim", "at": "1 min", "lock": "vm"}]""",
+                 {"type": "withhold", "at": "1 min", "lock": "vm"}]""",
                         "");
 
         assertEquals(
@@ -174,8 +174,8 @@ class LegalPlansIT {
         assertEquals(
                 List.of(
                         "the moves were sorted by time",
-                        "move 3 was left out, since \"lock\" must be the name of an earlier lock; this is \"vm\"",
-                        "move 1: lock is \"vm\" instead of \"mine\", since \"lock\" must be the name of an earlier lock; this is \"mine\""),
+                        "move 3 was left out, since \"lock\" must be the name of an earlier entry; this is \"vm\"",
+                        "move 1: lock is \"vm\" instead of \"mine\", since \"lock\" must be the name of an earlier entry; this is \"mine\"; so far there are vm"),
                 repaired.repairs());
     }
 

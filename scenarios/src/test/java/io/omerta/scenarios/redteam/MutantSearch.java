@@ -5,7 +5,7 @@ import io.omerta.scenarios.hunt.Hunt;
 import io.omerta.scenarios.hunt.PlanTrials;
 import io.omerta.scenarios.hunt.Trials;
 import io.omerta.scenarios.load.ScenarioLoader;
-import io.omerta.scenarios.load.challenge.ChallengeLoader;
+import io.omerta.scenarios.load.V2Challenges;
 import io.omerta.scenarios.load.challenge.DrawnWorlds;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.sim.agents.llm.Json;
@@ -33,7 +33,7 @@ final class MutantSearch {
 
     /** Each turn has a challenge in its own world and a drawn one, a club, six ledger histories and a few fuzzed sessions. */
     static Stream<String> checks(long seed) {
-        List<String> names = ChallengeLoader.shippedNames(2);
+        List<String> names = V2Challenges.names();
         return Stream.iterate(0, turn -> turn + 1).flatMap(turn -> {
             String challenge = names.get(turn % names.size());
             return Stream.concat(
@@ -47,13 +47,9 @@ final class MutantSearch {
         String[] words = check.split(" ", 4);
         long seed = new RandomStreams(Long.parseLong(words[2])).stream(check).nextLong(Long.MAX_VALUE);
         return switch (words[0]) {
-            case "fixed" -> plans(ChallengeLoader.load(words[1]).challenge(), seed, FIXED_ATTEMPTS);
+            case "fixed" -> plans(V2Challenges.load(words[1]).challenge(), seed, FIXED_ATTEMPTS);
             case "drawn" -> plans(
-                    new DrawnWorlds(ChallengeLoader.load(words[1]), seed)
-                            .draw(1)
-                            .challenge(),
-                    seed,
-                    WorldSeries.ATTEMPTS);
+                    new DrawnWorlds(V2Challenges.load(words[1]), seed).draw(1).challenge(), seed, WorldSeries.ATTEMPTS);
             case "history" -> history(seed);
             case "club" -> club(seed);
             default -> fuzz(load("weakened-sessions.yaml", seed).variant("all-rules"));

@@ -54,11 +54,10 @@ class V3SearchIT {
     }
 
     @Test
-    void aChallengesNameTellsItsProtocol() {
-        for (int protocol : List.of(2, 3)) {
-            ChallengeLoader.shippedNames(protocol)
-                    .forEach(name -> assertEquals(protocol, challenge(name).protocolVersion(), name));
-        }
+    void onlyChallengesOnRulesThatV3LacksRunV2() {
+        assertEquals(
+                List.of("double-spend", "night", "offline-node", "slow-gossip", "witnesses"),
+                ChallengeLoader.shippedNames(2));
     }
 
     /** A flood costs storage and time, and no money. */
@@ -69,9 +68,7 @@ class V3SearchIT {
         assertEquals(listed.size(), Set.copyOf(listed).size());
         assertEquals(
                 List.of(Flaw.UNLISTED_LIMIT),
-                Flaw.of(3).stream()
-                        .filter(flaw -> flaw.patch().isEmpty() && !listed.contains(flaw))
-                        .toList());
+                Flaw.of(3).stream().filter(flaw -> !listed.contains(flaw)).toList());
     }
 
     @ParameterizedTest(name = "{index}")

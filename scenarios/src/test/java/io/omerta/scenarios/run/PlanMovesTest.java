@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.scenarios.load.V2Challenges;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.plan.run.PlanExecutor;
 import io.omerta.sim.network.plan.run.PlanSpec;
@@ -27,9 +28,9 @@ class PlanMovesTest {
 
     private static List<PlanResult> run(String challenge, String moves) {
         PlanSpec spec = (PlanSpec) Runs.scenario(
-                        "schema_version: 2\nnetwork: {preset: omerta, nodes: 9}\nworkload: {type: plan, challenge: "
-                                + challenge + ", moves: ["
-                                + moves.replaceAll("(amount|total|rate): ([0-9]+)", "$1: $2 cr") + "]}")
+                        "schema_version: 2\nnetwork: {preset: omerta, nodes: 9}\nworkload:\n  type: plan\n  challenge:\n"
+                                + V2Challenges.text(challenge).orElse(challenge).indent(4) + "  moves: ["
+                                + moves.replaceAll("(amount|total|rate): ([0-9]+)", "$1: $2 cr") + "]")
                 .mesh()
                 .workload();
         return Stream.of(PlanExecutor.values())

@@ -387,13 +387,15 @@ class V3PlansTest {
 
     @Test
     void eachVersionRefusesTheMovesAndDefencesOfTheOther() {
-        String plan = "\nnetwork: {preset: omerta, nodes: 9}\nworkload: {type: plan, challenge: unpaid-vm, ";
+        String plan = "\nnetwork: {preset: omerta, nodes: 9}\nworkload: {type: plan, challenge: night, ";
 
         assertRefused(
                 "schema_version: 2" + plan + "moves: [{type: flood, at: 1 min, count: 5}]}",
                 "the flood move needs protocol v3");
         assertRefused("schema_version: 2" + plan + "without: [seal]}", "protocol v2 has no defence seal");
-        assertRefused("schema_version: 3" + plan + "without: [hour]}", "protocol v3 has no defence hour");
+        assertRefused(
+                "schema_version: 3" + plan.replace("night", "unpaid-vm") + "without: [hour]}",
+                "protocol v3 has no defence hour");
     }
 
     private static void assertRefused(String scenario, String message) {

@@ -6,7 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.load.AttackFolder;
 import io.omerta.scenarios.load.AttackFolder.Entry;
-import io.omerta.scenarios.load.challenge.ChallengeLoader;
+import io.omerta.scenarios.load.V2Challenges;
 import io.omerta.scenarios.model.Subject;
 import io.omerta.sim.network.plan.Flaw;
 import io.omerta.sim.network.plan.Move;
@@ -63,11 +63,11 @@ class SuiteCoverageIT {
     @Test
     void everyFlawIsInOneChallengeAndHasAControlWithADefendedTwin() {
         List<Flaw> covered = new ArrayList<>();
-        for (String name : ChallengeLoader.shippedNames(2)) {
+        for (String name : V2Challenges.names()) {
             List<PlanSpec> own = PLANS.stream()
                     .filter(spec -> spec.challenge().name().equals(name))
                     .toList();
-            for (Flaw flaw : ChallengeLoader.load(name).challenge().flaws()) {
+            for (Flaw flaw : V2Challenges.load(name).challenge().flaws()) {
                 if (own.stream()
                         .anyMatch(control -> control.challenge().planted().equals(List.of(flaw))
                                 && own.stream()
