@@ -39,6 +39,10 @@ public final class TestRisks {
         if (!risks.about(provider).isEmpty()) {
             return Blame.PUBLIC;
         }
-        return risks.risks().apply(provider).failuresPermille() > 0 ? Blame.PRIVATE : Blame.NONE;
+        return failuresPermille(risks, provider) > 0 ? Blame.PRIVATE : Blame.NONE;
+    }
+
+    public static int failuresPermille(ProviderRisks risks, PeerId provider) {
+        return risks.risks().apply(provider).failuresPermille();
     }
 }
