@@ -46,7 +46,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
     @Parameters(
             index = "0",
             paramLabel = "PATH",
-            description = "Folder of scenarios with an attack each, such as scenarios/attacks; or a suite file.")
+            description = "Folder of scenarios with an attack each, such as scenarios/attacks-v3; or a suite file.")
     private Path path = Path.of("");
 
     @Option(
@@ -116,7 +116,7 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
                 studyOptions.build());
         if (Files.notExists(path)) {
             throw new InvalidInputException("there is no folder or suite file " + path
-                    + "; the built-in attacks are in scenarios/attacks and scenarios/attacks-v3");
+                    + "; the built-in attacks are in scenarios/attacks-v3");
         }
         if (!mutate && !mutants.isEmpty()) {
             throw new InvalidInputException("--mutants selects among the mutants of --mutate; add that option");

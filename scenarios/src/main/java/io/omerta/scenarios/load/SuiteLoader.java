@@ -27,8 +27,8 @@ public final class SuiteLoader {
 
     private static final Key<Long> SCHEMA_VERSION = Key.required(
             "schema_version",
-            new IntegerSchema(1, 2),
-            "Version of the file format. Both mean the same; each listed scenario has its own.");
+            new IntegerSchema(1, 3),
+            "Version of the file format. All mean the same; each listed scenario has its own.");
     private static final Key<String> NAME = Key.required(
             ScenarioSchema.NAME_KEY,
             new TextSchema("a name of lower-case letters, digits and '-'", ScenarioSchema.NAME_PATTERN, "all", null),

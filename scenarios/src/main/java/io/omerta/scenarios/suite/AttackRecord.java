@@ -26,7 +26,7 @@ public record AttackRecord(int schemaVersion, String commit, List<AttackResult> 
             AttackRecord.class,
             "the record of a suite of attacks",
             "every attack suite writes one to its results folder",
-            "create a new baseline with: omerta suite scenarios/attacks");
+            "create a new baseline with: omerta suite FOLDER");
 
     public AttackRecord {
         attacks = List.copyOf(attacks);

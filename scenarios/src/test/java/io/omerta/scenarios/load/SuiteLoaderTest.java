@@ -14,6 +14,8 @@ import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class SuiteLoaderTest {
     private static final String SUITE = "schema_version: 1\nname: all\ntitle: All\nsuite: [a.yaml, b/c.yaml]\n";
@@ -21,9 +23,10 @@ class SuiteLoaderTest {
     @TempDir
     private Path directory;
 
-    @Test
-    void aSuiteMayHaveTheVersionOfItsScenarios(@TempDir Path own) throws IOException {
-        Path file = Files.writeString(own.resolve("all.yaml"), SUITE.replace("version: 1", "version: 2"));
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void aSuiteMayHaveTheVersionOfItsScenarios(int version, @TempDir Path own) throws IOException {
+        Path file = Files.writeString(own.resolve("all.yaml"), SUITE.replace("version: 1", "version: " + version));
 
         assertEquals("all", SuiteLoader.load(file).name());
     }
