@@ -82,6 +82,22 @@ class AttackSuiteTest {
         assertTrue(lead.contains("A1 Silence") && !lead.contains("<figure"), lead);
     }
 
+    @Test
+    void anAttacksChartsAreOnItsPageAndInNoFiles() throws Exception {
+        write("one.yaml", "Silence", 8, "A1");
+
+        assertEquals(0, suite(), transcript.err());
+
+        try (Stream<Path> all = Files.walk(folder.resolve("out/one"))) {
+            List<Path> files = all.toList();
+            assertEquals(
+                    List.of(),
+                    files.stream().filter(file -> file.toString().matches(".*\\.(svg|png)")).toList());
+            Path page = files.stream().filter(file -> file.endsWith("index.html")).findFirst().orElseThrow();
+            assertTrue(Files.readString(page).contains("<figure"));
+        }
+    }
+
     /** After no success in two seeds the bound is 1 - sqrt(0.05) for one statement, and 1 - sqrt(0.05 / 2) for each of two. */
     @Test
     void boundsForAllAtOnceCountEveryStatementThatMayBeWrong() throws Exception {
