@@ -103,11 +103,11 @@ record ScenarioSeries(
             runs.add(new SeriesInFolders.Item(place, item.scenario(), commandLine(item)));
         }
         // The pictures of dozens of attacks would take a quarter of their suite's time; their pages have the charts.
-        boolean pictures = runOptions.pictures() && items.stream().allMatch(item -> item.scenario().attack() == null);
+        boolean pictures = runOptions.pictures()
+                && items.stream().allMatch(item -> item.scenario().attack() == null);
         List<Member> members = new ArrayList<>();
         try (ProgressLine progress = new ProgressLine(terminal)) {
-            Totals totals = new SeriesInFolders(
-                            runOptions, studyOptions.known(), build, progress, pictures)
+            Totals totals = new SeriesInFolders(runOptions, studyOptions.known(), build, progress, pictures)
                     .run(
                             runs,
                             cancellation,

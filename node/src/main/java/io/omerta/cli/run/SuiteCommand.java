@@ -115,8 +115,8 @@ public final class SuiteCommand implements Callable<Integer>, SharedCommand {
                 overrides(),
                 studyOptions.build());
         if (Files.notExists(path)) {
-            throw new InvalidInputException("there is no folder or suite file " + path
-                    + "; the built-in attacks are in scenarios/attacks-v3");
+            throw new InvalidInputException(
+                    "there is no folder or suite file " + path + "; the built-in attacks are in scenarios/attacks-v3");
         }
         if (!mutate && !mutants.isEmpty()) {
             throw new InvalidInputException("--mutants selects among the mutants of --mutate; add that option");

@@ -92,8 +92,13 @@ class AttackSuiteTest {
             List<Path> files = all.toList();
             assertEquals(
                     List.of(),
-                    files.stream().filter(file -> file.toString().matches(".*\\.(svg|png)")).toList());
-            Path page = files.stream().filter(file -> file.endsWith("index.html")).findFirst().orElseThrow();
+                    files.stream()
+                            .filter(file -> file.toString().matches(".*\\.(svg|png)"))
+                            .toList());
+            Path page = files.stream()
+                    .filter(file -> file.endsWith("index.html"))
+                    .findFirst()
+                    .orElseThrow();
             assertTrue(Files.readString(page).contains("<figure"));
         }
     }
