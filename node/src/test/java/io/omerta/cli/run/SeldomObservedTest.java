@@ -1,6 +1,7 @@
 package io.omerta.cli.run;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.cli.Omerta;
@@ -110,6 +111,43 @@ class SeldomObservedTest {
         List<String> lines =
                 printed("sweep", "sweep: {axes: [{key: workload.fanout, values: [2, 8]}], metrics: [gossip.t90]}\n");
         assertTrue(line(lines, "2 ").endsWith(SELDOM), lines.toString());
-        assertTrue(page().contains("At 1 of 2 points it excludes replications or unfinished cases"));
+        String remark = "○ From only some replications or cases: at 2 " + SELDOM + ".";
+        assertTrue(page().contains("\"remark\":\"" + remark), "for the script");
+        assertTrue(picture("gossip.t90-lines").contains(remark));
+    }
+
+    private String picture(String chart) throws IOException {
+        return Files.readString(folder.resolve("out/latest/charts/" + chart + ".svg"));
+    }
+
+    @Test
+    void aSweepShowsWhereItsMetricIsNeverReached() throws IOException {
+        printed(
+                "sweep",
+                """
+faults: [{type: loss, at: 0 s, nodes: all, probability: 0}]
+sweep:
+  axes:
+    - {key: "faults[0].probability", values: [0, 0.05, 0.8, 0.9]}
+    - {key: workload.fanout, values: [8, 9]}
+""",
+                "--replications",
+                "2",
+                "--set",
+                "report.lead=[gossip.t90, gossip.t90-map]");
+
+        String lines = picture("gossip.t90-lines");
+        assertTrue(lines.contains("× No value: from 0.8 to 0.9."), lines);
+        assertFalse(lines.contains("changes after"), lines);
+        assertTrue(picture("gossip.t90-map").contains("– No value: at 8, at 9 for 0.8, 0.9."));
+    }
+
+    @Test
+    void aSweepOfOneReplicationPromisesNoInterval() throws IOException {
+        printed("sweep", "sweep: {axes: [{key: workload.fanout, values: [6, 8]}]}\n", "--replications", "1");
+
+        assertTrue(
+                page().contains(
+                                "<figcaption>No point has two replications with a value, so there are no confidence intervals."));
     }
 }

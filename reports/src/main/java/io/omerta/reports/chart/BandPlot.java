@@ -1,5 +1,6 @@
 package io.omerta.reports.chart;
 
+import io.omerta.sim.record.Chart;
 import java.awt.BasicStroke;
 import java.awt.Color;
 import java.awt.Graphics2D;
@@ -37,6 +38,13 @@ final class BandPlot {
     private final List<Polyline> polylines = new ArrayList<>();
     private final DotRenderer lineRenderer = new DotRenderer(polylines);
 
+    private final GapMarks marks = new GapMarks();
+
+    /** Shows where a line, or the top of a stack, has missing and partial values. */
+    void mark(Chart.Series series, Color colour) {
+        marks.add(series, colour);
+    }
+
     /** Fills between the edges of the polyline's band, once for each stretch between gaps. */
     void addBand(Polyline polyline, Color fill, float opacity) {
         bandRenderer.setAlpha(opacity);
@@ -63,6 +71,7 @@ final class BandPlot {
         // The first renderer draws the grid, so it is there even if no series has a band.
         XYPlot plot = new AreasFirst(bands, x, y, bandRenderer);
         ChartStyle.styleXyPlot(plot);
+        plot.addAnnotation(marks);
         plot.setDataset(1, lines);
         plot.setRenderer(1, lineRenderer);
         plot.setDatasetRenderingOrder(DatasetRenderingOrder.FORWARD);

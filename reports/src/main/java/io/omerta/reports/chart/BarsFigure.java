@@ -41,7 +41,7 @@ final class BarsFigure {
         }
         scale.reach(context.extent().low());
         scale.reach(context.extent().high());
-        ErrorBarRenderer renderer = new ErrorBarRenderer(chart.values(), low, high);
+        ErrorBarRenderer renderer = new ErrorBarRenderer(chart.values(), low, high, chart.partial());
         LegendItemCollection legend = new LegendItemCollection();
         int[] numbers = context.colours().numbers(chart.series());
         for (int s = 0; s < series; s++) {
@@ -52,6 +52,7 @@ final class BarsFigure {
         ValueAxis valueAxis = scale.lengthAxis(layout.valueLabelRoom());
         CategoryPlot plot = layout.plot(data, chart.categoryLabel(), valueAxis, renderer);
         List<String> all = new ArrayList<>(scale.remarks());
+        all.addAll(Gaps.remarks(chart));
         all.addAll(idle.remarks());
         return Figure.of(plot, legend, all).tall(layout.height());
     }

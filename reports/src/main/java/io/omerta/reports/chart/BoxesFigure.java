@@ -3,6 +3,7 @@ package io.omerta.reports.chart;
 import io.omerta.sim.record.Chart;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.jfree.chart.LegendItemCollection;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.CategoryPlot;
@@ -19,7 +20,13 @@ final class BoxesFigure {
         int categories = chart.categories().size();
         Shapes.require(chart, "quantiles", chart.quantiles(), categories, QUANTILES);
         Scale scale = Scale.of(chart.y());
-        CategoryLayout layout = new CategoryLayout(chart.categories(), 1, BOX_HEIGHT);
+        CategoryLayout layout = new CategoryLayout(
+                IntStream.range(0, categories)
+                        .mapToObj(c ->
+                                chart.categories().get(c) + (Chart.Partial.isAt(chart.partial(), 0, c) ? " *" : ""))
+                        .toList(),
+                1,
+                BOX_HEIGHT);
         DefaultCategoryDataset medians = new DefaultCategoryDataset();
         List<double[]> boxes = new ArrayList<>();
         for (int c = 0; c < categories; c++) {
@@ -40,6 +47,8 @@ final class BoxesFigure {
         ValueAxis valueAxis = scale.positionAxis(layout.valueLabelRoom());
         CategoryPlot plot = layout.plot(
                 medians, chart.categoryLabel(), valueAxis, new QuantileBoxRenderer(chart.quantiles(), boxes));
-        return Figure.of(plot, new LegendItemCollection(), scale.remarks()).tall(layout.height());
+        List<String> remarks = new ArrayList<>(scale.remarks());
+        remarks.addAll(Gaps.remarks(chart));
+        return Figure.of(plot, new LegendItemCollection(), remarks).tall(layout.height());
     }
 }

@@ -1,10 +1,12 @@
 package io.omerta.reports.chart;
 
 import io.omerta.reports.text.NumberText;
+import io.omerta.sim.record.Chart;
 import java.awt.Color;
 import java.awt.Graphics2D;
 import java.awt.geom.Rectangle2D;
 import java.io.Serial;
+import java.util.List;
 import org.jfree.chart.axis.ValueAxis;
 import org.jfree.chart.plot.CrosshairState;
 import org.jfree.chart.plot.PlotRenderingInfo;
@@ -15,7 +17,7 @@ import org.jfree.chart.text.TextUtils;
 import org.jfree.chart.ui.TextAnchor;
 import org.jfree.data.xy.XYDataset;
 
-/** Draws item {@code row * columns + column} as a cell; a cell without observation is grey with a dash. */
+/** Draws item {@code row * columns + column} as a cell; a cell without observation is grey with a dash, and a partial one has a star. */
 final class CellRenderer extends AbstractXYItemRenderer {
     @Serial
     private static final long serialVersionUID = 1L;
@@ -28,6 +30,7 @@ final class CellRenderer extends AbstractXYItemRenderer {
     private static final Color UNOBSERVED = new Color(0xF1F3F5);
 
     private final double[][] values;
+    private final transient List<Chart.Partial> partial;
     private final ColourRamp ramp;
     private final boolean printed;
 
@@ -35,7 +38,8 @@ final class CellRenderer extends AbstractXYItemRenderer {
      * @param values {@code values[row][column]}
      * @param printed whether cells hold their value as text
      */
-    CellRenderer(double[][] values, ColourRamp ramp, boolean printed) {
+    CellRenderer(double[][] values, List<Chart.Partial> partial, ColourRamp ramp, boolean printed) {
+        this.partial = partial;
         this.values = values;
         this.ramp = ramp;
         this.printed = printed;
@@ -47,7 +51,9 @@ final class CellRenderer extends AbstractXYItemRenderer {
         if (printed) {
             for (double[] row : values) {
                 for (double value : row) {
-                    widest = Math.max(widest, ChartStyle.textWidth(label(value), ChartStyle.TICK_FONT));
+                    widest = Math.max(
+                            widest,
+                            ChartStyle.textWidth(label(value) + (partial.isEmpty() ? "" : "*"), ChartStyle.TICK_FONT));
                 }
             }
         }
@@ -85,15 +91,12 @@ final class CellRenderer extends AbstractXYItemRenderer {
         Color ground = Double.isNaN(value) ? UNOBSERVED : ramp.colour(value);
         graphics.setPaint(ground);
         graphics.fill(new Rectangle2D.Double(left, top, right - left - gap, bottom - top - gap));
-        if (printed) {
+        String text = (printed ? label(value) : "") + (Chart.Partial.isAt(partial, row, column) ? "*" : "");
+        if (!text.isEmpty()) {
             graphics.setPaint(ColourRamp.ink(ground));
             graphics.setFont(ChartStyle.TICK_FONT);
             TextUtils.drawAlignedString(
-                    label(value),
-                    graphics,
-                    (float) ((left + right) / 2),
-                    (float) ((top + bottom) / 2),
-                    TextAnchor.CENTER);
+                    text, graphics, (float) ((left + right) / 2), (float) ((top + bottom) / 2), TextAnchor.CENTER);
         }
     }
 }

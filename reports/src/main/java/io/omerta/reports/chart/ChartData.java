@@ -2,6 +2,7 @@ package io.omerta.reports.chart;
 
 import com.fasterxml.jackson.core.JsonFactory;
 import com.fasterxml.jackson.core.JsonGenerator;
+import io.omerta.reports.text.NumberText;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
 import java.io.IOException;
@@ -11,6 +12,7 @@ import java.math.BigDecimal;
 import java.math.MathContext;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Stream;
 
 /**
  * A chart as JSON, for the scripts of a report to draw again: lines with as many points as can be told apart, five digits each.
@@ -100,6 +102,8 @@ public final class ChartData {
                 numbers("low", line.low());
                 numbers("high", line.high());
             }
+            json.writeBooleanField("gaps", Gaps.missing(series).length > 0);
+            partial(series.partial(), line.isOfPoints() ? POINT_DIGITS : DIGITS);
             json.writeEndObject();
         }
         json.writeEndArray();
@@ -115,6 +119,8 @@ public final class ChartData {
         number("top", context.extent().high());
         numbers("at", chart.at());
         series(chart.series(), chart.values(), new double[0][], new double[0][]);
+        partial(chart.partial(), DIGITS);
+        remarks(Gaps.remarks(List.of(Gaps.total(chart)), chart.x()));
         shades(Shades.of(chart.x(), context.stretches()));
     }
 
@@ -127,7 +133,9 @@ public final class ChartData {
         number("bottom", context.extent().low());
         number("top", context.extent().high());
         series(chart.series(), chart.values(), chart.low(), chart.high());
-        remarks(idle.remarks());
+        partial(chart.partial(), DIGITS);
+        remarks(Stream.concat(Gaps.remarks(chart).stream(), idle.remarks().stream())
+                .toList());
     }
 
     private void boxes(Chart.Boxes chart) throws IOException {
@@ -138,6 +146,8 @@ public final class ChartData {
         number("bottom", context.extent().low());
         number("top", context.extent().high());
         matrix("quantiles", chart.quantiles());
+        partial(chart.partial(), DIGITS);
+        remarks(Gaps.remarks(chart));
     }
 
     private void map(Chart.HeatMap chart) throws IOException {
@@ -151,6 +161,8 @@ public final class ChartData {
         number("bottom", context.extent().low());
         number("top", context.extent().high());
         matrix("values", chart.values());
+        partial(chart.partial(), DIGITS);
+        remarks(Gaps.remarks(chart));
     }
 
     /** Series over common places, with their limits if there are any. */
@@ -166,6 +178,25 @@ public final class ChartData {
                 numbers("low", low[i]);
                 numbers("high", high[i]);
             }
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    /** @param digits those of the abscissae, with which the script compares */
+    private void partial(List<Chart.Partial> all, MathContext digits) throws IOException {
+        json.writeArrayFieldStart("partial");
+        for (Chart.Partial each : all) {
+            json.writeStartObject();
+            json.writeNumberField("row", each.row());
+            json.writeFieldName("from");
+            number(each.from(), digits);
+            json.writeFieldName("to");
+            number(each.to(), digits);
+            json.writeNumberField("observed", each.observed());
+            json.writeNumberField("replications", each.replications());
+            number("unfinished", each.unfinished());
+            json.writeStringField("text", NumberText.among(each.observed(), each.replications(), each.unfinished()));
             json.writeEndObject();
         }
         json.writeEndArray();

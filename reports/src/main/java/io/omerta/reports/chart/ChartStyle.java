@@ -128,11 +128,12 @@ final class ChartStyle {
         axis.setMinorTickMarkOutsideLength(2f);
     }
 
-    /** Marks the place of a value that was not observed, which an empty place alone would show as zero. */
-    static void drawNotObserved(Graphics2D graphics, double x, double y) {
-        graphics.setFont(TICK_FONT);
-        graphics.setPaint(SOFT_INK);
-        TextUtils.drawAlignedString(NumberText.NOT_OBSERVED, graphics, (float) x, (float) y, TextAnchor.CENTER);
+    /** Marks the place of a value that was not observed, which an empty place alone would show as zero, or else of a partial one. */
+    static void drawGap(Graphics2D graphics, boolean isMissing, double x, double y) {
+        graphics.setFont(LABEL_FONT);
+        graphics.setPaint(INK);
+        TextUtils.drawAlignedString(
+                isMissing ? NumberText.NOT_OBSERVED : "*", graphics, (float) x, (float) y, TextAnchor.CENTER);
     }
 
     static void styleXyPlot(XYPlot plot) {

@@ -7,6 +7,7 @@ import java.util.Arrays;
 import java.util.DoubleSummaryStatistics;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 
 /**
  * The lines of a chart as they are worth drawing: those that lie on each other as one, and no further than something
@@ -16,7 +17,7 @@ import java.util.stream.IntStream;
  * @param firsts for each series the name of the first line that it stands for, whose colour it has
  * @param end abscissa up to which the chart is drawn; NaN for all of it
  * @param logarithmic whether the vertical axis is: if the chart asks for it, or its values span so much
- * @param remarks what is not drawn, a sentence each
+ * @param remarks what is not drawn, missing or partial, a sentence each
  */
 record Curves(List<Chart.Series> series, List<String> firsts, double end, boolean logarithmic, List<String> remarks) {
     /** Lines nearer than this part of the height are one line to the eye. */
@@ -66,18 +67,27 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
         double last = last(chart);
         double still = Double.isNaN(extent.end()) ? moving(chart) * ROOM : extent.end();
         boolean cut = !chart.x().logarithmic()
+                && chart.series().stream().noneMatch(series -> isSetting(chart, series))
                 && still > ROOM * Math.max(0, first(chart)) // else no line moves at all
                 && still < (Double.isNaN(extent.end()) ? WORTH_CUTTING : 1) * last;
+        List<String> remarks = new ArrayList<>(Gaps.remarks(drawn, chart.x()));
+        if (cut) {
+            remarks.add(
+                    0,
+                    (end(chart.series(), equal) <= still ? "Nothing" : "Little") + " changes after that until "
+                            + text(last, chart.x().unit()) + ".");
+        }
         return new Curves(
                 drawn,
                 groups.stream().map(group -> group.get(0).name()).toList(),
                 cut ? still : Double.NaN,
                 isLogarithmic(chart),
-                cut
-                        ? List.of((end(chart.series(), equal) <= still ? "Nothing" : "Little")
-                                + " changes after that until "
-                                + text(last, chart.x().unit()) + ".")
-                        : List.of());
+                remarks);
+    }
+
+    /** Each point of a sweep was asked for, and is shown. */
+    private static boolean isSetting(Chart.Lines chart, Chart.Series series) {
+        return LinesFigure.isMarked(chart, series) && series.low().length > 0;
     }
 
     /** The number of the colour of each series, references left out. */
@@ -136,6 +146,7 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
     private static boolean coincide(Chart.Series one, Chart.Series other, Nearness near) {
         return one.dashed() == other.dashed()
                 && Arrays.equals(one.x(), other.x())
+                && one.partial().equals(other.partial())
                 && near.holds(one.y(), other.y())
                 && near.holds(one.low(), other.low())
                 && near.holds(one.high(), other.high());
@@ -154,19 +165,16 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
         int more = group.size() - names.size();
         String sign = group.stream().allMatch(other -> coincide(first, other, equal)) ? " = " : " ≈ ";
         String name = String.join(sign, names) + (more == 0 ? "" : sign + more + " more");
-        return new Chart.Series(name, first.x(), first.y(), first.low(), first.high(), first.dashed());
+        return first.called(name);
     }
 
-    /** The last abscissa at which a line still moves. */
+    /** The last abscissa at which a line or its band still moves, or a value is missing: nobody knows that it stayed the same. */
     private static double end(List<Chart.Series> series, Nearness near) {
         double end = 0;
         for (Chart.Series each : series) {
             int last = each.y().length - 1;
-            while (last > 0 && Double.isNaN(each.y()[last])) {
-                last--;
-            }
             int moving = last;
-            while (moving > 0 && near.holds(each.y()[moving - 1], each.y()[last])) {
+            while (moving > 0 && isStill(each, moving - 1, last, near)) {
                 moving--;
             }
             if (last >= 0) {
@@ -174,6 +182,12 @@ record Curves(List<Chart.Series> series, List<String> firsts, double end, boolea
             }
         }
         return end;
+    }
+
+    private static boolean isStill(Chart.Series series, int point, int last, Nearness near) {
+        return !Double.isNaN(series.y()[point])
+                && Stream.of(series.y(), series.low(), series.high())
+                        .allMatch(values -> values.length == 0 || near.holds(values[point], values[last]));
     }
 
     private static double first(Chart.Lines chart) {

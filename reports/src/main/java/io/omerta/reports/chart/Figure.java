@@ -23,7 +23,7 @@ import org.jfree.chart.ui.VerticalAlignment;
  * @param plot axes and marks
  * @param legend one entry per series, shown when there is more than one
  * @param sides titles beside the plot, such as a colour scale
- * @param remarks what could not be drawn, a sentence each
+ * @param remarks what could not be drawn, is missing or is partial, a sentence each
  * @param width in SVG units
  * @param height in SVG units, remarks included
  */

@@ -49,7 +49,7 @@ final class HeatMapFigure {
         scale.reach(context.extent().high());
         boolean printed = rows <= PRINTED_MAX && columns <= PRINTED_MAX;
         ColourRamp ramp = scale.ramp();
-        CellRenderer cells = new CellRenderer(values, ramp, printed);
+        CellRenderer cells = new CellRenderer(values, chart.partial(), ramp, printed);
 
         double beside = BESIDE_CELLS + widest(chart.rows());
         double cellsWidth = Math.max(Figure.WIDTH - beside, columns * (cells.widestLabel() + CELL_PADDING));
@@ -70,6 +70,7 @@ final class HeatMapFigure {
         plot.setRangeGridlinesVisible(false);
 
         List<String> remarks = new ArrayList<>(scale.remarks());
+        remarks.addAll(Gaps.remarks(chart));
         if (!printed) {
             remarks.add(rows + " × " + columns + " cells: too many to print their values.");
         }

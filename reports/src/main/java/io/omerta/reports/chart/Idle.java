@@ -62,11 +62,19 @@ record Idle(Chart.Bars chart, List<String> remarks) {
                 chart.series(),
                 only(chart.values(), kept),
                 only(chart.low(), kept),
-                only(chart.high(), kept));
+                only(chart.high(), kept),
+                chart.partial().stream()
+                        .map(each -> each.at(
+                                each.row(),
+                                Arrays.binarySearch(kept, (int) each.from()),
+                                Arrays.binarySearch(kept, (int) each.to())))
+                        .toList());
     }
 
     private static boolean isIdle(Chart.Bars chart, int category) {
-        return Arrays.stream(chart.values()).allMatch(values -> values[category] == 0);
+        return IntStream.range(0, chart.values().length)
+                .allMatch(row ->
+                        chart.values()[row][category] == 0 && !Chart.Partial.isAt(chart.partial(), row, category));
     }
 
     private static double[][] only(double[][] rows, int[] kept) {

@@ -34,6 +34,7 @@ final class IdleLayers {
                 chart.y(),
                 kept.stream().map(chart.series()::get).toList(),
                 chart.at(),
-                kept.stream().map(layer -> chart.values()[layer]).toArray(double[][]::new));
+                kept.stream().map(layer -> chart.values()[layer]).toArray(double[][]::new),
+                chart.partial());
     }
 }

@@ -45,6 +45,7 @@ final class LinesFigure {
                     : ChartStyle.lineStroke(numbers[measured++]);
             plot.addBand(polylines.get(i), colour, BAND_OPACITY);
             plot.addLine(polylines.get(i), colour, stroke, isMarked(chart, series));
+            plot.mark(series, colour);
             legend.add(ChartStyle.lineEntry(series.name(), colour, stroke));
         }
         x.endAt(curves.end());

@@ -60,8 +60,9 @@ final class QuantileBoxRenderer extends AbstractCategoryItemRenderer {
         double middle = (start + end) / 2;
         if (hasNaN(quantiles[column])) {
             boolean upright = plot.getOrientation() == PlotOrientation.VERTICAL;
-            ChartStyle.drawNotObserved(
+            ChartStyle.drawGap(
                     graphics,
+                    true,
                     upright ? middle : dataArea.getMinX() + DASH_DISTANCE,
                     upright ? dataArea.getMaxY() - DASH_DISTANCE : middle);
             return;

@@ -47,7 +47,10 @@ final class StackedAreasFigure {
             legend.add(ChartStyle.areaEntry(chart.series().get(s), colour));
             base = top;
         }
-        List<String> remarks = new ArrayList<>(x.remarks());
+        Chart.Series total = Gaps.total(chart);
+        plot.mark(total, ChartStyle.INK);
+        List<String> remarks = new ArrayList<>(Gaps.remarks(List.of(total), chart.x()));
+        remarks.addAll(x.remarks());
         remarks.addAll(y.remarks());
         if (chart.y().logarithmic()) {
             remarks.add("Drawn on a linear axis: stacked heights cannot be added on a logarithmic one.");

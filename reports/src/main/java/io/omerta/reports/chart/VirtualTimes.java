@@ -48,13 +48,19 @@ final class VirtualTimes {
     private static Chart rescaled(Chart chart, Chart.Axis x, double factor) {
         if (chart instanceof Chart.StackedAreas c) {
             return new Chart.StackedAreas(
-                    c.id(), c.title(), c.caption(), x, c.y(), c.series(), times(c.at(), factor), c.values());
+                    c.id(),
+                    c.title(),
+                    c.caption(),
+                    x,
+                    c.y(),
+                    c.series(),
+                    times(c.at(), factor),
+                    c.values(),
+                    Chart.Partial.scaled(c.partial(), factor));
         }
         Chart.Lines c = (Chart.Lines) chart;
-        List<Chart.Series> series = c.series().stream()
-                .map(each -> new Chart.Series(
-                        each.name(), times(each.x(), factor), each.y(), each.low(), each.high(), each.dashed()))
-                .toList();
+        List<Chart.Series> series =
+                c.series().stream().map(each -> each.scaled(factor)).toList();
         return new Chart.Lines(c.id(), c.title(), c.caption(), x, c.y(), series, c.steps());
     }
 
@@ -97,7 +103,7 @@ final class VirtualTimes {
         Chart.StackedAreas areas = (Chart.StackedAreas) chart;
         for (int i = areas.at().length - 1; i >= 0; i--) {
             for (double[] values : areas.values()) {
-                if (values[i] > 0) {
+                if (values[i] != 0) { // or missing
                     return areas.at()[i];
                 }
             }

@@ -1,5 +1,6 @@
 package io.omerta.reports.data;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
@@ -67,6 +68,11 @@ public final class JsonFormat {
                 .disable(DeserializationFeature.ACCEPT_FLOAT_AS_INT)
                 .disable(MapperFeature.ALLOW_COERCION_OF_SCALARS)
                 .addMixIn(Chart.class, ChartKinds.class)
+                .addMixIn(Chart.Series.class, Partials.class)
+                .addMixIn(Chart.StackedAreas.class, Partials.class)
+                .addMixIn(Chart.Bars.class, Partials.class)
+                .addMixIn(Chart.Boxes.class, Partials.class)
+                .addMixIn(Chart.HeatMap.class, Partials.class)
                 .addModule(SeedText.module())
                 .addHandler(SeedText.skipping())
                 .build();
@@ -106,4 +112,10 @@ public final class JsonFormat {
         @JsonSubTypes.Type(value = Chart.HeatMap.class, name = "heat_map")
     })
     private interface ChartKinds {}
+
+    /** Most charts have none. */
+    private interface Partials {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<Chart.Partial> partial();
+    }
 }

@@ -7,6 +7,7 @@ import io.omerta.sim.record.MetricKind;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 
 /** {@code result.json}: a whole {@link RunResult}, every array included, and back. */
 public final class ResultFile {
@@ -22,6 +23,7 @@ public final class ResultFile {
     private static final String HIGHLIGHTS = "highlights";
     private static final String ANSWER = "answer";
     private static final String UNFINISHED = "unfinished";
+    private static final String PARTIAL = "partial";
     private static final String KIND = "kind";
     private static final String WARNINGS = "identified_warnings";
 
@@ -43,7 +45,7 @@ public final class ResultFile {
         return FORMAT.read(file, ResultFile::complete).result();
     }
 
-    /** Earlier results lack highlights or their answer, the ids of warnings, and the kinds of metrics and what they leave out. */
+    /** Earlier results lack highlights or their answer, the ids of warnings, and the kinds of metrics and what they leave out. Charts omit an empty list of partial values. */
     private static void complete(JsonNode file) {
         if (!(file.get("result") instanceof ObjectNode result)) {
             return;
@@ -60,6 +62,15 @@ public final class ResultFile {
                                         MetricKind.ofUnit(fields.path("unit").asText())));
             }
         });
+        for (JsonNode chart : result.path("charts")) {
+            Iterable<JsonNode> parts =
+                    chart.path(KIND).asText().equals("lines") ? chart.path("series") : List.of(chart);
+            for (JsonNode part : parts) {
+                if (part instanceof ObjectNode fields && !fields.has(PARTIAL)) {
+                    fields.putArray(PARTIAL);
+                }
+            }
+        }
         if (!result.has(WARNINGS)) {
             result.putArray(WARNINGS);
         }

@@ -63,8 +63,10 @@ var marks = {
         const limits = each.low && each.low[i] !== null && each.low[i] < each.high[i];
         if (value !== null) track.append(marks.piece("fill", place(0), place(value), each.colour));
         if (value !== null && limits) track.append(marks.piece("reach", place(each.low[i]), place(each.high[i]), ""));
-        const number = tools.element("td", tools.value(value, ""), "number");
-        row.title = category + (data.series.length > 1 ? ", " + each.name : "") + ": " + tools.value(value, data.y.unit) + (limits ? " [" + tools.number.format(each.low[i]) + ", " + tools.number.format(each.high[i]) + "]" : "");
+        const among = tools.among(data, data.series.indexOf(each), i);
+        if (among) row.classList.add("partial");
+        const number = tools.element("td", tools.value(value, "") + (among ? "*" : ""), "number");
+        row.title = category + (data.series.length > 1 ? ", " + each.name : "") + ": " + tools.value(value, data.y.unit) + (limits ? " [" + tools.number.format(each.low[i]) + ", " + tools.number.format(each.high[i]) + "]" : "") + among;
         row.append(name, track, number);
         rows.push(row);
       })
@@ -93,9 +95,9 @@ var marks = {
         const track = tools.element("td", "", "track");
         if (!q.includes(null)) {
           track.append(marks.piece("reach", place(q[0]), place(q[4]), ""), marks.piece("box", place(q[1]), place(q[3]), ""), marks.piece("middle", place(q[2]), place(q[2]), ""));
-          row.title = data.categories[i] + ": " + q.map((value) => tools.number.format(value)).join(" · ") + (data.y.unit ? " " + data.y.unit : "");
+          row.title = data.categories[i] + ": " + q.map((value) => tools.number.format(value)).join(" · ") + (data.y.unit ? " " + data.y.unit : "") + tools.among(data, 0, i);
         }
-        row.append(name, track, tools.element("td", tools.value(q[2], ""), "number"));
+        row.append(name, track, tools.element("td", tools.value(q[2], "") + (tools.partial(data, 0, i) ? "*" : ""), "number"));
         return row;
       }),
       part,
@@ -120,7 +122,7 @@ var marks = {
     const low = Math.min(...all);
     const high = Math.max(...all);
     const of = (value) => marks.mixed(data.ramp, high > low ? (value - low) / (high - low) : 0.5);
-    const told = (i, k) => data.rows[i] + ", " + data.columns[k] + ": " + tools.value(data.values[i][k], data.y.unit);
+    const told = (i, k) => data.rows[i] + ", " + data.columns[k] + ": " + tools.value(data.values[i][k], data.y.unit) + tools.among(data, i, k);
     if (data.rows.length * data.columns.length > marks.CELLS_MAX) marks.pixels(part, of, told);
     else marks.cells(part, of, told);
     const legend = tools.element("p", "", "axis ramp");
@@ -150,7 +152,7 @@ var marks = {
       row.append(heading);
       data.columns.forEach((_, k) => {
         const value = data.values[i][k];
-        const cell = tools.element("td", printed ? tools.value(value, "") : "");
+        const cell = tools.element("td", (printed || value === null ? tools.value(value, "") : "") + (tools.partial(data, i, k) ? "*" : ""));
         cell.title = told(i, k);
         if (value !== null) {
           const colour = of(value);
@@ -176,7 +178,7 @@ var marks = {
     data.values.forEach((row, i) =>
       row.forEach((value, k) => {
         const colour = value === null ? [128, 128, 128] : of(value).rgb;
-        picture.data.set([colour[0], colour[1], colour[2], value === null ? 40 : 255], 4 * (i * canvas.width + k));
+        picture.data.set([colour[0], colour[1], colour[2], value === null ? 40 : tools.partial(data, i, k) ? 140 : 255], 4 * (i * canvas.width + k));
       })
     );
     pen.putImageData(picture, 0, 0);
@@ -191,10 +193,10 @@ var marks = {
 
   /** Everything as a table. @param {*} data */
   table(data) {
-    if (data.kind === "map") return [[data.down].concat(data.columns)].concat(data.rows.map((name, i) => [name].concat(data.values[i])));
-    if (data.kind === "boxes") return [[data.of].concat(["lower whisker", "lower quartile", "median", "upper quartile", "upper whisker"].map((mark) => mark + ": " + data.y.label))].concat(data.categories.map((name, i) => [name].concat(data.quantiles[i])));
-    const rows = [[data.of, "series", data.y.label, "low", "high"]];
-    data.series.forEach((each) => data.categories.forEach((name, i) => rows.push([name, each.name, each.y[i], each.low ? each.low[i] : null, each.high ? each.high[i] : null])));
+    if (data.kind === "map") return [[data.down, data.across, data.y.label, ...tools.BASIS]].concat(data.rows.flatMap((name, i) => data.columns.map((column, k) => [name, column, data.values[i][k], ...tools.basis(data, i, k)])));
+    if (data.kind === "boxes") return [[data.of].concat(["lower whisker", "lower quartile", "median", "upper quartile", "upper whisker"].map((mark) => mark + ": " + data.y.label), tools.BASIS)].concat(data.categories.map((name, i) => [name].concat(data.quantiles[i], tools.basis(data, 0, i))));
+    const rows = [[data.of, "series", data.y.label, "low", "high", ...tools.BASIS]];
+    data.series.forEach((each, s) => data.categories.forEach((name, i) => rows.push([name, each.name, each.y[i], each.low ? each.low[i] : null, each.high ? each.high[i] : null, ...tools.basis(data, s, i)])));
     return rows;
   },
 };

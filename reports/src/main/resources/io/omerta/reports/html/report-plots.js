@@ -29,26 +29,90 @@ var plots = {
     return data.end !== null && data.end < 0.99 * last;
   },
 
-  /** Columns for the plot, and for each line the columns that belong to it. @param {*} data @param {*} look */
+  /**
+   * Columns for the plot, and for each line the columns that belong to it. A logarithmic axis has no place for zero: such values are
+   * counted, and a band that reaches it ends at the floor of the axis.
+   * @param {*} data @param {*} look
+   */
   columns(data, look) {
-    const fit = (ys) => (look.log ? ys.map((y) => (y === null || y <= 0 ? null : y)) : ys);
+    let undrawn = 0;
+    const fit = (ys) => {
+      if (look.log) undrawn += ys.filter((y) => y !== null && y <= 0).length;
+      return look.log ? ys.map((y) => (y === null || y <= 0 ? null : y)) : ys;
+    };
     if (data.kind === "areas") {
       // Where one layer was not observed the sum is not known, and the whole stack has a gap.
       const base = data.at.map((_, i) => (data.series.some((line) => line.y[i] === null) ? null : 0));
       const lines = data.series.map((line) => ({ y: fit(line.y.map((y, i) => (base[i] === null ? null : (base[i] += look.hidden.has(line.name) ? 0 : y)))) }));
-      return { xs: data.at, lines };
+      return { xs: data.at, lines, undrawn, floor: null };
     }
     const turn = (ys) => (look.missing ? ys.map((y) => (y === null ? null : 1 - y)) : ys);
     const all = new Set();
     data.series.forEach((line) => line.x.forEach((x) => x !== null && all.add(x)));
     const xs = Array.from(all).sort((a, b) => a - b);
-    const along = (line, ys) => fit(turn(xs.map((x) => plots.between(line.x, ys, x, data.steps))));
+    const along = (line, ys) => turn(xs.map((x) => plots.between(line.x, ys, x, data.steps)));
     const lines = data.series.map((line) => ({
-      y: along(line, line.y),
+      y: fit(along(line, line.y)),
       low: line.low ? along(line, look.missing ? line.high : line.low) : null,
       high: line.low ? along(line, look.missing ? line.low : line.high) : null,
     }));
-    return { xs, lines };
+    const edges = lines.flatMap((line) => (line.low ? line.low.concat(line.high) : [])).filter((edge) => edge !== null);
+    if (!look.log || edges.every((edge) => edge > 0)) return { xs, lines, undrawn, floor: null };
+    const least = edges.concat(lines.flatMap((line) => line.y)).reduce((a, b) => (b > 0 ? Math.min(a, b) : a), 1);
+    const floor = Math.pow(10, Math.floor(Math.log10(least / 2)));
+    const cut = (ys) => ys && ys.map((y) => (y === null ? null : Math.max(y, floor)));
+    return { xs, lines: lines.map((line) => ({ y: line.y, low: cut(line.low), high: cut(line.high) })), undrawn, floor };
+  },
+
+  /**
+   * Draws what a line alone would hide: a cross above the axis where it has no value, a ring around a partial value, and a bar for an
+   * interval that has no neighbour to form a band with. A stack is marked at its top.
+   * @param {*} shown @param {*} data @param {*} look @param {!Array<*>} lines their columns
+   */
+  gaps(shown, data, look, lines) {
+    const pen = shown.ctx;
+    const radius = 4 * (window.devicePixelRatio || 1);
+    const xs = shown.data[0];
+    const across = (x) => shown.valToPos(x, "x", true);
+    const up = (y) => shown.valToPos(y, "y", true);
+    const spaced = (places, draw) => {
+      let free = -Infinity;
+      places.forEach((x, i) => {
+        if (x === null || x < shown.scales.x.min || x > shown.scales.x.max || across(x) < free) return;
+        pen.beginPath();
+        draw(across(x), i);
+        pen.stroke();
+        free = across(x) + 3 * radius;
+      });
+    };
+    const segment = (x1, y1, x2, y2) => {
+      pen.moveTo(x1, y1);
+      pen.lineTo(x2, y2);
+    };
+    const stack = () => ({ name: "", colour: tools.colour("--ink"), gaps: true, partial: data.partial, x: xs, y: xs.map((_, i) => (data.series.some((layer) => layer.y[i] === null) ? null : 0)) });
+    let height = shown.bbox.top + shown.bbox.height - 2 * radius;
+    pen.save();
+    pen.setLineDash([]);
+    pen.lineWidth = 0.4 * radius;
+    pen.fillStyle = tools.colour("--paper");
+    (data.kind === "areas" ? [stack()] : data.series).forEach((own, place) => {
+      const line = lines[data.kind === "areas" ? lines.length - 1 : place];
+      if (!line || look.hidden.has(own.name)) return;
+      pen.strokeStyle = own.colour;
+      const lone = new Set(plots.alone(line.low || []) || []);
+      spaced(xs.map((x, i) => (lone.has(i) ? x : null)), (x, i) => segment(x, up(line.low[i]), x, up(line.high[i])));
+      spaced(xs.map((x, i) => (line.y[i] !== null && tools.partial(own, 0, x) ? x : null)), (x, i) => {
+        pen.arc(x, up(line.y[i]), radius, 0, 2 * Math.PI);
+        pen.fill();
+      });
+      const missing = own.gaps ? own.x.filter((_, i) => own.y[i] === null) : [];
+      spaced(missing, (x) => {
+        segment(x - radius, height - radius, x + radius, height + radius);
+        segment(x - radius, height + radius, x + radius, height - radius);
+      });
+      if (missing.length > 0) height -= 3 * radius;
+    });
+    pen.restore();
   },
 
   /** The places of a line's own values among those interpolated for the other lines. */
@@ -86,7 +150,7 @@ var plots = {
   draw(part, look) {
     const data = part.data;
     const live = part.live;
-    const { xs, lines } = plots.columns(data, look);
+    const { xs, lines, undrawn, floor } = plots.columns(data, look);
     const table = [xs];
     const series = [{}];
     const bands = [];
@@ -137,7 +201,7 @@ var plots = {
         padding: [nameRows ? 4 + 15 * nameRows : null, Math.max(25, across / 2 + 8), null, null],
         scales: {
           x: { time: false, distr: data.x.log ? 3 : 1 },
-          y: look.log ? { distr: 3 } : { range: (_, low, high) => plots.range(data, low, high) },
+          y: look.log ? { distr: 3, ...(floor === null ? {} : { range: (_, low, high) => [floor, Math.pow(10, Math.ceil(Math.log10(Math.max(high, 10 * floor))))] }) } : { range: (_, low, high) => plots.range(data, low, high) },
         },
         axes: [
           { ...axis, ...steps(xs, data.x.log), label: data.x.label, values: tick, ...(data.x.log ? {} : { space: Math.max(50, across + 16) }) },
@@ -146,11 +210,14 @@ var plots = {
         series,
         bands,
         cursor: { y: false, points: { size: 7 }, ...(data.time ? { sync: { key: "time " + unit } } : {}) },
-        hooks: { setCursor: [(shown) => plots.point(shown, part, look)], drawClear: [(shown) => plots.shade(shown, data)] },
+        hooks: { setCursor: [(shown) => plots.point(shown, part, look)], drawClear: [(shown) => plots.shade(shown, data)], draw: [(shown) => plots.gaps(shown, data, look, lines)] },
       },
       table,
       live
     );
+    const zero = look.missing ? "1" : "zero or less";
+    if (undrawn > 0) live.append(tools.element("p", undrawn + (undrawn === 1 ? " value" : " values") + " of " + zero + " not drawn: the axis is logarithmic.", "remark"));
+    if (floor !== null) live.append(tools.element("p", "Intervals that reach " + zero + " end at the edge.", "remark"));
     plot.over.addEventListener("mousemove", () => (plots.pointed = part), true);
     plot.over.append(part.hint);
     if (data.end !== null && !look.whole) plot.setScale("x", { min: data.time && !data.x.log ? 0 : xs[0], max: data.end });
@@ -188,6 +255,8 @@ var plots = {
     pen.textBaseline = "alphabetic";
     // Names that would lie on each other are written in rows, and equal ones once.
     const rows = [0, 1, 2].map(() => ({ label: "", free: 0 }));
+    const names = [];
+    const instants = [];
     for (const band of plots.bands(shown, data.shades || [])) {
       pen.fillStyle = band.lasts ? "#e69f0018" : "#e69f0038"; // What lasts is lighter: others may lie on it.
       pen.fillRect(band.left, shown.bbox.top, band.right - band.left, shown.bbox.height);
@@ -196,13 +265,17 @@ var plots = {
       const row = rows.findIndex((each) => each.free <= left);
       if (row < 0 || rows.some((each) => each.free > left && each.label === band.label)) continue;
       rows[row] = { label: band.label, free: left + width + 16 * ratio };
-      pen.fillStyle = tools.colour("--soft");
-      // An instant is no wider than a grid line, and its name would seem to belong to the next band.
-      if (band.right - band.left <= 3 * ratio) {
-        const above = 15 * (row + 1) * ratio;
-        pen.fillRect(band.left - ratio, shown.bbox.top - above, 3 * ratio, shown.bbox.height + above);
+      names.push({ label: band.label, row, left: left + 4 * ratio, right: left + 4 * ratio + width });
+      if (band.right - band.left <= 3 * ratio) instants.push({ row, at: band.left });
+    }
+    pen.fillStyle = tools.colour("--soft");
+    names.forEach((name) => pen.fillText(name.label, name.left, shown.bbox.top - (5 + 15 * name.row) * ratio));
+    // An instant is no wider than a grid line, and its name would seem to belong to the next band. Its line passes behind other names.
+    for (const { row, at } of instants) {
+      pen.fillRect(at - ratio, shown.bbox.top, 3 * ratio, shown.bbox.height);
+      for (let below = 0; below <= row; below++) {
+        if (!names.some((name) => name.row === below && name.left < at + 2 * ratio && at - 2 * ratio < name.right)) pen.fillRect(at - ratio, shown.bbox.top - 15 * (below + 1) * ratio, 3 * ratio, 15 * ratio);
       }
-      pen.fillText(band.label, left + 4, shown.bbox.top - (5 + 15 * row) * ratio);
     }
     pen.restore();
   },
@@ -216,10 +289,11 @@ var plots = {
           const y = ys ? plots.between(xs, ys, x, data.steps) : null;
           return y !== null && look.missing ? 1 - y : y;
         };
-        return { line, y: value(line.y), low: value(line.low), high: value(line.high) };
+        const missing = (data.kind === "areas" || line.gaps) && line.y[xs.indexOf(x)] === null;
+        return { line, missing, y: value(line.y), low: value(line.low), high: value(line.high), among: tools.among(data.kind === "areas" ? data : line, 0, x) };
       })
-      .filter((row) => row.y !== null && !look.hidden.has(row.line.name));
-    return data.kind === "lines" ? rows.sort((a, b) => b.y - a.y) : rows;
+      .filter((row) => (row.y !== null || row.missing) && !look.hidden.has(row.line.name));
+    return data.kind === "lines" ? rows.sort((a, b) => Number(a.y === null) - Number(b.y === null) || b.y - a.y) : rows;
   },
 
   /** Shows the values under the pointer. @param {*} shown @param {*} part @param {*} look */
@@ -239,7 +313,7 @@ var plots = {
       mark.style.background = row.line.colour;
       const limits = [row.low, row.high].filter((limit) => limit !== null).sort((a, b) => a - b);
       const interval = limits.length === 2 && limits[0] !== limits[1] ? " [" + limits.map((limit) => tools.number.format(limit)).join(", ") + "]" : "";
-      entry.append(mark, row.line.name + ": " + tools.number.format(row.y) + interval + (data.y.unit ? " " + data.y.unit : ""));
+      entry.append(mark, row.line.name + ": " + (row.y === null ? "no value" : tools.number.format(row.y) + interval + (data.y.unit ? " " + data.y.unit : "") + row.among));
       hint.append(entry);
     });
     const right = shown.cursor.left > shown.over.clientWidth / 2;
@@ -270,8 +344,8 @@ var plots = {
 
   /** Everything as a table. @param {*} data */
   table(data) {
-    const rows = [["series", data.x.label, data.y.label, "low", "high"]];
-    data.series.forEach((line) => (line.x || data.at).forEach((x, i) => rows.push([line.name, x, line.y[i], line.low ? line.low[i] : null, line.high ? line.high[i] : null])));
+    const rows = [["series", data.x.label, data.y.label, "low", "high", ...tools.BASIS]];
+    data.series.forEach((line) => (line.x || data.at).forEach((x, i) => rows.push([line.name, x, line.y[i], line.low ? line.low[i] : null, line.high ? line.high[i] : null, ...tools.basis(line.x ? line : data, 0, x)])));
     return rows;
   },
 };

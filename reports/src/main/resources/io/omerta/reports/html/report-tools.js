@@ -79,6 +79,28 @@ var tools = {
     return getComputedStyle(document.documentElement).getPropertyValue(name).trim();
   },
 
+  /**
+   * What a value rests on, if not on all replications and cases.
+   * @param {*} owner a chart or a line @param {number} row @param {number} at its abscissa, category or column @return {*}
+   */
+  partial(owner, row, at) {
+    return (owner.partial || []).find((each) => each.row === row && each.from <= at && at <= each.to);
+  },
+
+  /** The same in words, or "". @param {*} owner @param {number} row @param {number} at @return {string} */
+  among(owner, row, at) {
+    return (tools.partial(owner, row, at) || { text: "" }).text;
+  },
+
+  /** Headings for {@link basis}. */
+  BASIS: ["observed in", "of replications", "unfinished share"],
+
+  /** The same as cells, which are empty for a value that is not partial. @param {*} owner @param {number} row @param {number} at @return {!Array<?number>} */
+  basis(owner, row, at) {
+    const found = tools.partial(owner, row, at);
+    return found ? [found.observed, found.replications, found.unfinished] : [null, null, null];
+  },
+
   /** A value with its unit. @param {?number} value @param {string} unit */
   value(value, unit) {
     return value === null ? "–" : tools.number.format(value) + (unit ? " " + unit : "");

@@ -100,7 +100,7 @@
         } else if (first.kind === "bars") marks.bars(part, look);
         else if (first.kind === "boxes") marks.boxes(part);
         else marks.map(part);
-        if (parts.length > 1 && part.data.remark) part.live.append(tools.element("p", part.data.remark, "axis"));
+        if (part.data.remark) part.live.append(tools.element("p", part.data.remark, "remark"));
       });
     }
 
@@ -164,7 +164,6 @@
         part.live.addEventListener("keydown", (event) => plots.key(part, event));
       }
     });
-    if (parts.length === 1 && first.remark) figure.querySelector("figcaption").append(" " + first.remark);
     draw();
     let width = parts[0].live.clientWidth;
     new ResizeObserver(() => {

@@ -151,9 +151,10 @@ final class ChartDrawingTest {
 
         String[] stretches = columns.strip().split(" +");
 
-        assertEquals(2, stretches.length);
+        assertEquals(3, stretches.length);
+        assertTrue(stretches[1].length() < 24, "only the cross stands in the gap");
         int markerPixels = 12;
-        assertEquals(2, (double) (stretches[0].length() - markerPixels) / (stretches[1].length() - markerPixels), 0.05);
+        assertEquals(2, (double) (stretches[0].length() - markerPixels) / (stretches[2].length() - markerPixels), 0.05);
     }
 
     @Test

@@ -140,4 +140,32 @@ final class CurvesTest {
                 List.of("Little changes after that until 100 s."),
                 Curves.of(chart(late)).remarks());
     }
+
+    @Test
+    void aMissingValueIsNotTakenForNoChange() {
+        Chart.Series lost = rising("a", 10);
+        Arrays.fill(lost.y(), 20, AT.length, Double.NaN);
+        Curves curves = Curves.of(chart(lost));
+
+        assertTrue(Double.isNaN(curves.end()));
+        assertEquals(List.of("× No value: from 20 s to 100 s."), curves.remarks());
+    }
+
+    @Test
+    void aBandThatWidensIsAChange() {
+        double[] y = rising("a", 10).y();
+        double[] high = y.clone();
+        high[100] = 2;
+
+        assertTrue(Double.isNaN(
+                Curves.of(chart(Chart.Series.banded("a", AT, y, y, high))).end()));
+    }
+
+    @Test
+    void everyPointOfASweepIsShown() {
+        double[] y = {0, 1, 1};
+
+        assertTrue(Double.isNaN(Curves.of(chart(Chart.Series.banded("a", new double[] {0, 1, 100}, y, y, y)))
+                .end()));
+    }
 }

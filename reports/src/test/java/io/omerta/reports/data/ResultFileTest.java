@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.reports.GappedCharts;
 import io.omerta.reports.SampleRun;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
@@ -149,5 +150,26 @@ final class ResultFileTest {
         assertTrue(
                 message.contains("result.tables[0] is refused: table regions has a row of 3 cells under 4 columns"),
                 message);
+    }
+
+    @Test
+    void partialValuesOfChartsAreKept(@TempDir Path own) throws IOException {
+        RunResult sample = SampleRun.result();
+        String text = ResultFile.text(new RunResult(
+                sample.scenario(),
+                sample.title(),
+                sample.description(),
+                sample.completion(),
+                sample.manifest(),
+                sample.resolvedScenario(),
+                sample.verdicts(),
+                sample.metrics(),
+                sample.tables(),
+                GappedCharts.all(),
+                sample.notes(),
+                sample.highlights()));
+
+        assertEquals(5, text.split("\"partial\"", -1).length - 1);
+        assertEquals(text, ResultFile.text(ResultFile.read(Files.writeString(own.resolve(ResultFile.NAME), text))));
     }
 }

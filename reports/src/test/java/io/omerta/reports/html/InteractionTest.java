@@ -3,6 +3,7 @@ package io.omerta.reports.html;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import io.omerta.reports.Browser;
+import io.omerta.reports.GappedCharts;
 import io.omerta.reports.SampleRun;
 import io.omerta.reports.chart.ChartContext;
 import io.omerta.reports.chart.ChartData;
@@ -291,6 +292,79 @@ final class InteractionTest {
                                 + "const pixel = plot.ctx.getImageData(plot.valToPos(3, 'x', true), plot.valToPos(500.05, 'y', true), 1, 1).data;"
                                 + "say(pixel[2] - pixel[0] > 100);"
                                 + "const ticks = plot.axes[1]._values; say(new Set(ticks).size === ticks.length);",
+                        folder));
+    }
+
+    @Test
+    void everyKindOfFigureShowsAndExportsWhatIsMissingOrPartial(@TempDir Path folder) throws Exception {
+        List<String> said = said(
+                with(GappedCharts.all()),
+                "document.execCommand = () => say(document.querySelector('textarea').value.split('\\n').slice(2).map(row => row.split(',').slice(-3)).join(' | '));"
+                        + "for (const figure of document.querySelectorAll('figure')) { await shown(figure);"
+                        + " say(figure.querySelector('.remark').textContent.replace(/[×–○*] /g, '')); button(figure, 'copy as CSV').click();"
+                        + " const marks = figure.querySelector('table'); if (marks) say(/7\\*.*–/.test(marks.textContent)); }",
+                folder);
+
+        String remark = "No value: at 2. From only some replications or cases: at 1 " + GappedCharts.AMONG + ".";
+        String cells = "1,3,0.67 | ,,";
+        assertEquals(
+                List.of(
+                        remark, cells, remark, cells, remark, cells, "true", remark, cells, "true", remark, cells,
+                        "true"),
+                said);
+    }
+
+    /** Gives {@code plot}, and {@code pixel(x, y)} of its canvas, after a button of the first figure was pressed. */
+    private static String pressed(String label) {
+        return "const figure = await shown(document.querySelector('figure')); let plot; const draw = plots.draw;"
+                + "plots.draw = (part, look) => (plot = draw(part, look)); button(figure, '" + label
+                + "').click(); await frame(); await frame();"
+                + "const pixel = (x, y) => plot.ctx.getImageData(x, y, 1, 1).data;";
+    }
+
+    @Test
+    void aLineHasACrossWhereItHasNoValueAndARingWhereItIsPartial(@TempDir Path folder) throws Exception {
+        assertEquals(
+                List.of("cross true", "ring true", "a: no value"),
+                said(
+                        with(GappedCharts.all().subList(0, 1)),
+                        pressed("log")
+                                + "const cross = pixel(plot.valToPos(2, 'x', true), plot.bbox.top + plot.bbox.height - 8); say('cross ' + (cross[2] - cross[0] > 100));"
+                                + "say('ring ' + (pixel(plot.valToPos(1, 'x', true), plot.valToPos(7, 'y', true))[0] > 200));"
+                                + "figure.querySelector('.live').dispatchEvent(new KeyboardEvent('keydown', {key: 'End'})); await frame();"
+                                + "say(figure.querySelector('.hint').lastChild.textContent);",
+                        folder));
+    }
+
+    @Test
+    void aBandThatReachesAllIsCutAtTheEdgeOfItsComplement(@TempDir Path folder) throws Exception {
+        Chart.Series share = Chart.Series.banded(
+                "a", new double[] {0, 1}, new double[] {0.99, 0.99}, new double[] {0.95, 0.95}, new double[] {1, 1});
+        Chart chart =
+                new Chart.Lines("reached", "Share", "", TIME, Chart.Axis.linear("share", ""), List.of(share), false);
+
+        assertEquals(
+                List.of("true", "Intervals that reach 1 end at the edge."),
+                said(
+                        with(List.of(chart)),
+                        pressed("complement")
+                                + "const band = pixel(plot.valToPos(0.43, 'x', true), plot.bbox.top + plot.bbox.height - 5); say(band[2] - band[0] > 100);"
+                                + "say(figure.querySelector('.remark').textContent);",
+                        folder));
+    }
+
+    @Test
+    void theLineOfAnInstantStrikesThroughNoName(@TempDir Path folder) throws Exception {
+        assertEquals(
+                List.of("2 names, 0 struck"),
+                said(
+                        "const ctx = document.createElement('canvas').getContext('2d'); const names = []; const lines = [];"
+                                + "ctx.fillText = (text, x, y) => names.push({x, y, width: ctx.measureText(text).width});"
+                                + "ctx.fillRect = (x, y, width, height) => lines.push({x, y, width, height});"
+                                + "plots.shade({ctx, bbox: {left: 0, top: 40, width: 300, height: 100}, valToPos: (x) => x},"
+                                + " {shades: [{label: 'partition', from: 60, until: 200}, {label: 'double spend', from: 80, until: 80}]});"
+                                + "say(names.length + ' names, ' + names.filter(a => lines.some(b => b.x < a.x + a.width && a.x < b.x + b.width"
+                                + " && b.y < a.y && a.y - 9 < b.y + b.height)).length + ' struck');",
                         folder));
     }
 }

@@ -152,13 +152,7 @@ public final class Paper {
         for (String run : runs) {
             String label = isOneScenario && runs.size() > 1 ? variant(run) : run.replaceFirst("/.*", "");
             List<Chart.Series> own = lines(run, id).series();
-            own.forEach(each -> series.add(new Chart.Series(
-                    own.size() == 1 ? label : label + ": " + each.name(),
-                    each.x(),
-                    each.y(),
-                    each.low(),
-                    each.high(),
-                    each.dashed())));
+            own.forEach(each -> series.add(each.called(own.size() == 1 ? label : label + ": " + each.name())));
         }
         String first = runs.get(0);
         Chart.Lines like = lines(first, id);

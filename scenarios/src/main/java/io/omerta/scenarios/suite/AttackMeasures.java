@@ -76,15 +76,24 @@ final class AttackMeasures {
         return charts;
     }
 
-    /** The measures of one name that were observed: one axis cannot hold seconds and days, or coins and shares. */
+    /** One axis cannot hold seconds and days, or coins and shares. What was never observed keeps its place beside the others. */
     private static Map<String, List<Named>> byUnit(List<AttackResult> attacks, String name) {
         Map<String, List<Named>> byUnit = new LinkedHashMap<>();
-        all(attacks).stream()
-                .filter(each -> each.measure().name().equals(name)
-                        && Double.isFinite(each.measure().value()))
-                .forEach(each -> byUnit.computeIfAbsent(each.measure().unit(), unit -> new ArrayList<>())
-                        .add(each));
+        all(attacks).stream().filter(each -> each.measure().name().equals(name)).forEach(each -> byUnit.computeIfAbsent(
+                        each.measure().unit(), unit -> new ArrayList<>())
+                .add(each));
+        byUnit.values().removeIf(measures -> measures.stream()
+                .allMatch(each -> Double.isNaN(each.measure().value())));
         return byUnit;
+    }
+
+    private static List<Chart.Partial> partial(List<Named> measures) {
+        List<Chart.Partial> partial = new ArrayList<>();
+        for (int i = 0; i < measures.size(); i++) {
+            Measure measure = measures.get(i).measure();
+            partial.addAll(Chart.Partial.of(0, i, measure.observed(), measure.replications(), measure.unfinished()));
+        }
+        return partial;
     }
 
     private static String id(String name, String unit) {
@@ -103,7 +112,8 @@ final class AttackMeasures {
                 List.of("return"),
                 new double[][] {values(measures, Measure::value)},
                 new double[][] {values(measures, Measure::low)},
-                new double[][] {values(measures, Measure::high)});
+                new double[][] {values(measures, Measure::high)},
+                partial(measures));
     }
 
     private static double[] values(List<Named> measures, ToDoubleFunction<Measure> value) {
@@ -125,6 +135,7 @@ final class AttackMeasures {
                         .map(each -> each.measure().quantiles().stream()
                                 .mapToDouble(Double::doubleValue)
                                 .toArray())
-                        .toArray(double[][]::new));
+                        .toArray(double[][]::new),
+                partial(measures));
     }
 }

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.sweep;
 
-import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
@@ -82,19 +81,21 @@ final class SweepCharts {
             double[] y = new double[size];
             double[] low = new double[size];
             double[] high = new double[size];
+            List<Chart.Partial> partial = new ArrayList<>();
             for (int i = 0; i < size; i++) {
                 Estimate estimate = estimate(ascending.get(i) * names.size() + s, metric.name());
                 x[i] = scale.values().get(ascending.get(i));
                 y[i] = estimate.value();
                 low[i] = range.low(estimate);
                 high[i] = range.high(estimate);
+                partial.addAll(partial(ascending.get(i) * names.size() + s, metric, 0, x[i]));
             }
-            series.add(Chart.Series.banded(names.get(s), x, y, low, high));
+            series.add(new Chart.Series(names.get(s), x, y, low, high, false, partial));
         }
         return new Chart.Lines(
                 metric.name() + "-lines",
                 metric.label() + " by " + scale.label(),
-                "Mean over replications with the band of its confidence interval." + cuts(metric, range) + gaps(metric),
+                caption(metric, range),
                 scale.axis(),
                 Chart.Axis.linear(metric.label(), metric.unit()),
                 series,
@@ -108,56 +109,62 @@ final class SweepCharts {
         double[][] values = new double[names.size()][size];
         double[][] low = new double[names.size()][size];
         double[][] high = new double[names.size()][size];
+        List<Chart.Partial> partial = new ArrayList<>();
         for (int s = 0; s < names.size(); s++) {
             for (int i = 0; i < size; i++) {
                 Estimate estimate = estimate(i * names.size() + s, metric.name());
                 values[s][i] = estimate.value();
                 low[s][i] = range.low(estimate);
                 high[s][i] = range.high(estimate);
+                partial.addAll(partial(i * names.size() + s, metric, s, i));
             }
         }
         return new Chart.Bars(
                 metric.name() + "-bars",
                 metric.label() + " by " + across.label(),
-                "Mean over replications with its confidence interval." + cuts(metric, range) + gaps(metric),
+                caption(metric, range),
                 across.label(),
                 Chart.Axis.linear(metric.label(), metric.unit()),
                 across.values(),
                 names,
                 values,
                 low,
-                high);
+                high,
+                partial);
     }
 
     private Chart heatMap(Metric metric) {
         Sweep.Axis down = sweep.axes().get(0);
         Sweep.Axis across = sweep.axes().get(1);
         double[][] values = new double[down.values().size()][across.values().size()];
+        List<Chart.Partial> partial = new ArrayList<>();
         for (int i = 0; i < points.size(); i++) {
             int[] at = sweep.positions(i);
             values[at[0]][at[1]] = estimate(i, metric.name()).value();
+            partial.addAll(partial(i, metric, at[0], at[1]));
         }
         return new Chart.HeatMap(
                 metric.name() + "-map",
                 metric.label() + " by " + down.label() + " and " + across.label(),
-                "Mean over replications." + gaps(metric),
+                "Mean over replications.",
                 down.label(),
                 across.label(),
                 metric.label(),
                 metric.unit(),
                 down.values(),
                 across.values(),
-                values);
+                values,
+                partial);
     }
 
-    /** The values that a metric can take, where its intervals are cut off. */
+    /** The values that a metric can take, where its intervals are cut off. A single observation has none, not one of width 0. */
     private record Range(double least, double most) {
         double low(Estimate estimate) {
-            return estimate.hasInterval() ? Math.max(least, estimate.low()) : estimate.value();
+            return estimate.hasInterval() ? Math.max(least, estimate.low()) : Double.NaN;
         }
 
         double high(Estimate estimate) {
-            return estimate.hasInterval() ? Math.min(most, estimate.high()) : estimate.value();
+            return estimate.hasInterval() ? Math.min(most, estimate.high()) : Double.NaN;
         }
     }
 
@@ -177,23 +184,23 @@ final class SweepCharts {
                 isBounded && seen.getMax() <= whole ? whole : Double.POSITIVE_INFINITY);
     }
 
-    private String cuts(Metric metric, Range range) {
-        boolean isCut = IntStream.range(0, points.size())
+    private String caption(Metric metric, Range range) {
+        List<Estimate> intervals = IntStream.range(0, points.size())
                 .mapToObj(point -> estimate(point, metric.name()))
-                .anyMatch(mean -> mean.hasInterval() && (mean.low() < range.least() || mean.high() > range.most()));
-        return isCut ? " Intervals end at the limits of the metric." : "";
+                .filter(Estimate::hasInterval)
+                .toList();
+        if (intervals.isEmpty()) {
+            return "No point has two replications with a value, so there are no confidence intervals.";
+        }
+        boolean isCut = intervals.stream().anyMatch(mean -> mean.low() < range.least() || mean.high() > range.most());
+        return "Mean over replications with its confidence interval"
+                + (intervals.size() == points.size() ? "." : ", where at least two have a value.")
+                + (isCut ? " Intervals end at the limits of the metric." : "");
     }
 
-    /** What a caption says if some means are not of all replications or cases. */
-    private String gaps(Metric shown) {
-        long partial = points.stream()
-                .map(point -> point.get(shown.name()))
-                .filter(metric -> metric != null && !NumberText.among(metric).isEmpty())
-                .count();
-        return partial == 0
-                ? ""
-                : " At " + partial + " of " + points.size()
-                        + " points it excludes replications or unfinished cases; the table says how many.";
+    private List<Chart.Partial> partial(int point, Metric shown, int row, double at) {
+        Metric metric = points.get(point).get(shown.name());
+        return metric == null ? List.of() : Chart.Partial.of(row, at, metric);
     }
 
     private Estimate estimate(int point, String name) {

@@ -1,6 +1,8 @@
 package io.omerta.sim.record;
 
 import java.io.Serializable;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 
 /** A chart as data: what is drawn, never how. Every array is in the unit that its axis names. */
@@ -48,6 +50,66 @@ public sealed interface Chart {
     }
 
     /**
+     * Neighbouring values that rest on only some replications or cases. Those that get there are seldom like the others, so every
+     * drawing marks them. A value that rests on none is NaN.
+     *
+     * @param row the series of bars or the row of a heat map; 0 in other charts
+     * @param from the first abscissa, or the number of the first category or column
+     * @param to the last one
+     * @param observed the replications that have a value
+     * @param unfinished share of the cases that the value leaves out
+     */
+    record Partial(int row, double from, double to, long observed, long replications, double unfinished) {
+        /** The mean of a metric at one place; none if it rests on everything, or on nothing. */
+        public static List<Partial> of(int row, double at, Metric metric) {
+            return of(
+                    row, at, metric.estimate().count(), metric.perReplication().size(), metric.meanUnfinished());
+        }
+
+        /** The same from counts. */
+        public static List<Partial> of(int row, double at, long observed, long replications, double unfinished) {
+            return observed > 0 && (observed < replications || unfinished > Metric.HARMLESS_UNFINISHED)
+                    ? List.of(new Partial(row, at, at, observed, replications, unfinished))
+                    : List.of();
+        }
+
+        /** Where the mean of curves is not of all replications; NaN in a curve is no observation. */
+        public static List<Partial> ofCurves(double[] at, List<double[]> curves, int replications) {
+            List<Partial> all = new ArrayList<>();
+            long before = 0;
+            for (int i = 0; i < at.length; i++) {
+                int point = i;
+                long observed = curves.stream()
+                        .filter(curve -> !Double.isNaN(curve[point]))
+                        .count();
+                if (observed > 0 && observed < replications) {
+                    double from = observed == before ? all.remove(all.size() - 1).from : at[i];
+                    all.add(new Partial(0, from, at[i], observed, replications, 0));
+                }
+                before = observed;
+            }
+            return all;
+        }
+
+        /** Whether a value is one of them. */
+        public static boolean isAt(List<Partial> all, int row, double at) {
+            return all.stream().anyMatch(each -> each.row == row && each.from <= at && at <= each.to);
+        }
+
+        /** The same in another unit of the abscissa. */
+        public static List<Partial> scaled(List<Partial> all, double factor) {
+            return all.stream()
+                    .map(each -> each.at(each.row, each.from * factor, each.to * factor))
+                    .toList();
+        }
+
+        /** The same at another place. */
+        public Partial at(int otherRow, double otherFrom, double otherTo) {
+            return new Partial(otherRow, otherFrom, otherTo, observed, replications, unfinished);
+        }
+    }
+
+    /**
      * One line, with an optional band around it.
      *
      * @param x abscissae, ascending
@@ -56,11 +118,29 @@ public sealed interface Chart {
      * @param high upper edge of the band at each x, or an empty array for no band
      * @param dashed drawn dashed: a reference, a theory, a published figure
      */
-    record Series(String name, double[] x, double[] y, double[] low, double[] high, boolean dashed) {
+    record Series(
+            String name, double[] x, double[] y, double[] low, double[] high, boolean dashed, List<Partial> partial) {
         public Series {
+            partial = List.copyOf(partial);
             if (x.length != y.length || low.length != high.length || (low.length != 0 && low.length != x.length)) {
                 throw new IllegalArgumentException("series " + name + " has arrays of different lengths");
             }
+        }
+
+        /** One without partial values. */
+        public Series(String name, double[] x, double[] y, double[] low, double[] high, boolean dashed) {
+            this(name, x, y, low, high, dashed, List.of());
+        }
+
+        /** The same under another name. */
+        public Series called(String other) {
+            return new Series(other, x, y, low, high, dashed, partial);
+        }
+
+        /** The same in another unit of the abscissa. */
+        public Series scaled(double factor) {
+            double[] at = Arrays.stream(x).map(each -> each * factor).toArray();
+            return new Series(name, at, y, low, high, dashed, Partial.scaled(partial, factor));
         }
 
         public static Series line(String name, double[] x, double[] y) {
@@ -97,10 +177,25 @@ public sealed interface Chart {
             Axis y,
             List<String> series,
             double[] at,
-            double[][] values)
+            double[][] values,
+            List<Partial> partial)
             implements Chart {
         public StackedAreas {
             series = List.copyOf(series);
+            partial = List.copyOf(partial);
+        }
+
+        /** One without partial values. */
+        public StackedAreas(
+                String id,
+                String title,
+                String caption,
+                Axis x,
+                Axis y,
+                List<String> series,
+                double[] at,
+                double[][] values) {
+            this(id, title, caption, x, y, series, at, values, List.of());
         }
     }
 
@@ -121,11 +216,28 @@ public sealed interface Chart {
             List<String> series,
             double[][] values,
             double[][] low,
-            double[][] high)
+            double[][] high,
+            List<Partial> partial)
             implements Chart {
         public Bars {
             categories = List.copyOf(categories);
             series = List.copyOf(series);
+            partial = List.copyOf(partial);
+        }
+
+        /** One without partial values. */
+        public Bars(
+                String id,
+                String title,
+                String caption,
+                String categoryLabel,
+                Axis y,
+                List<String> categories,
+                List<String> series,
+                double[][] values,
+                double[][] low,
+                double[][] high) {
+            this(id, title, caption, categoryLabel, y, categories, series, values, low, high, List.of());
         }
     }
 
@@ -142,10 +254,24 @@ public sealed interface Chart {
             String categoryLabel,
             Axis y,
             List<String> categories,
-            double[][] quantiles)
+            double[][] quantiles,
+            List<Partial> partial)
             implements Chart {
         public Boxes {
             categories = List.copyOf(categories);
+            partial = List.copyOf(partial);
+        }
+
+        /** One without partial values. */
+        public Boxes(
+                String id,
+                String title,
+                String caption,
+                String categoryLabel,
+                Axis y,
+                List<String> categories,
+                double[][] quantiles) {
+            this(id, title, caption, categoryLabel, y, categories, quantiles, List.of());
         }
     }
 
@@ -164,11 +290,28 @@ public sealed interface Chart {
             String unit,
             List<String> rows,
             List<String> columns,
-            double[][] values)
+            double[][] values,
+            List<Partial> partial)
             implements Chart {
         public HeatMap {
             rows = List.copyOf(rows);
             columns = List.copyOf(columns);
+            partial = List.copyOf(partial);
+        }
+
+        /** One without partial values. */
+        public HeatMap(
+                String id,
+                String title,
+                String caption,
+                String rowLabel,
+                String columnLabel,
+                String valueLabel,
+                String unit,
+                List<String> rows,
+                List<String> columns,
+                double[][] values) {
+            this(id, title, caption, rowLabel, columnLabel, valueLabel, unit, rows, columns, values, List.of());
         }
     }
 }

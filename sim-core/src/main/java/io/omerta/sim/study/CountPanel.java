@@ -3,6 +3,7 @@ package io.omerta.sim.study;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
 import io.omerta.sim.stats.MeanInterval;
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 
@@ -40,6 +41,7 @@ public record CountPanel(
         double[][] mean = new double[1][names.size()];
         double[][] low = new double[1][names.size()];
         double[][] high = new double[1][names.size()];
+        List<Chart.Partial> partial = new ArrayList<>();
         for (int c = 0; c < names.size(); c++) {
             double[] observed = new double[panels.size()];
             for (int replication = 0; replication < observed.length; replication++) {
@@ -50,9 +52,10 @@ public record CountPanel(
             double least = Arrays.stream(observed).anyMatch(value -> value < 0) ? Double.NEGATIVE_INFINITY : 0;
             Estimate estimate = MeanInterval.studentT(observed, level);
             mean[0][c] = estimate.value();
+            partial.addAll(Chart.Partial.of(0, c, estimate.count(), observed.length, 0));
             low[0][c] = estimate.hasInterval() ? Math.max(least, estimate.low()) : estimate.value();
             high[0][c] = estimate.hasInterval() ? estimate.high() : estimate.value();
         }
-        return new Chart.Bars(id, title, caption, categoryLabel, y, names, List.of(series), mean, low, high);
+        return new Chart.Bars(id, title, caption, categoryLabel, y, names, List.of(series), mean, low, high, partial);
     }
 }

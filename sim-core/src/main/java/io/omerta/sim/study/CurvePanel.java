@@ -65,7 +65,7 @@ public record CurvePanel(
                     alike.add(new Curve(curve.name(), points.ordinates(panel.at, curve.y(), steps), curve.reference()));
                 }
             }
-            series.add(series(points.at(), alike, level));
+            series.add(series(points.at(), alike, panels.size(), level));
         }
         return new Chart.Lines(id, title, caption, x, y, series, steps);
     }
@@ -82,16 +82,21 @@ public record CurvePanel(
     }
 
     /** One curve of all replications that have it. */
-    private Chart.Series series(double[] points, List<Curve> alike, double level) {
+    private Chart.Series series(double[] points, List<Curve> alike, int replications, double level) {
         Curve first = alike.get(0);
         if (first.reference()) {
             return Chart.Series.reference(first.name(), points, first.y());
         }
-        PointwiseBand band = PointwiseBand.of(
-                        points, alike.stream().map(Curve::y).toList(), level)
-                .within(low, high);
-        return alike.size() < 2
-                ? Chart.Series.line(first.name(), points, band.mean())
-                : Chart.Series.banded(first.name(), points, band.mean(), band.low(), band.high());
+        List<double[]> observed = alike.stream().map(Curve::y).toList();
+        PointwiseBand band = PointwiseBand.of(points, observed, level).within(low, high);
+        boolean banded = alike.size() > 1;
+        return new Chart.Series(
+                first.name(),
+                points,
+                band.mean(),
+                banded ? band.low() : new double[0],
+                banded ? band.high() : new double[0],
+                false,
+                Chart.Partial.ofCurves(points, observed, replications));
     }
 }

@@ -1,6 +1,8 @@
 package io.omerta.sim.study;
 
 import io.omerta.sim.record.Chart;
+import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
 
@@ -34,19 +36,31 @@ public record MatrixPanel(
         CommonNames allColumns =
                 new CommonNames(panels.stream().map(MatrixPanel::columns).toList());
         double[][] mean = new double[allRows.names().size()][allColumns.names().size()];
+        List<Chart.Partial> partial = new ArrayList<>();
         for (int r = 0; r < mean.length; r++) {
             for (int c = 0; c < mean[r].length; c++) {
                 int row = r;
                 int column = c;
-                mean[r][c] = IntStream.range(0, panels.size())
+                double[] observed = IntStream.range(0, panels.size())
                         .mapToDouble(i -> panels.get(i).value(allRows.place(i, row), allColumns.place(i, column)))
                         .filter(value -> !Double.isNaN(value))
-                        .average()
-                        .orElse(Double.NaN);
+                        .toArray();
+                mean[r][c] = Arrays.stream(observed).average().orElse(Double.NaN);
+                partial.addAll(Chart.Partial.of(r, c, observed.length, panels.size(), 0));
             }
         }
         return new Chart.HeatMap(
-                id, title, caption, rowLabel, columnLabel, valueLabel, unit, allRows.names(), allColumns.names(), mean);
+                id,
+                title,
+                caption,
+                rowLabel,
+                columnLabel,
+                valueLabel,
+                unit,
+                allRows.names(),
+                allColumns.names(),
+                mean,
+                partial);
     }
 
     private double value(int row, int column) {

@@ -40,6 +40,11 @@ public final class MetricCharts implements ChartKinds {
         return Chart.Axis.linear(first.label(), first.unit());
     }
 
+    /** A replication without a value has no place on the axis, so the title, which pictures show too, counts them. */
+    private static String among(int observed, int all) {
+        return observed == all ? "" : ", in the " + observed + " of " + all + " replications with a value";
+    }
+
     /** The empirical distribution function of a metric over replications. */
     record Distribution(String metric) implements ChartRecipe {
         @Override
@@ -68,7 +73,7 @@ public final class MetricCharts implements ChartKinds {
             Chart.Axis axis = axis(study, metric);
             return List.of(new Chart.Lines(
                     "distribution-" + metric,
-                    "Distribution: " + axis.label(),
+                    "Distribution: " + axis.label() + among(sorted.length, all),
                     "Share of replications at or below each value"
                             + (sorted.length == all
                                     ? "."
@@ -126,8 +131,10 @@ public final class MetricCharts implements ChartKinds {
             Chart.Axis upward = axis(study, up);
             return List.of(new Chart.Lines(
                     "scatter-" + across + "-" + up,
-                    upward.label() + " by " + right.label(),
-                    "A point for each replication.",
+                    upward.label() + " by " + right.label() + among(order.length, xs.size()),
+                    order.length == xs.size()
+                            ? "A point for each replication."
+                            : "A point for each replication that has both values.",
                     right,
                     upward,
                     List.of(Chart.Series.line("replications", x, y)),

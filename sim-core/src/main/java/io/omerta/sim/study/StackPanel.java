@@ -33,6 +33,10 @@ public record StackPanel(CurvePanel layers) implements Panel {
                 layers.y(),
                 means.stream().map(Chart.Series::name).toList(),
                 means.get(0).x(),
-                means.stream().map(Chart.Series::y).toArray(double[][]::new));
+                means.stream().map(Chart.Series::y).toArray(double[][]::new),
+                means.stream()
+                        .flatMap(layer -> layer.partial().stream())
+                        .distinct()
+                        .toList());
     }
 }

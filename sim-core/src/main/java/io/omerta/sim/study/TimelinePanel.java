@@ -3,6 +3,7 @@ package io.omerta.sim.study;
 import io.omerta.sim.record.Chart;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.IntStream;
 
 /**
  * Amounts by time bucket, stacked by series; drawn as a rate: the amounts of all replications over the time for which they were
@@ -74,8 +75,22 @@ public record TimelinePanel(
         TimeScale scale = TimeScale.forSeconds(buckets * (width / 1e9));
         double[] at = new double[buckets];
         Arrays.setAll(at, b -> (b + 0.5) * width / 1e9 / scale.seconds());
+        List<double[]> seen = panels.stream()
+                .map(panel -> new ObservedBuckets(width, panel.fromNanos, panel.untilNanos))
+                .map(observed -> IntStream.range(0, buckets)
+                        .mapToDouble(b -> observed.nanos(b) > 0 ? 1 : Double.NaN)
+                        .toArray())
+                .toList();
         return new Chart.StackedAreas(
-                id, title, caption, Chart.Axis.linear(Chart.VIRTUAL_TIME, scale.unit()), y, common.names(), at, rates);
+                id,
+                title,
+                caption,
+                Chart.Axis.linear(Chart.VIRTUAL_TIME, scale.unit()),
+                y,
+                common.names(),
+                at,
+                rates,
+                Chart.Partial.ofCurves(at, seen, panels.size()));
     }
 
     /** By series and bucket; NaN where none of the replications was observed. */

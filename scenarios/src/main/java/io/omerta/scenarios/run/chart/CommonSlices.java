@@ -3,6 +3,7 @@ package io.omerta.scenarios.run.chart;
 import io.omerta.sim.record.Chart;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.DoubleUnaryOperator;
 
 /**
  * Rates of several variants over equally wide slices of virtual time. A burst is lower in a wider slice, so of two variants with
@@ -64,7 +65,11 @@ final class CommonSlices {
                     .average()
                     .orElse(Double.NaN));
         }
+        DoubleUnaryOperator slice = x -> at[Math.min(at.length - 1, (int) (x / (2 * at[0])))];
+        List<Chart.Partial> partial = chart.partial().stream()
+                .map(each -> each.at(0, slice.applyAsDouble(each.from()), slice.applyAsDouble(each.to())))
+                .toList();
         return new Chart.StackedAreas(
-                chart.id(), chart.title(), chart.caption(), chart.x(), chart.y(), chart.series(), at, values);
+                chart.id(), chart.title(), chart.caption(), chart.x(), chart.y(), chart.series(), at, values, partial);
     }
 }

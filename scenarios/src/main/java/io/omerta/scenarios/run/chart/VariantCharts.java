@@ -58,28 +58,46 @@ public final class VariantCharts {
         if (bars.series().size() != 1 || bars.categories().size() * variants > MOST_BARS) {
             return false;
         }
-        Chart.Bars own = beside(bars, List.of(variant), bars.values(), bars.low(), bars.high());
+        Chart.Bars own = beside(bars, List.of(variant), bars.values(), bars.low(), bars.high(), bars.partial());
         if (charts.get(bars.id()) instanceof Chart.Bars before) {
             if (!before.categories().equals(own.categories()) || !before.y().equals(own.y())) {
                 return false;
             }
             List<String> series = new ArrayList<>(before.series());
             series.add(variant);
+            List<Chart.Partial> partial = new ArrayList<>(before.partial());
+            own.partial().forEach(each -> partial.add(each.at(series.size() - 1, each.from(), each.to())));
             own = beside(
                     before,
                     series,
                     joined(before.values(), own.values()),
                     joined(before.low(), own.low()),
-                    joined(before.high(), own.high()));
+                    joined(before.high(), own.high()),
+                    partial);
         }
         charts.put(own.id(), own);
         return true;
     }
 
     private static Chart.Bars beside(
-            Chart.Bars c, List<String> series, double[][] values, double[][] low, double[][] high) {
+            Chart.Bars c,
+            List<String> series,
+            double[][] values,
+            double[][] low,
+            double[][] high,
+            List<Chart.Partial> partial) {
         return new Chart.Bars(
-                c.id(), c.title(), c.caption(), c.categoryLabel(), c.y(), c.categories(), series, values, low, high);
+                c.id(),
+                c.title(),
+                c.caption(),
+                c.categoryLabel(),
+                c.y(),
+                c.categories(),
+                series,
+                values,
+                low,
+                high,
+                partial);
     }
 
     private static double[][] joined(double[][] first, double[][] second) {
@@ -119,7 +137,7 @@ public final class VariantCharts {
         }
         for (Chart.Series own : rescaled(lines, x)) {
             String name = lines.series().size() == 1 ? variant : variant + ": " + own.name();
-            series.add(new Chart.Series(name, own.x(), own.y(), own.low(), own.high(), own.dashed()));
+            series.add(own.called(name));
         }
         charts.put(id, new Chart.Lines(id, lines.title(), lines.caption(), x, lines.y(), series, lines.steps()));
     }
@@ -140,20 +158,13 @@ public final class VariantCharts {
             return lines.series();
         }
         double factor = lines.x().secondsPerUnit() / x.secondsPerUnit();
-        return lines.series().stream()
-                .map(series -> new Chart.Series(
-                        series.name(),
-                        Arrays.stream(series.x()).map(at -> at * factor).toArray(),
-                        series.y(),
-                        series.low(),
-                        series.high(),
-                        series.dashed()))
-                .toList();
+        return lines.series().stream().map(series -> series.scaled(factor)).toList();
     }
 
     private static Chart named(Chart chart, String id, String title) {
         if (chart instanceof Chart.StackedAreas c) {
-            return new Chart.StackedAreas(id, title, c.caption(), c.x(), c.y(), c.series(), c.at(), c.values());
+            return new Chart.StackedAreas(
+                    id, title, c.caption(), c.x(), c.y(), c.series(), c.at(), c.values(), c.partial());
         }
         if (chart instanceof Chart.Bars c) {
             return new Chart.Bars(
@@ -166,10 +177,12 @@ public final class VariantCharts {
                     c.series(),
                     c.values(),
                     c.low(),
-                    c.high());
+                    c.high(),
+                    c.partial());
         }
         if (chart instanceof Chart.Boxes c) {
-            return new Chart.Boxes(id, title, c.caption(), c.categoryLabel(), c.y(), c.categories(), c.quantiles());
+            return new Chart.Boxes(
+                    id, title, c.caption(), c.categoryLabel(), c.y(), c.categories(), c.quantiles(), c.partial());
         }
         if (chart instanceof Chart.HeatMap c) {
             return new Chart.HeatMap(
@@ -182,7 +195,8 @@ public final class VariantCharts {
                     c.unit(),
                     c.rows(),
                     c.columns(),
-                    c.values());
+                    c.values(),
+                    c.partial());
         }
         throw new IllegalStateException("no way to rename " + chart.getClass());
     }
@@ -213,7 +227,8 @@ public final class VariantCharts {
                                 and(each.y(), last(each.y())),
                                 each.low().length == 0 ? each.low() : and(each.low(), last(each.low())),
                                 each.high().length == 0 ? each.high() : and(each.high(), last(each.high())),
-                                each.dashed()))
+                                each.dashed(),
+                                each.partial()))
                 .toList();
         return new Chart.Lines(lines.id(), lines.title(), lines.caption(), lines.x(), lines.y(), series, lines.steps());
     }

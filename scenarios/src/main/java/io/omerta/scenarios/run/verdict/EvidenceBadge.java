@@ -40,7 +40,8 @@ public record EvidenceBadge(List<Evidence> evidence) {
                     areas.y(),
                     areas.series(),
                     areas.at(),
-                    areas.values());
+                    areas.values(),
+                    areas.partial());
         }
         if (chart instanceof Chart.Bars bars) {
             return new Chart.Bars(
@@ -53,7 +54,8 @@ public record EvidenceBadge(List<Evidence> evidence) {
                     bars.series(),
                     bars.values(),
                     bars.low(),
-                    bars.high());
+                    bars.high(),
+                    bars.partial());
         }
         return chart;
     }
