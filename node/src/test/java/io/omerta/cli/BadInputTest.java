@@ -212,6 +212,7 @@ class BadInputTest {
             rum {}                 | unknown command 'rum', nearest match 'run'; try "omerta --help"
             run {} --variant few   | {}: unknown variant "few"; the scenario has no variants
             replay nowhere           | nowhere is not the directory of a run: it has no traces.json; try out/latest
+            view missing.yaml        | missing.yaml: no such file or folder; name a scenario file, or the folder of a run such as out/latest
             diff nowhere {}        | nowhere is not the directory of a run: it has no traces.json; try out/latest
             report nowhere/latest    | nowhere/latest is not the directory of a run: it has no result.json; "omerta run" creates that link
             report nowhere           | nowhere is not the directory of a run: it has no result.json; try out/latest

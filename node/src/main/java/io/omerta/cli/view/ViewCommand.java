@@ -87,6 +87,10 @@ public final class ViewCommand implements Callable<Integer> {
         if (replication != null && replication < 0) {
             throw new InvalidInputException("--replication counts from 0, but was " + replication);
         }
+        if (Files.notExists(run) && !run.endsWith("latest")) {
+            throw new InvalidInputException(
+                    run + ": no such file or folder; name a scenario file, or the folder of a run such as out/latest");
+        }
         Path counterexample = Files.isDirectory(run) ? run.resolve(CounterexampleFile.NAME) : run;
         if (Files.isRegularFile(counterexample) && counterexample.toString().endsWith(".txt")) {
             refuseChoice("a counterexample");

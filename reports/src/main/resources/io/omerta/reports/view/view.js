@@ -205,7 +205,7 @@ recording.open().then((data) => {
     const arrived = m.arrivals[which];
     const end = (i) => m.sent[arrived[i]] + m.took[arrived[i]];
     const until = recording.first(arrived.length, end, now + 1);
-    const last = arrived.slice(Math.max(0, until - 15), until).reverse();
+    const last = Array.from(arrived.slice(Math.max(0, until - 15), until)).reverse();
     const steps = [];
     for (let i = recording.first(s.count, (k) => s.at[k], now + 1) - 1; i >= 0 && steps.length < 15; i--) if (s.node[i] === which) steps.push(i);
     const parts = [element("p", "until " + recording.time(now), "soft")];
@@ -272,6 +272,24 @@ recording.open().then((data) => {
     });
   });
 
+  /** For a step in which a flush ends, the one that asked for it. A disk does them in order, and forgets them in a crash. */
+  const flushedFor = new Map();
+  const flushes = data.nodes.map(() => []);
+  const flushing = new Set(Array.from(data.texts.keys()).filter((text) => /^flush(ed)?$/m.test(data.texts[text])));
+  for (let i = 0; i < s.count && flushing.size > 0; i++) {
+    if (!flushing.has(s.what[i])) continue;
+    const asked = flushes[s.node[i]];
+    const crashes = data.status[s.node[i]].filter((change) => change.is === "crashed" && change.at < s.at[i]);
+    while (asked.length > 0 && crashes.some((crash) => crash.at >= s.at[asked[0]])) asked.shift();
+    recording.notes(data, i, /^flush(ed)?$/).forEach((line) => {
+      if (line === "flush") asked.push(i);
+      else if (asked.length > 0) flushedFor.set(i, asked.shift());
+    });
+  }
+
+  /** The step that sent what this one read, or asked for its flush; -1 if there is none. @param {number} i @return {number} */
+  const causeOf = (i) => (origin.has(i) ? data.sends.step[origin.get(i)] : flushedFor.get(i) < i ? flushedFor.get(i) : -1);
+
   const outlasting = data.marks.filter((mark) => mark.kind === "fault" && mark.until >= data.end);
 
   /** Whether a message may still be on its way at the end of the page. */
@@ -297,12 +315,15 @@ recording.open().then((data) => {
   /** The lines that a step printed, each with its time and node. @param {number} i @return {!Array<string>} */
   const printed = (i) => recording.notes(data, i, /^print: /).map((line) => recording.time(s.at[i]) + " " + data.nodes[s.node[i]] + ": " + line.slice("print: ".length));
 
+  /** Of a longer chain, the last link leads on. */
+  const CAUSES_MAX = 12;
+
   function step(i) {
     chosen = s.node[i];
     go(s.at[i]);
     const parts = [element("p", recording.time(s.at[i]) + ", " + name(s.node[i]))];
-    const from = origin.get(i);
-    const source = from === undefined ? -1 : data.sends.step[from];
+    const causes = [];
+    for (let cause = causeOf(i); cause >= 0 && causes.length < CAUSES_MAX; cause = causeOf(cause)) causes.push(cause);
     const lines = data.texts[s.what[i]].split("\n").filter((line) => !line.startsWith("print: "));
     const guards = lines.findIndex((line) => /^line \d+.* needs$/.test(line));
     const did = guards < 0 ? lines : lines.slice(0, guards);
@@ -312,7 +333,7 @@ recording.open().then((data) => {
     const said = data.contents[s.received[i]];
     const unkept = () => element("p", "Omitted to limit the page's size; omerta view --from " + Math.floor(s.at[i] / 1e6) + "s shows it.", "soft");
     if (said || s.sender[i] >= 0) parts.push(element("h2", "Message content"), said ? element("pre", said) : unkept());
-    if (source >= 0) parts.push(element("h2", "Caused by"), listing([link(recording.time(s.at[source]) + " " + told(source), () => step(source))]));
+    if (causes.length > 0) parts.push(element("h2", "Caused by"), listing(causes.map((cause) => link(recording.time(s.at[cause]) + " " + told(cause), () => step(cause)))));
     const out = sends.get(i) || [];
     if (out.length > 0)
       parts.push(
@@ -401,14 +422,25 @@ recording.open().then((data) => {
     const wanted = find("search").value.trim().toLowerCase();
     if (!wanted) return;
     const found = [];
-    data.nodes.forEach((text, i) => found.length < 40 && text.toLowerCase().includes(wanted) && found.push(link("node " + name(i), () => node(i))));
+    data.nodes.forEach((text, i) => found.length < 40 && name(i).toLowerCase().includes(wanted) && found.push(link("node " + name(i), () => node(i))));
     sessions.forEach((steps, session) => found.length < 60 && data.texts[session].toLowerCase().includes(wanted) && found.push(link("session " + data.texts[session], () => step(steps[0]))));
-    for (let i = 0; i < s.count && found.length < 80; i++) {
+    const has = (text) => Boolean(text) && text.toLowerCase().includes(wanted);
+    const lines = (text) => (has(text) ? text.split("\n").filter(has).slice(0, 5) : []);
+    const events = [...data.marks.map((mark) => ({ at: mark.from, text: mark.text })), ...data.status.flat().map((change) => ({ at: change.at, text: data.nodes[change.node] + " " + change.text }))];
+    events.forEach((event) => found.length < 70 && has(event.text) && found.push(link(recording.time(event.at) + " " + event.text, () => go(event.at))));
+    find("story").querySelectorAll("button").forEach((line) => has(line.textContent) && found.push(link(Array.from(line.children, (part) => part.textContent).join(" "), () => line.click())));
+    for (let i = 0; i < s.count && found.length < 150; i++) {
       const text = told(i);
       if (text.toLowerCase().includes(wanted)) found.push(link(recording.time(s.at[i]) + " " + text, () => step(i)));
-      else if (prints.has(s.what[i])) printed(i).filter((line) => line.toLowerCase().includes(wanted)).slice(0, 5).forEach((line) => found.push(link(line, () => step(i))));
+      else {
+        const said = [data.texts[s.what[i]], data.contents[s.received[i]], ...(sends.get(i) || []).filter((send) => !received.has(send)).map((send) => data.texts[data.sends.name[send]])];
+        said.flatMap(lines).forEach((line) => found.push(link(recording.time(s.at[i]) + " " + data.nodes[s.node[i]] + ": " + line.replace(/^print: /, ""), () => step(i))));
+      }
     }
-    for (let i = 0; i < m.count && found.length < 100; i++) if (data.texts[m.kind[i]].toLowerCase().includes(wanted)) found.push(link(recording.time(m.sent[i]) + " " + about(i), () => message(i)));
+    for (let i = 0; i < m.count && found.length < 170; i++) {
+      const lost = m.dropped[i] < 0 ? "" : ", " + fate(i);
+      if (has(data.texts[m.kind[i]] + lost)) found.push(link(recording.time(m.sent[i]) + " " + about(i) + lost, () => message(i)));
+    }
     panel(found.length === 0 ? "No match for “" + wanted + "”" : "Found", [listing(found)]);
   });
 

@@ -36,6 +36,10 @@ final class ViewPageTest {
         return recording;
     }
 
+    private static final String SEARCH =
+            "const search = (text) => { const field = document.getElementById('search'); field.value = text;"
+                    + " field.dispatchEvent(new Event('change')); return [...document.querySelectorAll('#detail button')]; };";
+
     private static String after(String html, String actions, Path folder) throws IOException, InterruptedException {
         return Browser.after(html, "await until(() => document.body.dataset.ready);" + actions, folder);
     }
@@ -262,5 +266,70 @@ final class ViewPageTest {
                 folder);
 
         assertEquals(List.of("sent at 00:00:00.000, took 7,200 s, 100 bytes", "02:00:00.000"), Browser.said(seen));
+    }
+
+    @Test
+    void aNodeListsTheMessagesThatItReceived(@TempDir Path folder) throws Exception {
+        String seen = after(
+                ViewPage.html(recording("a node")),
+                "document.getElementById('what').value = 'dropped'; document.getElementById('next').click();"
+                        + SEARCH + "search('b, Japan')[0].click();"
+                        + "say([...document.querySelectorAll('#detail .list')].pop().querySelector('button').textContent);",
+                folder);
+
+        assertEquals(List.of("00:00:00.030 news a → b"), Browser.said(seen));
+    }
+
+    /** A server answers once its flush is done. An earlier flush was lost in a crash. */
+    private static Recording flushing() {
+        Recording recording = new Recording(new Recording.Stage(
+                "flush", "", List.of("Europe"), List.of("europe"), new int[] {0, 0}, List.of("client", "server")));
+        recording.step(MILLI, 1, "all", "server", "start", -1, "", "", "write: cell\nflush");
+        recording.status(2 * MILLI, 1, Recording.Status.CRASHED, "crashes");
+        recording.step(2 * MILLI, 1, "all", "server", "crash", -1, "", "", "lost: cell");
+        recording.status(3 * MILLI, 1, Recording.Status.UP, "restarts");
+        recording.sent(
+                recording.step(4 * MILLI, 0, "all", "client", "timer call", -1, "", "", ""), 1, "request", "seven");
+        recording.step(5 * MILLI, 1, "all", "server", "request", 0, "seven", "", "write: cell\nflush");
+        recording.sent(
+                recording.step(6 * MILLI, 1, "all", "server", "timer flush", -1, "", "", "flushed"), 0, "reply", "ok");
+        recording.step(7 * MILLI, 0, "all", "client", "reply", 1, "ok", "", "");
+        recording.message(8 * MILLI, 8 * MILLI, 0, 1, "ping", 1, "partition");
+        recording.mark(new Recording.Mark("fault", "slow disk", MILLI, 2 * MILLI));
+        return recording;
+    }
+
+    @Test
+    void theCausesOfAReplyLeadThroughAFlushToTheRequest(@TempDir Path folder) throws Exception {
+        String seen = after(
+                ViewPage.html(flushing()),
+                SEARCH
+                        + "search('client: reply')[0].click(); document.querySelectorAll('#detail button').forEach(cause => say(cause.textContent));",
+                folder);
+
+        assertEquals(
+                List.of(
+                        "00:00:00.006 server: timer flush",
+                        "00:00:00.005 server: request",
+                        "00:00:00.004 client: timer call"),
+                Browser.said(seen));
+    }
+
+    @Test
+    void theSearchFindsEveryKindOfText(@TempDir Path folder) throws Exception {
+        String seen = after(
+                ViewPage.html(flushing()),
+                SEARCH
+                        + "['lost', 'seven', 'restarts', 'slow', 'partition'].forEach(word => say(search(word).map(found => found.textContent).join(' | ')));",
+                folder);
+
+        assertEquals(
+                List.of(
+                        "00:00:00.002 server: lost: cell",
+                        "00:00:00.005 server: seven",
+                        "00:00:00.003 server restarts",
+                        "00:00:00.001 slow disk",
+                        "00:00:00.008 ping client → server, dropped: partition"),
+                Browser.said(seen));
     }
 }
