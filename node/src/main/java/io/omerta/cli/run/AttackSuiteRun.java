@@ -49,6 +49,7 @@ final class AttackSuiteRun {
     private final Path folder;
     private final List<String> only;
     private final @Nullable Path baseline;
+    private List<String> planned = List.of();
     private List<Entry> retired = List.of();
 
     /**
@@ -89,6 +90,7 @@ final class AttackSuiteRun {
         if (part != null) {
             return part;
         }
+        planned = entries.stream().map(Entry::key).toList();
         retired = all.stream().filter(entry -> !entries.contains(entry)).toList();
         try (Interruption interruption = new Interruption(series.terminal())) {
             return run(entries, before, interruption.token());
@@ -180,13 +182,19 @@ final class AttackSuiteRun {
         return text + " ".repeat(Math.max(0, width - text.length()));
     }
 
+    /** Whether an attack of the baseline would have been run, had it not been removed or retired. */
+    private boolean isGone(AttackResult was) {
+        return !planned.contains(was.key())
+                && (only.isEmpty() || only.stream().anyMatch(wanted -> AttackFolder.selects(wanted, was.id())));
+    }
+
     private CliExit finish(
             Suite suite, List<Attacked> attacks, Totals totals, @Nullable AttackRecord before, RunDirectory directory)
             throws IOException {
         List<AttackResult> results = attacks.stream().map(Attacked::result).toList();
         BaselineComparison comparison = before == null
                 ? BaselineComparison.none()
-                : BaselineComparison.of(String.valueOf(baseline), before, results);
+                : BaselineComparison.of(String.valueOf(baseline), before, results, this::isGone);
         RunResult result = series.runOptions()
                 .withWarnings(AttackSuite.of(
                         suite,

@@ -85,7 +85,7 @@ public final class AttackFolder {
     }
 
     /** "A1" selects "A1b" and "A1-apart" too, but not "A10". "A" selects them all. */
-    private static boolean selects(String wanted, String id) {
+    public static boolean selects(String wanted, String id) {
         return !wanted.isEmpty()
                 && id.startsWith(wanted)
                 && (wanted.length() == 1 || id.substring(wanted.length()).matches("|[^0-9].*"));

@@ -14,6 +14,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -77,8 +78,10 @@ public final class BaselineComparison {
      * Compares a run with an earlier one.
      *
      * @param baseline name of the earlier run, for people
+     * @param isGone whether an attack is no longer in the suite, as opposed to not selected or not reached
      */
-    public static BaselineComparison of(String baseline, AttackRecord before, List<AttackResult> now) {
+    public static BaselineComparison of(
+            String baseline, AttackRecord before, List<AttackResult> now, Predicate<AttackResult> isGone) {
         BaselineComparison comparison = new BaselineComparison(baseline);
         Map<String, AttackResult> earlier = new LinkedHashMap<>();
         before.attacks().forEach(attack -> earlier.put(attack.key(), attack));
@@ -90,6 +93,9 @@ public final class BaselineComparison {
                 comparison.compare(was, attack);
             }
         }
+        before.attacks().stream()
+                .filter(isGone)
+                .forEach(was -> comparison.add(was, "", "attack", AttackSuite.words(was.outcome()), "absent"));
         return comparison;
     }
 

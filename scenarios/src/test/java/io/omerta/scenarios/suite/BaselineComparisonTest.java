@@ -59,7 +59,7 @@ class BaselineComparisonTest {
     @Test
     void anAttackThatTheBaselineDoesNotKnowIsAChange() {
         AttackRecord empty = new AttackRecord("unknown", List.of());
-        String line = BaselineComparison.of("before", empty, List.of(attack(0, days(1))))
+        String line = BaselineComparison.of("before", empty, List.of(attack(0, days(1))), any -> false)
                 .lines()
                 .get(0);
 
@@ -105,7 +105,8 @@ class BaselineComparisonTest {
     }
 
     private static BaselineComparison compare(AttackResult before, AttackResult now) {
-        return BaselineComparison.of("before", new AttackRecord("unknown", List.of(before)), List.of(now));
+        return BaselineComparison.of(
+                "before", new AttackRecord("unknown", List.of(before)), List.of(now), any -> false);
     }
 
     private static AttackResult attack(int succeeded, Measure measure) {

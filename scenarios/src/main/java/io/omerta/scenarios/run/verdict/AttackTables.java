@@ -8,8 +8,11 @@ import io.omerta.scenarios.run.Occurrences;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Table;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.stream.Collectors;
 
 /** What the report of a run tells of its attack. */
 public final class AttackTables {
@@ -47,11 +50,17 @@ public final class AttackTables {
                                 : " in " + alike.size() + " of " + defended.size() + " variants"));
             }
         }
-        trials.stream()
+        Map<String, List<AttackTrial>> controls = trials.stream()
                 .filter(AttackTrial::isControl)
-                .forEach(trial -> parts.add("without "
-                        + String.join(" and ", trial.without())
-                        + (trial.outcome() == Outcome.HELD ? " it succeeded" : " it " + became(trial))));
+                .collect(Collectors.groupingBy(
+                        trial -> String.join(" and ", trial.without()), LinkedHashMap::new, Collectors.toList()));
+        controls.forEach((off, all) -> all.stream()
+                .collect(Collectors.groupingBy(
+                        trial -> trial.outcome() == Outcome.HELD ? "succeeded" : became(trial),
+                        LinkedHashMap::new,
+                        Collectors.counting()))
+                .forEach((became, count) -> parts.add("without " + off + " it " + became
+                        + (count == all.size() ? "" : " in " + count + " of " + all.size() + " variants"))));
         return parts.isEmpty() ? "" : Sentence.of(parts);
     }
 
