@@ -40,9 +40,11 @@ public final class MetricCharts implements ChartKinds {
         return Chart.Axis.linear(first.label(), first.unit());
     }
 
-    /** A replication without a value has no place on the axis, so the title, which pictures show too, counts them. */
-    private static String among(int observed, int all) {
-        return observed == all ? "" : ", in the " + observed + " of " + all + " replications with a value";
+    /** A replication without a value has no place on the axis, and makes the whole series partial. */
+    private static Chart.Series series(String name, double[] x, double[] y, int observed, int all) {
+        List<Chart.Partial> partial =
+                observed == all ? List.of() : List.of(new Chart.Partial(0, x[0], x[x.length - 1], observed, all, 0));
+        return new Chart.Series(name, x, y, new double[0], new double[0], false, partial);
     }
 
     /** The empirical distribution function of a metric over replications. */
@@ -73,14 +75,11 @@ public final class MetricCharts implements ChartKinds {
             Chart.Axis axis = axis(study, metric);
             return List.of(new Chart.Lines(
                     "distribution-" + metric,
-                    "Distribution: " + axis.label() + among(sorted.length, all),
-                    "Share of replications at or below each value"
-                            + (sorted.length == all
-                                    ? "."
-                                    : ", among the " + sorted.length + " of " + all + " that have a value."),
+                    "Distribution: " + axis.label(),
+                    "Share of replications at or below each value, among those that have a value.",
                     axis,
                     Chart.Axis.linear("replications", ""),
-                    List.of(Chart.Series.line(metric, x, share)),
+                    List.of(series(metric, x, share, sorted.length, all)),
                     true));
         }
     }
@@ -131,13 +130,11 @@ public final class MetricCharts implements ChartKinds {
             Chart.Axis upward = axis(study, up);
             return List.of(new Chart.Lines(
                     "scatter-" + across + "-" + up,
-                    upward.label() + " by " + right.label() + among(order.length, xs.size()),
-                    order.length == xs.size()
-                            ? "A point for each replication."
-                            : "A point for each replication that has both values.",
+                    upward.label() + " by " + right.label(),
+                    "A point for each replication that has both values.",
                     right,
                     upward,
-                    List.of(Chart.Series.line("replications", x, y)),
+                    List.of(series("replications", x, y, order.length, xs.size())),
                     false));
         }
     }

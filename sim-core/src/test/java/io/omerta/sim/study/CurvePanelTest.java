@@ -46,6 +46,7 @@ class CurvePanelTest {
                 .get(0);
 
         assertArrayEquals(new double[] {2, 5, Double.NaN}, line.y());
+        assertEquals(Chart.Partial.of(0, line.x()[1], 1, 2, 0), line.partial());
     }
 
     @Test

@@ -67,9 +67,11 @@ class MetricChartsTest {
     void aDistributionOfSomeReplicationsSaysOfHowMany() {
         Study study = study(new double[][] {{3, 0}, {Double.NaN, 0}, {2, 0}});
 
-        String caption =
-                new MetricCharts.Distribution("size").charts(study).get(0).caption();
+        Chart.Lines chart = (Chart.Lines)
+                new MetricCharts.Distribution("size").charts(study).get(0);
 
-        assertTrue(caption.endsWith("among the 2 of 3 that have a value."), caption);
+        assertEquals(
+                List.of(new Chart.Partial(0, 2, 3, 2, 3, 0)),
+                chart.series().get(0).partial());
     }
 }
