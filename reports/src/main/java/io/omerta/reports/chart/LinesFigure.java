@@ -48,6 +48,7 @@ final class LinesFigure {
             plot.mark(series, colour);
             legend.add(ChartStyle.lineEntry(series.name(), colour, stroke));
         }
+        x.reach(VirtualTimes.isOver(chart) ? 0 : Double.NaN);
         x.endAt(curves.end());
         List<String> remarks = new ArrayList<>(curves.remarks());
         remarks.addAll(x.remarks());

@@ -18,6 +18,7 @@ import com.fasterxml.jackson.databind.introspect.AnnotatedClass;
 import com.fasterxml.jackson.databind.introspect.JacksonAnnotationIntrospector;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.sim.record.Chart;
+import io.omerta.sim.record.Highlights;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
@@ -73,6 +74,7 @@ public final class JsonFormat {
                 .addMixIn(Chart.Bars.class, Partials.class)
                 .addMixIn(Chart.Boxes.class, Partials.class)
                 .addMixIn(Chart.HeatMap.class, Partials.class)
+                .addMixIn(Highlights.class, Losses.class)
                 .addModule(SeedText.module())
                 .addHandler(SeedText.skipping())
                 .build();
@@ -112,6 +114,12 @@ public final class JsonFormat {
         @JsonSubTypes.Type(value = Chart.HeatMap.class, name = "heat_map")
     })
     private interface ChartKinds {}
+
+    /** Most runs have none. */
+    private interface Losses {
+        @JsonInclude(JsonInclude.Include.NON_EMPTY)
+        List<String> losses();
+    }
 
     /** Most charts have none. */
     private interface Partials {

@@ -24,6 +24,7 @@ public final class ResultFile {
     private static final String ANSWER = "answer";
     private static final String UNFINISHED = "unfinished";
     private static final String PARTIAL = "partial";
+    private static final String LOSSES = "losses";
     private static final String KIND = "kind";
     private static final String WARNINGS = "identified_warnings";
 
@@ -45,7 +46,7 @@ public final class ResultFile {
         return FORMAT.read(file, ResultFile::complete).result();
     }
 
-    /** Earlier results lack highlights or their answer, the ids of warnings, and the kinds of metrics and what they leave out. Charts omit an empty list of partial values. */
+    /** Earlier results lack highlights or their answer, the ids of warnings, and the kinds of metrics and what they leave out. Empty lists of partial values and of losses are omitted. */
     private static void complete(JsonNode file) {
         if (!(file.get("result") instanceof ObjectNode result)) {
             return;
@@ -78,6 +79,9 @@ public final class ResultFile {
             result.set(HIGHLIGHTS, JsonFormat.strictMapper().valueToTree(Highlights.NONE));
         } else if (result.get(HIGHLIGHTS) instanceof ObjectNode highlights && !highlights.has(ANSWER)) {
             highlights.put(ANSWER, Highlights.NONE.answer());
+        }
+        if (result.get(HIGHLIGHTS) instanceof ObjectNode highlights && !highlights.has(LOSSES)) {
+            highlights.putArray(LOSSES);
         }
     }
 }

@@ -12,7 +12,6 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -27,7 +26,12 @@ class MainJobTest {
 
         run.result().verdicts().forEach(verdict -> assertEquals(Outcome.HELD, verdict.outcome(), verdict::toString));
         assertReadmeShows(Runs.metrics(run));
-        assertEquals(Set.of(List.of(8.0, 15.0), List.of(7.0, 0.0)), ledgersThatCountEachRival(run));
+        assertEquals(
+                Map.of("payment to node_15", List.of(8.0, 15.0), "payment to node_14", List.of(7.0, 0.0)),
+                ledgersThatCountEachRival(run));
+        assertEquals(
+                List.of("node_14 lost 6 cr of VM time to node_0."),
+                run.result().highlights().losses());
     }
 
     @Test
@@ -36,16 +40,13 @@ class MainJobTest {
     }
 
     /** For each payment of the double spend, the values that its curve takes, in order. */
-    private static Set<List<Double>> ledgersThatCountEachRival(RunOutcome run) {
+    private static Map<String, List<Double>> ledgersThatCountEachRival(RunOutcome run) {
         return run.result().charts().stream()
                 .filter(chart -> chart.id().equals("double-spend"))
                 .flatMap(chart -> ((Chart.Lines) chart).series().stream())
-                .map(series -> Arrays.stream(series.y())
-                        .filter(Double::isFinite)
-                        .distinct()
-                        .boxed()
-                        .toList())
-                .collect(Collectors.toSet());
+                .collect(Collectors.toMap(
+                        Chart.Series::name,
+                        series -> Arrays.stream(series.y()).distinct().boxed().toList()));
     }
 
     private static RunOutcome withLedgersThatDiffered(String file) {

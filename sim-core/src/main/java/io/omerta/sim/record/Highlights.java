@@ -10,13 +10,21 @@ import java.util.List;
  * @param lead names of metrics, charts and tables that answer the scenario's question, most important first; empty if nobody
  *     said
  * @param stretches times in which something was different from the rest of the run
+ * @param losses sentences that say who lost what to whom, the greatest first
  */
-public record Highlights(String answer, List<String> lead, List<Stretch> stretches) implements Serializable {
+public record Highlights(String answer, List<String> lead, List<Stretch> stretches, List<String> losses)
+        implements Serializable {
     public static final Highlights NONE = new Highlights("", List.of(), List.of());
 
     public Highlights {
         lead = List.copyOf(lead);
         stretches = List.copyOf(stretches);
+        losses = losses == null ? List.of() : List.copyOf(losses); // older shards store none
+    }
+
+    /** Of a run in which nobody lost anything. */
+    public Highlights(String answer, List<String> lead, List<Stretch> stretches) {
+        this(answer, lead, stretches, List.of());
     }
 
     /** Of a run whose answer follows from its metrics. */

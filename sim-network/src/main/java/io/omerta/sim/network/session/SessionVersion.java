@@ -54,6 +54,11 @@ interface SessionVersion {
         return List.of();
     }
 
+    /** Who lost what to whom, the greatest first. */
+    default List<String> losses() {
+        return List.of();
+    }
+
     default List<Notice> notices() {
         return List.of();
     }

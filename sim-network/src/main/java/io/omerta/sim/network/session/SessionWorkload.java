@@ -400,9 +400,11 @@ public final class SessionWorkload implements Workload {
     @Override
     public Highlights highlights() {
         return new Highlights(
+                "",
                 job == null ? version.lead() : job.lead(),
                 Stream.concat(population.members().nights(kernel.now()).stream(), version.marks().stream())
-                        .toList());
+                        .toList(),
+                version.losses());
     }
 
     /** A chart of the network, by the kinds of frames if it shows traffic. */

@@ -128,6 +128,11 @@ final class SessionsV2 implements SessionVersion {
     }
 
     @Override
+    public List<String> losses() {
+        return audit.losses();
+    }
+
+    @Override
     public List<Notice> notices() {
         return audit.notices();
     }

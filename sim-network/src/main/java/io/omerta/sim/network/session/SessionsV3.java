@@ -231,6 +231,11 @@ final class SessionsV3 implements SessionVersion {
     }
 
     @Override
+    public List<String> losses() {
+        return watch.losses();
+    }
+
+    @Override
     public List<Notice> notices() {
         return audit.notGuaranteedMicros() == 0
                 ? List.of()

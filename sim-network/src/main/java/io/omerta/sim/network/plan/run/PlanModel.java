@@ -9,6 +9,7 @@ import io.omerta.sim.network.plan.MoveKind;
 import io.omerta.sim.network.plan.PlanResult;
 import io.omerta.sim.network.session.SessionListener;
 import io.omerta.sim.network.session.WatchedSessions;
+import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.WarningId;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Notice;
@@ -21,6 +22,7 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.TimeUnit;
 import java.util.function.ToLongFunction;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** One replication of a plan on full nodes. */
@@ -197,6 +199,20 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
             }
         }
         return missed;
+    }
+
+    @Override
+    public Highlights highlights() {
+        String accounts = challenge.means().accounts().stream()
+                .map(Challenge.Account::name)
+                .collect(Collectors.joining(", "));
+        String attacker = accounts.isEmpty() ? "Against the attacker: " : "Against the attacker (" + accounts + "): ";
+        return new Highlights(
+                "",
+                List.of(),
+                List.of(),
+                loss().filter(loss -> loss.micros() > 0).map(loss -> attacker + loss.text()).stream()
+                        .toList());
     }
 
     @Override

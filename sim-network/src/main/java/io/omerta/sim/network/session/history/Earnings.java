@@ -97,6 +97,11 @@ public final class Earnings {
         return folded.plus(unfolded);
     }
 
+    /** VM time beyond what counts in all of these ledgers. */
+    static long unpaidMicros(Sale sale, List<History> histories) {
+        return Math.max(0, sale.servedMicros - leastMicros(sale, histories, History::ledger));
+    }
+
     private static long leastMicros(Sale sale, List<History> histories, Function<History, Ledger> which) {
         long least = histories.isEmpty() ? 0 : sale.earnedMicros;
         for (int i = 0; i < histories.size() && least > 0; i++) {

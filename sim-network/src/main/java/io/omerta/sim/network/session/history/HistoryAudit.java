@@ -10,6 +10,7 @@ import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.sim.network.session.check.Findings;
+import io.omerta.sim.network.session.check.UnpaidTime;
 import io.omerta.sim.stats.Tally;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -380,6 +381,21 @@ public final class HistoryAudit {
     /** What was lost outside the assumptions of the properties; known after {@link #end}. */
     public long notGuaranteedMicros() {
         return notGuaranteedMicros;
+    }
+
+    /** The parts of {@link Earnings.Totals#unpaidByAttackers}. */
+    UnpaidTime unpaidTime(List<History> histories) {
+        UnpaidTime unpaid = new UnpaidTime();
+        earnings.all().stream()
+                .filter(sale -> !isHonest(sale.consumer()))
+                .forEach(sale -> unpaid.add(
+                        nodes.name(sale.provider()), nameOf(sale.consumer()), Earnings.unpaidMicros(sale, histories)));
+        return unpaid;
+    }
+
+    String nameOf(PeerId peer) {
+        int node = nodes.node(peer);
+        return node < 0 ? "an outsider" : nodes.name(node);
     }
 
     private boolean isHonest(PeerId peer) {

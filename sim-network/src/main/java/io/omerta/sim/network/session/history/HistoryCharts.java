@@ -5,6 +5,7 @@ import io.omerta.sim.record.Chart;
 import io.omerta.sim.study.CurvePanel;
 import io.omerta.sim.study.Panel;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.function.ToDoubleFunction;
 import java.util.stream.IntStream;
@@ -17,11 +18,7 @@ final class HistoryCharts {
     private static final int POINTS_MAX = 480;
 
     /** @param counting how many ledgers count each of the two entries of the first double spend; empty before it */
-    record Point(Earnings.Totals earnings, double differing, List<Long> counting) {
-        double counting(int rival) {
-            return counting.isEmpty() ? Double.NaN : counting.get(rival);
-        }
-    }
+    record Point(Earnings.Totals earnings, double differing, List<Long> counting) {}
 
     private List<Point> points = new ArrayList<>(List.of(new Point(Earnings.Totals.NONE, 0, List.of())));
     private long stepNanos = 10 * VirtualTime.MINUTE;
@@ -51,8 +48,12 @@ final class HistoryCharts {
         }
     }
 
-    /** None for a run of under an hour. */
-    List<Panel> panels(long endNanos, boolean hasAttackers) {
+    /**
+     * None for a run of under an hour.
+     *
+     * @param rivals names of the two entries of the first double spend
+     */
+    List<Panel> panels(long endNanos, boolean hasAttackers, List<String> rivals) {
         if (endNanos < VirtualTime.HOUR) {
             return List.of();
         }
@@ -85,17 +86,25 @@ final class HistoryCharts {
                         hours,
                         List.of(curve("accounts that differ", hours, Point::differing)))));
         if (!points.get(hours.length - 1).counting.isEmpty()) {
-            panels.add(panel(
+            int before = (int)
+                    points.stream().takeWhile(point -> point.counting.isEmpty()).count();
+            List<CurvePanel.Curve> counts = IntStream.range(0, 2)
+                    .mapToObj(rival -> new CurvePanel.Curve(
+                            rivals.get(rival),
+                            points.subList(before, hours.length).stream()
+                                    .mapToDouble(point -> point.counting.get(rival))
+                                    .toArray(),
+                            false))
+                    .toList();
+            panels.add(new RivalsPanel(panel(
                     "double-spend",
                     "Ledgers that count each payment of a double spend",
                     "One account has signed two entries for the same place in its chain; this is the run's first such pair."
                             + " Both count in the end only if the account repeats the loser and has the money. "
                             + whose,
                     Chart.Axis.linear("ledgers", ""),
-                    hours,
-                    List.of(
-                            curve("first payment", hours, point -> point.counting(0)),
-                            curve("second payment", hours, point -> point.counting(1)))));
+                    Arrays.copyOfRange(hours, before, hours.length),
+                    counts)));
         }
         return panels;
     }
@@ -105,7 +114,7 @@ final class HistoryCharts {
                 name, points.stream().limit(hours.length).mapToDouble(value).toArray(), false);
     }
 
-    private static Panel panel(
+    private static CurvePanel panel(
             String id, String title, String caption, Chart.Axis y, double[] hours, List<CurvePanel.Curve> curves) {
         Chart.Axis x = Chart.Axis.linear(Chart.VIRTUAL_TIME, "h");
         return new CurvePanel(id, title, caption, x, y, hours, curves, 0, Double.POSITIVE_INFINITY, false);

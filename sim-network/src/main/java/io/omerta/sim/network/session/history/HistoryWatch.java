@@ -278,7 +278,22 @@ public final class HistoryWatch {
     public List<Panel> panels() {
         boolean hasAttackers = totals.unpaidByAttackers() > 0
                 || !IntStream.range(0, nodes.count()).allMatch(nodes::isHonest);
-        return charts.panels(kernel.now(), hasAttackers);
+        return charts.panels(
+                kernel.now(), hasAttackers, rivals.stream().map(this::nameOf).toList());
+    }
+
+    private String nameOf(Fact.Candidate rival) {
+        Fact.Candidate origin = rival instanceof Fact.Entry entry ? entry.origin() : rival;
+        if (origin instanceof Fact.Payment payment) {
+            return "payment to " + audit.nameOf(payment.payee());
+        }
+        return origin instanceof Fact.Lock lock ? "payment to " + audit.nameOf(lock.payee()) : "top-up";
+    }
+
+    /** The parts of {@code books.attacker_gain}; none if no ledger is running to say what counts. */
+    public List<String> losses() {
+        List<History> histories = histories(running());
+        return histories.isEmpty() ? List.of() : audit.unpaidTime(histories).sentences();
     }
 
     /** The first double spends, to the minute, for charts over time. */

@@ -207,4 +207,9 @@ public final class LedgerAudit {
         return "the clock of " + network.population().id(node) + " is " + Math.round(Math.abs(nanos) / 1e9) + " s "
                 + (nanos > 0 ? "fast" : "slow");
     }
+
+    /** The parts of {@code books.attacker_gain}. */
+    public List<String> losses() {
+        return sales.unpaidTime().sentences();
+    }
 }

@@ -11,6 +11,7 @@ import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Struct;
 import io.omerta.protocol.wire.Value;
 import io.omerta.sim.network.session.check.SessionStep;
+import io.omerta.sim.network.session.check.UnpaidTime;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.BitSet;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.OptionalInt;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -276,6 +278,21 @@ final class Sales {
     /** In credits: VM time that faulty consumers have used, beyond what every running ledger confirms as paid. */
     double unpaidByAttackers() {
         return totals(consumer -> !nodes.isHonest(consumer), sale -> true).unpaid / 1e6;
+    }
+
+    /** The same by provider and consumer. */
+    UnpaidTime unpaidTime() {
+        UnpaidTime unpaid = new UnpaidTime();
+        BiConsumer<Pair, Totals> add = (pair, totals) -> {
+            if (!nodes.isHonest(pair.consumer)) {
+                int consumer = nodes.node(pair.consumer);
+                unpaid.add(
+                        nodes.name(pair.provider), consumer < 0 ? "an attacker" : nodes.name(consumer), totals.unpaid);
+            }
+        };
+        foldedPairs().forEach(pair -> add.accept(pair, folded.getOrDefault(pair, Totals.NONE)));
+        all().forEach(sale -> add.accept(new Pair(sale.provider, sale.lock.account()), Totals.of(sale)));
+        return unpaid;
     }
 
     private Totals totals(Predicate<PeerId> consumers, Predicate<Sale> unfolded) {
