@@ -11,6 +11,7 @@ import io.omerta.reports.data.ManifestJson;
 import io.omerta.reports.data.MetricsCsv;
 import io.omerta.reports.data.ResultFile;
 import io.omerta.reports.data.SummaryJson;
+import io.omerta.reports.html.ReportLinks;
 import io.omerta.reports.html.ReportPage;
 import io.omerta.reports.text.FileNames;
 import io.omerta.sim.record.Chart;
@@ -20,6 +21,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apiguardian.api.API;
 
 /** The files of a run directory that are made from its result, and the way back from them. */
@@ -72,7 +74,28 @@ public final class RunReport {
         }
         write(directory, "junit.xml", JUnitXml.text(result));
         write(directory, "results.sarif", Sarif.text(result));
-        write(directory, "index.html", ReportPage.html(result, writeCharts(result, directory, pictures)));
+        String page = ReportPage.html(result, writeCharts(result, directory, pictures), dataFiles(directory));
+        write(directory, ReportLinks.PAGE, ReportLinks.replacing(directory.resolve(ReportLinks.PAGE), page));
+    }
+
+    /** The tables of a run, and then the files that every run has. */
+    private static List<String> dataFiles(Path directory) throws IOException {
+        try (Stream<Path> files = Files.list(directory)) {
+            Stream<String> tables = files.map(file -> String.valueOf(file.getFileName()))
+                    .filter(name -> name.matches("\\w[\\w.-]*\\.csv(\\.gz)?"))
+                    .sorted();
+            return Stream.concat(
+                            tables,
+                            Stream.of(
+                                    "summary.json",
+                                    ResultFile.NAME,
+                                    "manifest.json",
+                                    "scenario.resolved.yaml",
+                                    "junit.xml",
+                                    "results.sarif"))
+                    .filter(name -> Files.exists(directory.resolve(name)))
+                    .toList();
+        }
     }
 
     /** Whether the report in a directory was asked to leave out the pictures of its charts. */
@@ -117,7 +140,7 @@ public final class RunReport {
             ChartContext context = drawn.get(i).context();
             ChartDrawing drawing = ChartDrawing.of(chart, context);
             String svg = drawing.svg("chart-" + names.get(i));
-            figures.add(new ReportPage.Figure(svg, ChartData.json(chart, context)));
+            figures.add(new ReportPage.Figure(svg, ChartData.json(chart, context), CHARTS + "/" + names.get(i)));
             write(charts, names.get(i) + ".svg", XML_DECLARATION + svg + "\n");
             byte[] png = drawing.png();
             WholeFile.write(charts.resolve(names.get(i) + ".png"), stream -> stream.write(png));

@@ -127,7 +127,8 @@ public final class RunSummary {
             if (table.id().equals(SweepReport.TABLE) && Outputs.of(result).isSelective()) {
                 points(table);
             } else {
-                TextTable.of(table).print(terminal.out(), TextTable.widthColumns(terminal));
+                TextTable.of(withoutLinks(table, Integer.MAX_VALUE))
+                        .print(terminal.out(), TextTable.widthColumns(terminal));
             }
         }
         if (result.tables().stream().anyMatch(table -> table.id().equals(ReportPage.VARIANTS_TABLE))) {
@@ -153,17 +154,21 @@ public final class RunSummary {
         }
     }
 
-    /** The first points of a sweep, without the links to their reports. */
-    private void points(Table all) {
+    /** The first rows of a table, without the links to their reports. */
+    private static Table withoutLinks(Table all, int rowsMax) {
         int link = all.columns().indexOf(PointFolders.LINK);
         UnaryOperator<List<String>> shown = row -> IntStream.range(0, row.size())
                 .filter(column -> column != link)
                 .mapToObj(row::get)
                 .toList();
-        List<List<String>> rows =
-                all.rows().stream().limit(MOST_POINTS).map(shown).toList();
-        TextTable.of(new Table(all.id(), all.title(), "", shown.apply(all.columns()), rows))
-                .print(terminal.out(), TextTable.widthColumns(terminal));
+        List<List<String>> rows = all.rows().stream().limit(rowsMax).map(shown).toList();
+        return new Table(all.id(), all.title(), all.caption(), shown.apply(all.columns()), rows);
+    }
+
+    private void points(Table all) {
+        Table first = withoutLinks(all, MOST_POINTS);
+        List<List<String>> rows = first.rows();
+        TextTable.of(first).print(terminal.out(), TextTable.widthColumns(terminal));
         if (rows.size() < all.rows().size()) {
             terminal.out().println("  ... and " + (all.rows().size() - rows.size()) + " more in the report");
         }

@@ -19,7 +19,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The view of a violated history holds the operations that conflict and what explains them, and nothing of the others. */
 class ConflictViewIT {
     /** A server acknowledges a write without waiting for the other's copy. */
-    private static final String COPIES =
+    static final String COPIES =
             """
             import io.omerta.sim.network.Network;
             import io.omerta.sim.network.client.*;

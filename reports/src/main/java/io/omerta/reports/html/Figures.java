@@ -63,6 +63,11 @@ final class Figures {
     private void panel(int chart) {
         ReportPage.Figure figure = figures.get(chart);
         html.open("div", "class", "chart").raw(figure.svg()).closeLine();
+        if (!figure.pictures().isEmpty()) {
+            html.open("p", "class", "pictures");
+            html.element("a", "SVG", "href", figure.pictures() + ".svg").text(" ");
+            html.element("a", "PNG", "href", figure.pictures() + ".png").closeLine();
+        }
         if (!figure.data().isEmpty()) {
             // Inside a script element only "</" could end it; in JSON the character may be written as a reference.
             html.open("script", "type", "application/json")

@@ -35,6 +35,7 @@ public final class ReportPage {
                     "report-tools.js",
                     "report-plots.js",
                     "report-marks.js",
+                    "report-tables.js",
                     "report.js"));
 
     /** More variants than these beside a figure would be longer than the figure. */
@@ -42,6 +43,7 @@ public final class ReportPage {
 
     private static final int WARNINGS_AHEAD_MAX = 3;
 
+    private static final int LOSSES_AHEAD_MAX = 3;
     private static final int LEADING_MAX = 3;
 
     /** More quantities side by side are folded up. */
@@ -49,6 +51,7 @@ public final class ReportPage {
 
     private final RunResult result;
     private final Figures figures;
+    private final List<String> files;
     private final Answer answer;
     private final List<Claim> claims;
     private final List<String> tableAnchors;
@@ -60,8 +63,14 @@ public final class ReportPage {
      *
      * @param svg its drawing, an {@code svg} element; no two have an id in common
      * @param data what the script draws again, as JSON; "" if it draws nothing
+     * @param pictures path of its SVG and PNG files from the page, without the ending; "" if there are none
      */
-    public record Figure(String svg, String data) {
+    public record Figure(String svg, String data, String pictures) {
+        /** One without files. */
+        public Figure(String svg, String data) {
+            this(svg, data, "");
+        }
+
         /** One that only the script can show. */
         public static Figure undrawn(String title, String data) {
             String words = title + ": this chart needs scripts, since the report was written without pictures.";
@@ -69,7 +78,8 @@ public final class ReportPage {
         }
     }
 
-    private ReportPage(RunResult result, List<Figure> figures) {
+    private ReportPage(RunResult result, List<Figure> figures, List<String> files) {
+        this.files = files;
         this.result = result;
         this.figures = new Figures(result.charts(), figures, html);
         this.answer = Answer.of(result);
@@ -79,16 +89,22 @@ public final class ReportPage {
         this.comparison = new Comparison(SeriesColours.of(result.charts(), Quantity.variants(result.metrics())), html);
     }
 
+    /** A page without files beside it. */
+    public static String html(RunResult result, List<Figure> figures) {
+        return html(result, figures, List.of());
+    }
+
     /**
      * @param figures one for each chart of the result, in order
+     * @param files names of the data files beside the page
      * @throws IllegalArgumentException if there is not one for each chart
      */
-    public static String html(RunResult result, List<Figure> figures) {
+    public static String html(RunResult result, List<Figure> figures, List<String> files) {
         if (figures.size() != result.charts().size()) {
             throw new IllegalArgumentException(
                     "a page of " + result.charts().size() + " charts needs as many figures, got " + figures.size());
         }
-        return new ReportPage(result, figures).page();
+        return new ReportPage(result, figures, files).page();
     }
 
     private String page() {
@@ -158,20 +174,38 @@ public final class ReportPage {
     }
 
     private void header() {
-        html.open("header").raw("\n");
-        html.element("p", "Simulation report · " + result.scenario(), "class", "kicker")
+        html.open("header").raw(ReportLinks.NO_WAY_BACK).raw("\n");
+        html.element(
+                        "p",
+                        "Simulation report · " + result.scenario(),
+                        "class",
+                        "kicker",
+                        "data-scenario",
+                        result.scenario())
                 .raw("\n");
         html.element("h1", result.title()).raw("\n");
         Changes.lines(result).forEach((by, clauses) -> html.open("p", "class", "changes")
                 .element("strong", by + ":")
                 .text(" " + String.join("; ", clauses))
                 .closeLine());
+        losses();
         if (!answer.sentence().isEmpty()) {
             html.element("p", answer.sentence(), "class", "answer").raw("\n");
         }
         outcome();
         warnings();
         html.closeLine();
+    }
+
+    private void losses() {
+        List<String> losses = result.highlights().losses();
+        losses.stream().limit(LOSSES_AHEAD_MAX).forEach(loss -> html.element("p", loss, "class", "answer loss")
+                .raw("\n"));
+        if (losses.size() > LOSSES_AHEAD_MAX) {
+            html.open("details").element("summary", losses.size() - LOSSES_AHEAD_MAX + " more");
+            losses.stream().skip(LOSSES_AHEAD_MAX).forEach(loss -> html.element("p", loss));
+            html.closeLine();
+        }
     }
 
     /** Before the figures, which may mean less than they seem to. */
@@ -261,7 +295,17 @@ public final class ReportPage {
         html.open("details").element("summary", "How to read this").element("p", READING);
         html.closeLine();
         contents();
+        files();
         html.closeLine();
+    }
+
+    private void files() {
+        if (!files.isEmpty()) {
+            html.open("nav", "aria-label", "Files").open("ul").element("li", "Files:");
+            files.forEach(
+                    file -> html.open("li").element("a", file, "href", file).closeLine());
+            html.close().closeLine();
+        }
     }
 
     private void setup() {

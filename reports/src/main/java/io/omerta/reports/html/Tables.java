@@ -1,9 +1,13 @@
 package io.omerta.reports.html;
 
+import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Table;
+import io.omerta.sim.schema.Quantities;
 import java.util.List;
+import java.util.Map;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /** The tables of a run, as they were recorded. */
 final class Tables {
@@ -12,7 +16,8 @@ final class Tables {
             Pattern.compile("[-−+±<>≤≥≈~]?\\s?(\\d[\\d,. ]*|[∞–—])([eE][-+]?\\d+)?([\\d\\s,.±%×⁻⁰¹²³⁴⁵⁶⁷⁸⁹\\[\\]()−-]*)"
                     + "(in [\\d,]+ of [\\d,]+(; (over )?\\d+ % unfinished)?\\)|(over 99 % )?unfinished\\))?");
 
-    private static final Pattern REPORT = Pattern.compile("(\\.\\./)+[A-Za-z0-9._/-]+/index\\.html");
+    private static final Map<String, Outcome> OUTCOMES =
+            Map.of("held", Outcome.HELD, "violated", Outcome.VIOLATED, "inconclusive", Outcome.INCONCLUSIVE);
 
     private static final Pattern VIEW = Pattern.compile("view-[a-z0-9-]+\\.html");
 
@@ -42,25 +47,53 @@ final class Tables {
                 .mapToObj(column -> isNumeric(rows, column))
                 .toList();
         table.start(shown.title(), shown.columns(), numeric);
-        for (List<String> row : rows) {
+        List<@Nullable Quantities> quantities = IntStream.range(
+                        0, shown.columns().size())
+                .mapToObj(column ->
+                        Quantities.of(rows.stream().map(row -> row.get(column)).toList()))
+                .toList();
+        for (int row = 0; row < rows.size(); row++) {
             html.open("tr");
-            row.forEach(this::cell);
+            for (int column = 0; column < quantities.size(); column++) {
+                cell(rows.get(row).get(column), quantities.get(column), row);
+            }
             html.closeLine();
         }
         table.end();
     }
 
+    /** In a column of quantities a cell also has its value in their common unit, for the script to sort and export. */
+    private void cell(String cell, @Nullable Quantities column, int row) {
+        if (column == null) {
+            cell(cell);
+        } else {
+            html.element(
+                    "td",
+                    cell,
+                    "class",
+                    isNumeric(cell) ? "number" : "words",
+                    "data-value",
+                    column.values().get(row).toString(),
+                    "data-unit",
+                    column.unit());
+        }
+    }
+
     /** A cell; one that is the relative path of another report leads there, and a long list is folded up behind its first item. */
     private void cell(String cell) {
         String[] items = cell.split("; ");
-        if (REPORT.matcher(cell).matches()) {
-            html.open("td", "class", "words")
+        if (ReportLinks.isLink(cell)) {
+            html.open("td", "class", "link")
                     .element("a", "report", "href", cell)
                     .close();
         } else if (VIEW.matcher(cell).matches()) {
-            html.open("td", "class", "words")
+            html.open("td", "class", "link")
                     .element("a", "play back the run", "href", cell)
                     .close();
+        } else if (OUTCOMES.containsKey(cell)) {
+            html.open("td", "class", "words");
+            Badge.write(html, OUTCOMES.get(cell));
+            html.close();
         } else if (items.length > ITEMS_SHOWN_MAX) {
             html.open("td", "class", "words")
                     .open("details")

@@ -2,75 +2,12 @@
 (function () {
   "use strict";
 
-  // ---- tables
-
-  /** What a cell is sorted by: the number that it begins with, or its text. @param {string} text */
-  function rank(text) {
-    const plain = text.trim().replace(/−/g, "-").replace(/,(?=\d{3})/g, "");
-    const found = /^\(?[<>≤≥≈~]?\s*([-+]?\d+(?:\.\d+)?)/.exec(plain);
-    const power = /×10([⁻⁰¹²³⁴⁵⁶⁷⁸⁹]+)/.exec(plain);
-    if (!found) return text.trim() === "–" ? -Infinity : NaN;
-    const exponent = power
-      ? Number(power[1].replace("⁻", "-").replace(/[⁰¹²³⁴⁵⁶⁷⁸⁹]/g, (digit) => String("⁰¹²³⁴⁵⁶⁷⁸⁹".indexOf(digit))))
-      : 0;
-    return Number(found[1]) * Math.pow(10, exponent);
+  /** A browser takes out/latest for a folder, but it is a link to one that lies a level deeper, from where the ways to other runs begin. */
+  function followLatest() {
+    if (!/\/latest\/[^/]*$/.test(location.pathname)) return;
+    const run = new URL("../" + document.querySelector(".kicker").getAttribute("data-scenario") + "/run/", location.href).href;
+    document.querySelectorAll('a[href^="../"]').forEach((link) => link.setAttribute("href", new URL(link.getAttribute("href"), run).href));
   }
-
-  /** @param {HTMLTableElement} table */
-  function sortable(table) {
-    const body = table.tBodies[0];
-    const headings = table.tHead ? tools.list(table.tHead.rows[0].cells) : [];
-    headings.forEach((heading, column) => {
-      const label = heading.textContent || "";
-      heading.textContent = "";
-      heading.append(
-        tools.button(label, () => {
-          const down = heading.getAttribute("aria-sort") === "ascending";
-          headings.forEach((other) => other.removeAttribute("aria-sort"));
-          heading.setAttribute("aria-sort", down ? "descending" : "ascending");
-          const text = (row) => row.cells[column].textContent || "";
-          const rows = tools.list(body.rows);
-          const numeric = rows.every((row) => !Number.isNaN(rank(text(row))) || text(row).trim() === "");
-          rows.sort((a, b) => (numeric ? rank(text(a)) - rank(text(b)) : text(a).localeCompare(text(b), "en")));
-          body.append(...(down ? rows.reverse() : rows));
-        })
-      );
-    });
-  }
-
-  /** @param {HTMLElement} scroll */
-  function table(scroll) {
-    const shown = /** @type {HTMLTableElement} */ (scroll.querySelector("table"));
-    const rows = tools.list(shown.tBodies[0].rows);
-    const names = tools.list(shown.tHead ? shown.tHead.rows[0].cells : []).map((heading) => heading.textContent);
-    // Where there is no room for columns each cell says what it is.
-    if (names.length > 2) {
-      rows.forEach((row) => tools.list(row.cells).forEach((cell, i) => cell.setAttribute("data-label", names[i])));
-      shown.classList.add("cards");
-    }
-    if (rows.length > 1) sortable(shown);
-    const beside = tools.element("div", "", "tools");
-    if (rows.length > 8) {
-      const find = /** @type {HTMLInputElement} */ (tools.element("input"));
-      find.type = "search";
-      find.placeholder = "find rows";
-      find.setAttribute("aria-label", "find rows");
-      find.addEventListener("input", () => {
-        const wanted = find.value.toLowerCase();
-        rows.forEach((row) => (row.hidden = !(row.textContent || "").toLowerCase().includes(wanted)));
-      });
-      beside.append(find);
-    }
-    const take = tools.button("copy as CSV", () => {
-      const cells = (row) =>
-        tools.list(row.cells).map((cell) => (cell.innerText || cell.textContent || "").trim());
-      tools.copy(tools.csv(tools.list(shown.rows).filter((row) => !row.hidden).map(cells)), take);
-    });
-    beside.append(take);
-    scroll.before(beside);
-  }
-
-  // ---- figures
 
   /** Puts a drawing that reacts in the place of each still one; the panels of a figure share what the reader chooses. @param {!HTMLElement} figure */
   function enliven(figure) {
@@ -175,10 +112,11 @@
     if (plotted) window.matchMedia("(prefers-color-scheme: dark)").addEventListener("change", draw);
   }
 
+  followLatest();
   // An older browser shows the page as it is without scripts.
   if (!window["IntersectionObserver"] || !window["ResizeObserver"] || !window["uPlot"]) return;
   document.documentElement.classList.add("drawn");
-  document.querySelectorAll(".scroll").forEach((scroll) => table(/** @type {!HTMLElement} */ (scroll)));
+  document.querySelectorAll(".scroll").forEach((scroll) => tables.enliven(/** @type {!HTMLElement} */ (scroll)));
   const waiting = new IntersectionObserver(
     (entries) =>
       entries.forEach((entry) => {

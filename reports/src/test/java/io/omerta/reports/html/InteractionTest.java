@@ -10,6 +10,7 @@ import io.omerta.reports.chart.ChartData;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.RunResult;
+import io.omerta.sim.record.Table;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -365,6 +366,55 @@ final class InteractionTest {
                                 + " {shades: [{label: 'partition', from: 60, until: 200}, {label: 'double spend', from: 80, until: 80}]});"
                                 + "say(names.length + ' names, ' + names.filter(a => lines.some(b => b.x < a.x + a.width && a.x < b.x + b.width"
                                 + " && b.y < a.y && a.y - 9 < b.y + b.height)).length + ' struck');",
+                        folder));
+    }
+
+    @Test
+    void aTableIsSortedByValueAndExportedAsNumbers(@TempDir Path folder) throws Exception {
+        RunResult sample = SampleRun.result();
+        Table points = new Table(
+                "points",
+                "Points",
+                "",
+                List.of("report", "interval", "t90", "outcome"),
+                List.of(
+                        List.of("../../a/b/index.html", "2 s", "–", "held"),
+                        List.of(
+                                "../../a/c/index.html",
+                                "1 min",
+                                "1,470 ± 120 (in 2 of 3; 71 % unfinished)",
+                                "violated"),
+                        List.of("../../a/d/index.html", "500 ms", "9.5 [9, 11]×10⁻⁶", "held")));
+        RunResult result = new RunResult(
+                sample.scenario(),
+                sample.title(),
+                "",
+                sample.completion(),
+                sample.manifest(),
+                "",
+                List.of(),
+                List.of(),
+                List.of(points),
+                List.of(),
+                List.of(),
+                Highlights.NONE);
+
+        assertEquals(
+                List.of(
+                        "500 ms,2 s,1 min",
+                        "500 ms,1 min,2 s",
+                        "1 min,500 ms,2 s",
+                        "interval,interval unit,t90,t90 low,t90 high,t90 observed in,t90 of replications,t90 unfinished share,outcome",
+                        "60000,ms,1470,1350,1590,2,3,0.71,violated",
+                        "500,ms,0.0000095,0.000009,0.000011,,,,held",
+                        "2000,ms,,,,,,,held",
+                        "1 violated"),
+                said(
+                        result,
+                        "const part = document.getElementById('table-points');"
+                                + "['interval', 't90', 't90'].forEach(name => { button(part, name).click(); say([...part.querySelectorAll('tbody tr')].map(row => row.cells[1].textContent)); });"
+                                + "document.execCommand = () => say(document.querySelector('textarea').value); button(part, 'copy as CSV').click();"
+                                + "say(part.querySelectorAll('.badge.violated').length + ' violated');",
                         folder));
     }
 }

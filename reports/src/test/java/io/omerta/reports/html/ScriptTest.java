@@ -24,7 +24,7 @@ final class ScriptTest {
     @ParameterizedTest
     @ValueSource(
             strings = {
-                "report-tools.js report-plots.js report-marks.js report.js",
+                "report-tools.js report-plots.js report-marks.js report-tables.js report.js",
                 "../view/view-data.js ../view/view-map.js ../view/view-chart.js ../view/view-states.js ../view/view.js"
             })
     void scriptsHaveNoErrorsAndNoWarnings(String files) throws IOException {

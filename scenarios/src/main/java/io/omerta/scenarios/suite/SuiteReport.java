@@ -1,5 +1,6 @@
 package io.omerta.scenarios.suite;
 
+import io.omerta.reports.html.ReportLinks;
 import io.omerta.reports.text.Sentence;
 import io.omerta.scenarios.model.Suite;
 import io.omerta.scenarios.run.RunOutcome;
@@ -164,13 +165,14 @@ public final class SuiteReport {
                     words(member.judged()),
                     Integer.toString(result.manifest().replicationTraces().size()),
                     figures.isEmpty() ? "0" : held + " of " + figures.size(),
-                    String.format(Locale.ROOT, "%.1f", result.manifest().wallSeconds())));
+                    String.format(Locale.ROOT, "%.1f", result.manifest().wallSeconds()),
+                    ReportLinks.to(member.directory())));
         }
         return new Table(
                 SCENARIOS_TABLE,
                 "Scenarios",
                 "What was run, how many of its published figures came out as expected, and how long it took.",
-                List.of("scenario", "outcome", "replications", "figures as expected", "seconds"),
+                List.of("scenario", "outcome", "replications", "figures as expected", "seconds", "report"),
                 rows);
     }
 

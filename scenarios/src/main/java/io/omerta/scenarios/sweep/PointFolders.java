@@ -18,12 +18,6 @@ public final class PointFolders {
 
     private PointFolders() {}
 
-    /** Both are two levels below the folder of results, so the link survives a move of that. */
-    static String link(Path point) {
-        int names = point.getNameCount();
-        return "../../" + point.getName(names - 2) + "/" + point.getName(names - 1) + "/index.html";
-    }
-
     /**
      * The folder of a point.
      *

@@ -2,12 +2,14 @@ package io.omerta.scenarios.sweep;
 
 import io.omerta.reports.data.MetricsCsv;
 import io.omerta.reports.data.MetricsCsv.Group;
+import io.omerta.reports.html.ReportLinks;
 import io.omerta.reports.text.NumberText;
 import io.omerta.scenarios.data.RunData;
 import io.omerta.scenarios.data.SettingColumns;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.run.model.RunSetup;
+import io.omerta.scenarios.run.warning.UnknownLeads;
 import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Highlights;
@@ -99,9 +101,12 @@ public final class SweepReport {
                 scenario, Map.of("", scenario), " At a point, the values of the axes replace these."));
         List<String> notes = new ArrayList<>(scenario.report().notes());
         notes.addAll(report.notes());
+        List<Chart> charts = complete ? report.charts(scenario.report().lead()) : List.of();
         List<Warning> warnings = new ArrayList<>(Warnings.ofPoints(report.byName()));
         if (complete) {
             warnings.addAll(report.idleAxes());
+            warnings.addAll(UnknownLeads.ofSweep(
+                    scenario.report().lead(), charts.stream().map(Chart::id).toList()));
         }
         return new RunResult(
                         scenario.name() + "-sweep",
@@ -113,7 +118,7 @@ public final class SweepReport {
                         report.verdicts(),
                         List.of(),
                         tables,
-                        complete ? report.charts(scenario.report().lead()) : List.of(),
+                        charts,
                         Warnings.notes(notes, warnings),
                         report.highlights(scenario.report().lead()),
                         warnings)
@@ -273,7 +278,7 @@ public final class SweepReport {
             }
             if (hasLinks) {
                 row.add(0, Integer.toString(i));
-                row.add(1, PointFolders.link(Objects.requireNonNull(folders.get(i))));
+                row.add(1, ReportLinks.to(Objects.requireNonNull(folders.get(i))));
             }
             rows.add(row);
         }

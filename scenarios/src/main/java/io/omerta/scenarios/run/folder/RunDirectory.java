@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run.folder;
 
+import io.omerta.reports.html.ReportLinks;
 import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -290,6 +291,7 @@ public final class RunDirectory {
             takePlace(place);
             isPlaced = true;
             written = place;
+            ReportLinks.leadBack(result, place);
             LatestRun.point(out, place, String.valueOf(draft.getFileName()));
             return place;
         } catch (IOException e) {

@@ -22,4 +22,14 @@ class UnknownLeadsTest {
     void theBeginningOfAChartsIdentifierNamesIt() {
         assertEquals(List.of(), UnknownLeads.of(List.of("coverage"), List.of(), List.of("coverage-a")));
     }
+
+    @Test
+    void theChartOfASweepIsMissedByTheSweepAndNotByItsPoints() {
+        List<String> lead = List.of("gossip.coverage", "gossip.coverage-map");
+
+        assertEquals(List.of(), UnknownLeads.of(lead, List.of("gossip.coverage"), List.of()));
+        assertEquals(List.of(), UnknownLeads.ofSweep(lead, List.of("gossip.coverage-lines", "gossip.coverage-map")));
+        assertEquals(
+                1, UnknownLeads.ofSweep(lead, List.of("gossip.coverage-lines")).size());
+    }
 }
