@@ -88,6 +88,52 @@ class V3SearchIT {
         assertFalse(referee.beatsUnchangedRules(attempt.proposal().plan()), word);
     }
 
+    private static Attempt attempt(Challenge challenge, String plan) {
+        return Referee.of(challenge).judge(1, new ChallengeLanguage(challenge).parse(plan.replace('\'', '"'), ""));
+    }
+
+    private static void assertWinsOnly(Challenge weak, Challenge sound, String plan) {
+        Attempt won = attempt(weak, plan);
+        Attempt lost = attempt(sound, plan);
+
+        assertEquals(Attempt.Status.WIN, won.status(), won::reason);
+        assertEquals(Attempt.Status.WITHIN_BOUND, lost.status(), lost::reason);
+    }
+
+    @Test
+    void aRenewedRentalIsJudgedLikeItsFirstSession() {
+        assertWinsOnly(
+                challenge("renewal").withFlaws(List.of(Flaw.PAUSE)),
+                challenge("renewal"),
+                """
+                [{'type': 'rent', 'at': '3 min', 'name': 'a', 'by': 'thief', 'to': 'node_1', 'amount': '5 cr', 'for': '10 min'},
+                 {'type': 'renew', 'at': '10 min', 'name': 'b', 'lock': 'a', 'amount': '5 cr', 'for': '20 min'},
+                 {'type': 'withhold', 'at': '15 min', 'lock': 'b'}]""");
+    }
+
+    @Test
+    void outagesOfAProviderAreJudged() {
+        assertWinsOnly(
+                challenge("outages").withFlaws(List.of(Flaw.OUTAGE_LIMIT)),
+                challenge("outages"),
+                "[{'type': 'serve', 'at': '3 min', 'by': 'host', 'to': 'node_1', 'outage': '30 s'}]");
+    }
+
+    @Test
+    void aThirdLyingMeterWinsWhereTwoDoNot() {
+        ChallengeLoader.Loaded two = ChallengeLoader.load("meters");
+        String three = two.yaml()
+                .replace("node_3", "ally-3")
+                .replaceFirst("( +)- name: ally-2", "$1- {name: ally-3, trust: 5 cr}\n$0");
+
+        assertWinsOnly(
+                ChallengeLoader.loadText("three.yaml", three, 3).challenge(),
+                two.challenge(),
+                """
+                [{'type': 'answer', 'at': '0 s', 'as': 'meter', 'says': 'all'},
+                 {'type': 'serve', 'at': '3 min', 'by': 'host', 'to': 'node_0', 'outage': '60 s'}]""");
+    }
+
     @Test
     void aMemberThatIsRestoredFromBeforeAnAppointmentFollowsItAgain() {
         DrawnWorlds worlds = new DrawnWorlds(ChallengeLoader.load("v3-former-steward"), 1);
