@@ -4,9 +4,8 @@ name: sensitivity-variance
 title: Sobol analysis of attacks on the connected economy
 description: |
   The influential parameters from sensitivity-screening.yaml vary together. Sobol indices give each one's share of the
-  variance, alone and with interactions. One replication suffices: with three, sampling noise is below 5 % of the
-  variance.
-replications: 1
+  variance, alone and with interactions. With three replications, sampling noise is below 5 % of the variance.
+replications: 3
 economy:
   type: society
   script: every-attack

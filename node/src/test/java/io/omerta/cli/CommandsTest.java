@@ -95,19 +95,21 @@ class CommandsTest {
     }
 
     @Test
-    void aValueThatSomethingLaterTakesAwayIsWarnedOf() {
+    void aValueThatSomethingLaterTakesAwayIsRefusedUnlessItCountsSomewhere() {
         String file = gossip(SmallScenario.GOSSIP + SmallScenario.VARIANTS);
 
-        assertWarned("workload.fanout has no effect in few, many: ", file, "--set=workload.fanout=4");
-        assertWarned("workload.fanout has no effect in few: ", file, "--set=workload.fanout=4", "--variant=few");
+        assertValidateSays(3, "workload.fanout has no effect in few, many: ", file, "--set=workload.fanout=4");
+        assertValidateSays(
+                0, "workload.fanout has no effect in few: ", file, "--set=workload.fanout=4", "--variant=few");
         assertEquals(0, run("validate", file, "--set=workload.messages=4", "--set=seed=1", "--seed=2"));
         assertEquals("", transcript.err());
 
         file = gossip(SmallScenario.GOSSIP + "sweep: {axes: [{key: workload.fanout, values: [2, 3]}]}\n");
-        assertWarned("workload.fanout has no effect in the sweep: ", file, "--set=workload.fanout=4");
+        assertValidateSays(3, "workload.fanout has no effect in the sweep: ", file, "--set=workload.fanout=4");
 
         file = gossip(SmallScenario.GOSSIP);
-        assertWarned(
+        assertValidateSays(
+                3,
                 "workload.messages has no effect: a later --set",
                 file,
                 "--set=workload.messages=4",
@@ -115,12 +117,12 @@ class CommandsTest {
     }
 
     @Test
-    void aSweptKeyIsWarnedOfOnlyWhereTheSweepRuns() {
+    void aSweptKeyIsRefusedOnlyWhereTheSweepRuns() {
         String file = gossip(SmallScenario.GOSSIP + "sweep: {axes: [{key: workload.fanout, values: [2, 3]}]}\n");
 
         assertEquals(0, run("run", file, "--set=workload.fanout=4", "--out", out()));
         assertFalse(transcript.err().contains("has no effect"), transcript.err());
-        assertEquals(0, run("sweep", file, "--set=workload.fanout=4", "--out", out()));
+        assertEquals(3, run("sweep", file, "--set=workload.fanout=4", "--out", out()));
         assertTrue(transcript.err().contains("workload.fanout has no effect in the sweep"), transcript.err());
     }
 
@@ -133,9 +135,9 @@ class CommandsTest {
         assertEquals("", transcript.err());
     }
 
-    private void assertWarned(String warning, String... arguments) {
+    private void assertValidateSays(int status, String warning, String... arguments) {
         assertEquals(
-                0,
+                status,
                 run(Stream.concat(Stream.of("validate"), Stream.of(arguments)).toArray(String[]::new)));
         assertTrue(transcript.err().contains(warning), transcript.err());
     }

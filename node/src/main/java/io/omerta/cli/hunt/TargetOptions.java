@@ -73,6 +73,7 @@ final class TargetOptions {
         protocols.forEach(protocol -> overrides.add(ProtocolFileOverride.of(protocol)));
         LostChanges lost = new LostChanges();
         Scenario scenario = ScenarioLoader.load(file, ScenarioFolder.around(file), overrides, true, lost);
+        lost.refuseUnused(scenario.variants().size());
         lost.sentences(Objects.requireNonNullElse(variant, ""))
                 .forEach(sentence -> warnings.accept(Warnings.note(sentence)));
         if (variant == null) {

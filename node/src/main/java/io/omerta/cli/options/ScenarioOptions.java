@@ -81,8 +81,8 @@ public final class ScenarioOptions {
     public Scenario loadWithSweep(boolean pointsOnDemand) {
         LostChanges lost = new LostChanges();
         Scenario scenario = loadAndWarn(pointsOnDemand, lost);
-        if (variant == null) {
-            warn(lost.sentencesOfSweep());
+        if (variant == null && !lost.sentencesOfSweep().isEmpty()) {
+            throw new InvalidInputException(String.join("\n", lost.sentencesOfSweep()));
         }
         return scenario;
     }
@@ -123,6 +123,7 @@ public final class ScenarioOptions {
         folder = null; // a new command begins
         warnings.clear();
         Scenario scenario = load(List.of(), pointsOnDemand, lost);
+        lost.refuseUnused(scenario.variants().size());
         warn(lost.sentences(variant()));
         return scenario;
     }

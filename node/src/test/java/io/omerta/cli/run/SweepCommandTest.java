@@ -108,14 +108,15 @@ class SweepCommandTest {
     @Test
     void aDesignTellsWhereItTakesChanceForAFactor() {
         String idle = SCREENING.replace("workload.fanout, from: 2, to: 12", "network.nodes, from: 60, to: 66");
-        assertEquals(0, sweep(idle), transcript.err());
+        assertEquals(2, sweep(idle), transcript.err());
         assertTrue(transcript.out().contains("sampling noise, which is attributed to the factors"), transcript.out());
     }
 
     @Test
     void sobolIndicesHaveIntervals() {
         String sobol = SCREENING.replace("method: morris", "method: sobol").replace("trajectories: 3", "rows: 4");
-        assertEquals(0, sweep(sobol), transcript.err());
+        assertEquals(2, sweep(sobol), transcript.err());
+        assertTrue(transcript.out().contains("is sampling noise"), transcript.out());
 
         assertTrue(transcript.out().contains("first order"), transcript.out());
         assertTrue(Files.isRegularFile(folder.resolve("out/latest/charts/sobol-gossip.t50.svg")));

@@ -31,12 +31,13 @@ import org.w3c.dom.NodeList;
 class WarningsForProgramsIT {
     private static final ObjectMapper JSON = new ObjectMapper();
 
-    /** Its overlay is never used, and its fault selects no node. */
+    /** It leads with a misspelt metric, and nothing selects its group. */
     private static final String SLOPPY =
-            SmallScenario.GOSSIP.replace("loss: off", "loss: off\n  overlay: {type: random-regular, degree: 4}")
-                    + "faults: [{type: crash, at: 1 s, nodes: {fraction: 0.01}}]\n";
+            SmallScenario.GOSSIP.replace("loss: off", "loss: off\n  groups: {old: {count: 1}}")
+                    + "report: {lead: [gossip.coverge]}\n";
 
-    private static final String OVERRULING = "variants: [{name: long, set: {replications: 3}}]\n";
+    private static final String OVERRULING =
+            "variants: [{name: long, set: {replications: 3}}, {name: wide, set: {workload.fanout: 7}}]\n";
 
     @TempDir
     private Path folder;
@@ -44,7 +45,7 @@ class WarningsForProgramsIT {
     @Test
     void aRunGivesTheWarningsOfItsScenarioAndOfItsCommandLine() throws Exception {
         assertEquals(
-                List.of("no_node_selected", "unused_setting", "overridden_change"),
+                List.of("unused_setting", "unknown_lead", "overridden_change"),
                 idsEverywhere("run", file(SLOPPY + OVERRULING), "--replications", "2"));
         assertEquals(2, RunReport.read(latest()).warnings().size(), "that of the command line is no note");
     }
@@ -60,7 +61,7 @@ class WarningsForProgramsIT {
         String sweep = "sweep: {axes: [{key: kernel.queue, values: [heap, wheel]}]}\n";
 
         assertEquals(
-                List.of("no_node_selected", "unused_setting", "same_results"),
+                List.of("unused_setting", "unknown_lead", "same_results"),
                 idsEverywhere("sweep", file(SLOPPY + sweep)));
     }
 
@@ -71,7 +72,7 @@ class WarningsForProgramsIT {
                 folder, "suite.yaml", "schema_version: 1\nname: all\ntitle: All\nsuite: [small.yaml]\n");
 
         assertEquals(
-                List.of("no_node_selected", "unused_setting", "overridden_change"),
+                List.of("unused_setting", "unknown_lead", "overridden_change"),
                 idsEverywhere("suite", suite.toString(), "--replications", "2"));
     }
 
@@ -115,7 +116,7 @@ class WarningsForProgramsIT {
                     .orElseThrow();
         }
 
-        assertEquals(List.of("no_node_selected", "unused_setting"), idsEverywhere("merge", parts.toString()));
+        assertEquals(List.of("unused_setting", "unknown_lead"), idsEverywhere("merge", parts.toString()));
     }
 
     @Test

@@ -106,7 +106,7 @@ class HuntedProgramsIT {
         writeRegister();
 
         assertSays(
-                user.omerta(0, "run ~/s.yaml", "faults=[{type: drop-message, messages: [stor], duration: 5 s}]"),
+                user.omerta(2, "run ~/s.yaml", "faults=[{type: drop-message, messages: [stor], duration: 5 s}]"),
                 "faults[0] was never injected: no message matched in its window; there were: query, reply, request, store,");
     }
 

@@ -58,7 +58,7 @@ record PaymentsAdapter(PaymentsSpec spec)
         List<Warning> idle = new ArrayList<>();
         if (!scenario.mesh().faults().isEmpty()) {
             idle.add(new Warning(
-                    WarningId.UNUSED_SETTING,
+                    WarningId.FAULT_NOT_INJECTED,
                     "faults have no effect: the payments workload does not use the network; see workload.news"
                             + " and workload.dozing"));
         }
@@ -76,7 +76,7 @@ record PaymentsAdapter(PaymentsSpec spec)
                 .count();
         if (late > 0) {
             idle.add(new Warning(
-                    WarningId.UNUSED_SETTING,
+                    WarningId.NEVER_RAN,
                     late + " of workload.attack.moves " + (late == 1 ? "comes" : "come")
                             + " too late: the ledgers are audited after " + TimeUnit.SECONDS.toDays(spec.auditSeconds())
                             + " d; raise workload.days"));

@@ -81,14 +81,15 @@ final class UnusedSessionKeys {
             addLostDisks(scenario.mesh().faults(), idle);
             spec.metered().requiredProperties().stream()
                     .filter(MeteredSchema.PROPERTIES_OF_VERSION_3::contains)
-                    .forEach(id -> idle.add(unused("metered.required_properties " + id, "only protocol v3 has it")));
+                    .forEach(id -> idle.add(noEffect(
+                            WarningId.NOT_CHECKED, "metered.required_properties " + id, "only protocol v3 has it")));
         } else {
             addLedger(scenario, spec, ledger, idle);
         }
         Long duration = scenario.durationNanos();
         for (int i = 0; i < spec.locks().size(); i++) {
             if (duration != null && spec.locks().get(i).atNanos() > duration) {
-                idle.add(unused("locks[" + i + "]", "the run ends before it"));
+                idle.add(neverRan("locks[" + i + "]", "the run ends before it"));
             }
         }
         if (spec.isMetered() && spec.reach() == SessionsSpec.Reach.ATTESTATION) {
@@ -97,8 +98,7 @@ final class UnusedSessionKeys {
         }
         if (!spec.isMetered() && spec.metered().job() != null) {
             idle.add(new Warning(
-                    WarningId.UNUSED_SETTING,
-                    "no task of workload.metered.job gets done: it needs " + otherVersion(spec)));
+                    WarningId.NEVER_RAN, "no task of workload.metered.job gets done: it needs " + otherVersion(spec)));
         }
         if (spec.isMetered() && spec.metered().job() != null) {
             addSharing(spec.metered().job(), duration, idle);
@@ -131,7 +131,7 @@ final class UnusedSessionKeys {
         }
         for (int i = 0; i < others.size(); i++) {
             if (durationNanos != null && others.get(i).atNanos() > durationNanos) {
-                idle.add(unused("metered.job.others[" + i + "]", "the run ends before it"));
+                idle.add(neverRan("metered.job.others[" + i + "]", "the run ends before it"));
             }
         }
     }
@@ -143,7 +143,7 @@ final class UnusedSessionKeys {
         Long duration = scenario.durationNanos();
         for (int i = 0; i < ledger.backups().size(); i++) {
             if (duration != null && ledger.backups().get(i).atNanos() > duration) {
-                idle.add(unused("ledger.backups[" + i + "]", "the run ends before it"));
+                idle.add(neverRan("ledger.backups[" + i + "]", "the run ends before it"));
             }
         }
         if (spec.signing() == SessionsSpec.Signing.UNVERIFIED
@@ -182,7 +182,7 @@ final class UnusedSessionKeys {
         int meters = absence == null ? MoneyLock.CABAL : UnusedSettings.count(absence.meters(), scenario);
         if (meters != MoneyLock.CABAL) {
             idle.add(new Warning(
-                    WarningId.CONFLICTING_SETTINGS,
+                    meters == 0 ? WarningId.CONFLICTING_SETTINGS : WarningId.NEVER_RAN,
                     (meters == 0 ? "nobody signs for a consumer that is away" : "no lock can be made")
                             + ": workload.metered.away.meters has " + meters + " nodes, and needs " + MoneyLock.CABAL));
         }
@@ -192,8 +192,8 @@ final class UnusedSessionKeys {
         if (spec.version() < 3) {
             protocol.changes()
                     .filesOfVersion(3)
-                    .forEach(file ->
-                            idle.add(unused(key + " of " + file, "only protocol v3 (\"version: 3\") runs that file")));
+                    .forEach(file -> idle.add(
+                            neverRan(key + " of " + file, "only protocol v3 (\"version: 3\") runs that file")));
         }
         if (spec.version() == 3) {
             for (ShippedTransactions old : ShippedTransactions.ofVersion(2)) {
@@ -201,14 +201,14 @@ final class UnusedSessionKeys {
                 if (!ShippedTransactions.ofVersion(3).contains(old)
                         && protocol.changes().filesOfVersion(2).contains(file)) {
                     String successor = old.id().replace("@2", "@3");
-                    idle.add(unused(key + " of " + file, "protocol v3 runs " + successor + " in its place"));
+                    idle.add(neverRan(key + " of " + file, "protocol v3 runs " + successor + " in its place"));
                 }
             }
         }
         int other = spec.isMetered() ? 1 : 2;
         if (!spec.runsVersion(other)) {
             for (String file : protocol.changes().filesOfVersion(other)) {
-                idle.add(unused(key + " of " + file, "only " + otherVersion(spec) + " runs that file"));
+                idle.add(neverRan(key + " of " + file, "only " + otherVersion(spec) + " runs that file"));
             }
         }
     }
@@ -223,7 +223,8 @@ final class UnusedSessionKeys {
                     case WHOLE_PEERS -> spec.isOfWholePeers() ? "" : "full nodes (\"knowledge: gossip\")";
                 };
         if (!lack.isEmpty()) {
-            idle.add(unused(key + ".behaviour " + ChoiceSchema.word(behaviour), "it needs " + lack));
+            idle.add(noEffect(
+                    WarningId.NEVER_ACTED, key + ".behaviour " + ChoiceSchema.word(behaviour), "it needs " + lack));
         }
         if (faulty.protocol() != null) {
             addChanges(key + ".changes", faulty.protocol(), spec, idle);
@@ -241,7 +242,8 @@ final class UnusedSessionKeys {
             idle.add(unused("metered.gossip live", "a network that starts with protocol v1 uses legacy gossip"));
         }
         if (spec.eclipse() != null && !spec.isMetered() && spec.knowledge() != Knowledge.GOSSIP) {
-            idle.add(unused("eclipse", "nodes have neighbours only with \"knowledge: gossip\""));
+            idle.add(noEffect(
+                    WarningId.NEVER_ACTED, "eclipse", "nodes have neighbours only with \"knowledge: gossip\""));
         }
     }
 
@@ -249,7 +251,7 @@ final class UnusedSessionKeys {
         for (int i = 0; i < faults.size(); i++) {
             if (faults.get(i).loseDurableState()) {
                 idle.add(new Warning(
-                        WarningId.NOT_CHECKED,
+                        WarningId.NOT_GUARANTEED,
                         "no property is checked for the nodes of faults[" + i
                                 + "] once they have lost their disks: such a node may contradict its earlier signatures, so it"
                                 + " does not count as honest"));
@@ -264,5 +266,14 @@ final class UnusedSessionKeys {
 
     private static Warning unused(String key, String reason) {
         return Warning.unused("workload." + key, reason);
+    }
+
+    /** Of what the scenario is there to test. */
+    private static Warning neverRan(String key, String reason) {
+        return noEffect(WarningId.NEVER_RAN, key, reason);
+    }
+
+    private static Warning noEffect(WarningId id, String key, String reason) {
+        return new Warning(id, unused(key, reason).message());
     }
 }

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.load;
 
 import io.omerta.scenarios.load.override.Change;
+import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.schema.text.YamlNode;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -59,14 +60,29 @@ public final class LostChanges {
     }
 
     /**
-     * A sentence for each, but for those of a sweep.
+     * Refuses a value that counts nowhere, since the run would not be the one that was asked for.
+     *
+     * @param variants how many the scenario has
+     */
+    public void refuseUnused(int variants) {
+        if (!lostEverywhere.isEmpty()) {
+            throw new InvalidInputException("--set " + lostEverywhere.iterator().next()
+                    + " has no effect: a later --set replaces its object; give that one first");
+        }
+        variantsByKey.forEach((key, names) -> {
+            if (names.size() == variants) {
+                throw new InvalidInputException(ofVariants(key, List.copyOf(names)));
+            }
+        });
+    }
+
+    /**
+     * A sentence for each that a variant has taken away.
      *
      * @param variant the only one that is run, or "" for all
      */
     public List<String> sentences(String variant) {
         List<String> sentences = new ArrayList<>();
-        lostEverywhere.forEach(key -> sentences.add(
-                "--set " + key + " has no effect: a later --set replaces its object; give that one first"));
         variantsByKey.forEach((key, names) -> {
             List<String> concerned = names.stream()
                     .filter(name -> variant.isEmpty() || name.equals(variant))

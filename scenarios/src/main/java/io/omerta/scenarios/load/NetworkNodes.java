@@ -13,8 +13,6 @@ import io.omerta.sim.network.overlay.OverlayRule;
 import io.omerta.sim.network.region.NetworkPreset;
 import io.omerta.sim.network.region.NodePlacement;
 import io.omerta.sim.network.topology.ClusterPreset;
-import io.omerta.sim.record.Warning;
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
 import io.omerta.sim.schema.Key;
@@ -100,11 +98,12 @@ final class NetworkNodes {
             return null;
         }
         if (given.count() > 0 && given.count() != ids.size()) {
-            reading.notes()
-                    .unused(
-                            "network.nodes",
-                            "the overlay's file names " + FileNotes.count(ids.size(), "node") + ", not " + given.count()
-                                    + "; write nodes: overlay");
+            reading.problem(
+                    span,
+                    "network.nodes is " + given.count() + ", but the overlay's file names "
+                            + FileNotes.count(ids.size(), "node"),
+                    "write nodes: overlay, or use the names of the network in the file");
+            return null;
         }
         List<NodePlacement> hosts = MeasuredNetwork.isMeasured(preset) ? MeasuredNetwork.nodes(reading.names()) : null;
         Nodes nodes = hosts == null ? new Named(ids) : atHosts(ids, hosts, span, reading);
@@ -137,8 +136,8 @@ final class NetworkNodes {
         return null;
     }
 
-    /** Warns if nodes may share a host for which nothing gives the delay between them. */
-    static void checkLocalDelays(List<String> guessed, NetworkPreset preset, Nodes nodes, Reading reading) {
+    /** Refuses nodes that may share a host for which nothing gives the delay between them. */
+    static void checkLocalDelays(List<String> guessed, NetworkPreset preset, Nodes nodes, Span span, Reading reading) {
         if (guessed.isEmpty()) {
             return;
         }
@@ -155,11 +154,10 @@ final class NetworkNodes {
                 .filter(host -> expected.getOrDefault(host, 0.0) > 1 + 1e-9)
                 .toList();
         if (!shared.isEmpty()) {
-            reading.notes()
-                    .warn(new Warning(
-                            WarningId.ASSUMED_DELAY,
-                            "nothing gives the delay between nodes at the same host (" + FileNotes.list(shared)
-                                    + "), so that to the nearest other host is used; set network.preset.local_delay"));
+            reading.problem(
+                    span,
+                    "nothing gives the delay between nodes at the same host (" + FileNotes.list(shared) + ")",
+                    "set network.preset.local_delay, such as 0.5 ms");
         }
     }
 }

@@ -272,7 +272,8 @@ final class NetworkSchema {
         Map<String, NodeSelector> groups = fields.find(GROUPS);
         NetworkPreset preset = preset(fields);
         Nodes nodes = Objects.requireNonNull(nodes(fields));
-        NetworkNodes.checkLocalDelays(fields.get(PRESET).guessedLocalDelays(), preset, nodes, fields.reading());
+        NetworkNodes.checkLocalDelays(
+                fields.get(PRESET).guessedLocalDelays(), preset, nodes, fields.span(NODES), fields.reading());
         if (fields.isGiven(BUFFER) && fields.get(CONTENTION) == Contention.NONE) {
             fields.reading().notes().unused("network.buffer", "nothing waits with network.contention: none");
         }

@@ -10,7 +10,6 @@ import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.run.RunContext;
 import io.omerta.scenarios.run.RunOutcome;
 import io.omerta.scenarios.run.ScenarioRun;
-import io.omerta.scenarios.run.verdict.IdleAttackers;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult.Completion;
 import io.omerta.sim.record.Verdict;
@@ -25,7 +24,6 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.stream.Stream;
 
 /**
  * The run of a suite without mutants. It shows which conditions were false in which variant: in any other, the mutant that makes a
@@ -115,9 +113,7 @@ final class Baseline {
         if (outcome.result().completion() == Completion.INTERRUPTED) {
             throw new CancellationException();
         }
-        Stream<Verdict> idle =
-                outcome.attacks().isEmpty() ? IdleAttackers.in(outcome.result()).stream() : Stream.empty();
-        Verdict failed = Stream.concat(outcome.result().verdicts().stream(), idle)
+        Verdict failed = outcome.result().verdicts().stream()
                 .filter(verdict -> verdict.outcome() != Outcome.HELD)
                 .findFirst()
                 .orElse(null);

@@ -8,7 +8,6 @@ import io.omerta.scenarios.run.execute.RunSeries.Totals;
 import io.omerta.scenarios.run.folder.TraceHash;
 import io.omerta.scenarios.run.model.CoverageTable;
 import io.omerta.scenarios.run.verdict.FigureChecks;
-import io.omerta.scenarios.run.verdict.IdleAttackers;
 import io.omerta.scenarios.run.warning.Warnings;
 import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Outcome;
@@ -24,7 +23,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.Optional;
 import java.util.TreeMap;
 
 /** Puts the results of the scenarios of a suite together. */
@@ -47,17 +45,6 @@ public final class SuiteReport {
         RunResult result() {
             return outcome.result();
         }
-
-        /** A declared attack has this verdict already. */
-        Optional<Verdict> idleAttacker() {
-            return outcome.attacks().isEmpty() ? IdleAttackers.in(result()) : Optional.empty();
-        }
-
-        Outcome judged() {
-            return result().outcome() == Outcome.HELD && idleAttacker().isPresent()
-                    ? Outcome.INCONCLUSIVE
-                    : result().outcome();
-        }
     }
 
     /**
@@ -78,8 +65,6 @@ public final class SuiteReport {
             member.result()
                     .verdicts()
                     .forEach(verdict -> verdicts.add(named(member.result().scenario(), verdict)));
-            member.idleAttacker()
-                    .ifPresent(verdict -> verdicts.add(named(member.result().scenario(), verdict)));
             notes.add(member.result().scenario() + ": full report in " + member.directory());
             notes.addAll(Warnings.namedNotes(member.result()));
             warnings.addAll(Warnings.named(member.result()));
@@ -117,7 +102,7 @@ public final class SuiteReport {
     private static String answer(List<Member> members, List<List<String>> figures) {
         int outcome = FIGURE_COLUMNS.indexOf("outcome");
         List<Outcome> all = figures.isEmpty()
-                ? members.stream().map(Member::judged).toList()
+                ? members.stream().map(member -> member.result().outcome()).toList()
                 : figures.stream()
                         .map(row -> Outcome.valueOf(row.get(outcome).toUpperCase(Locale.ROOT)))
                         .toList();
@@ -162,7 +147,7 @@ public final class SuiteReport {
                     .count();
             rows.add(List.of(
                     result.scenario(),
-                    words(member.judged()),
+                    words(member.result().outcome()),
                     Integer.toString(result.manifest().replicationTraces().size()),
                     figures.isEmpty() ? "0" : held + " of " + figures.size(),
                     String.format(Locale.ROOT, "%.1f", result.manifest().wallSeconds()),

@@ -6,6 +6,7 @@ import io.omerta.scenarios.model.Sensitivity;
 import io.omerta.scenarios.model.Sensitivity.Factor;
 import io.omerta.scenarios.model.Sweep;
 import io.omerta.scenarios.run.model.RunSetup;
+import io.omerta.scenarios.run.verdict.Validity;
 import io.omerta.scenarios.run.warning.EarlyEnds;
 import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.scenarios.run.warning.Warnings;
@@ -60,6 +61,9 @@ final class SensitivityReport {
         tables.addAll(RunSetup.settings(
                 scenario, Map.of("", scenario), " At a point, the values of the factors replace these."));
         List<Warning> warnings = warnings(complete);
+        List<Verdict> verdicts = new ArrayList<>(verdicts());
+        verdicts.addAll(Validity.verdicts(warnings));
+        warnings.removeIf(Validity::isVerdict);
         return new RunResult(
                 scenario.name() + "-sweep",
                 scenario.title(),
@@ -67,7 +71,7 @@ final class SensitivityReport {
                 complete ? Completion.COMPLETE : Completion.INTERRUPTED,
                 manifest,
                 scenario.resolvedYaml(),
-                verdicts(),
+                verdicts,
                 List.of(),
                 tables,
                 charts,
@@ -94,7 +98,7 @@ final class SensitivityReport {
                 .ifPresent(warnings::addAll);
         if (!scenario.expectations().isEmpty() || !scenario.figures().isEmpty() || scenario.attack() != null) {
             warnings.add(new Warning(
-                    WarningId.NOT_CHECKED,
+                    WarningId.UNUSED_SETTING,
                     "a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does"));
         }
         if (scenario.precision() != null) {

@@ -267,7 +267,7 @@ class ScenarioLoaderTest {
                   interval: 10 s
                   size: 300 B
                   mode: infect-and-die
-                  targets: anyone
+                  targets: overlay
                   exclude_source: true
                   repair:
                     enabled: false

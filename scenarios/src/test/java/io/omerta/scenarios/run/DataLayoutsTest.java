@@ -175,11 +175,11 @@ class DataLayoutsTest {
     @Test
     void aCompleteGraphCanKeepItsMeasuredEdges() {
         data.write("f", "p q 3ms / q r 4ms / p r 30ms");
-        assertSays("routing: direct", data.load(preset("topology: f")).notes().warnings());
+        data.assertRefused("routing: direct", preset("topology: f"));
         assertEquals(
                 List.of(),
                 data.load(preset("topology: f, routing: least-delay")).notes().warnings());
-        assertEquals(7, delays("topology: f").get(2).get(0));
+        assertEquals(7, delays("topology: f, routing: least-delay").get(2).get(0));
         assertEquals(30, delays("topology: f, routing: direct").get(2).get(0));
     }
 

@@ -227,11 +227,21 @@ class DataTablesTest {
         assertEquals(
                 0,
                 value(
-                        data.run(HOSTS, "network.nodes=20", "network.regions={oslo: 0.5, lima: 0.5}"),
+                        data.run(
+                                HOSTS,
+                                "network.preset.local_delay=1 ms",
+                                "network.nodes=20",
+                                "network.regions={oslo: 0.5, lima: 0.5}"),
                         "network.drop_rate"));
         assertEquals(
                 0.4,
-                value(data.run(HOSTS, "network.nodes=20", "network.regions={pune: 1}"), "network.drop_rate"),
+                value(
+                        data.run(
+                                HOSTS,
+                                "network.preset.local_delay=1 ms",
+                                "network.nodes=20",
+                                "network.regions={pune: 1}"),
+                        "network.drop_rate"),
                 0.04);
     }
 
@@ -242,7 +252,7 @@ class DataTablesTest {
 
         assertEquals(2, value(given, "network.delay_mean"), 0.01);
         assertEquals(List.of(), given.warnings());
-        assertSays("\"oslo\" ... local_delay", data.run(network(""), together).warnings());
+        data.assertRefused("\"oslo\" ... local_delay", network(""), together);
     }
 
     @Test
@@ -336,11 +346,12 @@ class DataTablesTest {
     }
 
     @Test
-    void aTraceThatIsReusedOrTooShortIsWarnedOf() {
+    void aTraceThatIsReusedIsWarnedOfAndOneThatIsTooShortIsInconclusive() {
         data.write("t.csv", "h,0,50");
-        assertSays(
-                "3 nodes follow 1 host ... ends after 50",
-                data.run(network(""), churn("unit: s")).warnings());
+        RunResult result = data.run(network(""), churn("unit: s"));
+
+        assertSays("3 nodes follow 1 host", result.warnings());
+        assertSays("ends after 50", Runs.unmet(result));
     }
 
     @Test

@@ -64,8 +64,8 @@ class FailedPlansIT {
 
         assertEquals(Outcome.INCONCLUSIVE, result.outcome());
         assertTrue(
-                result.warnings().stream().anyMatch(text -> text.contains("move 2: ") && text.contains(reason)),
-                result.warnings()::toString);
+                Runs.unmet(result).stream().anyMatch(text -> text.contains("move 2: ") && text.contains(reason)),
+                Runs.unmet(result)::toString);
     }
 
     /** Without an allowance the provider waits until it can rely on the lock, which has ended by then. */

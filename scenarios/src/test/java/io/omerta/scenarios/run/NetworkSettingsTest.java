@@ -38,11 +38,11 @@ class NetworkSettingsTest {
     }
 
     @Test
-    void connectionsThatFillTheDefaultBufferAreWarnedOf() {
+    void connectionsThatFillTheDefaultBufferAreInconclusive() {
         String network = GRAPH + ", transport: reliable";
         String uploads = "workload={type: ping, interval: 30 s, size: 600 kB, arrivals: periodic}";
-        assertSays("set network.buffer", data.run(network, uploads).warnings());
-        assertEquals(List.of(), data.run(network + ", buffer: 100 ms", uploads).warnings());
+        assertSays("set network.buffer", Runs.unmet(data.run(network, uploads)));
+        assertEquals(List.of(), Runs.unmet(data.run(network + ", buffer: 100 ms", uploads)));
     }
 
     @Test
@@ -80,16 +80,16 @@ class NetworkSettingsTest {
             // Three standard deviations of the binomial number online.
             assertEquals(0.2, value(result, "network.sent") / 30_000, 0.023, shape);
         }
-        assertSays("20 % ... start: stationary", data.run(GRAPH, churn + "}]").warnings());
-        assertEquals(List.of(), data.run(GRAPH, churn + ", start: online}]").warnings());
+        assertSays("20 % ... start: stationary", Runs.unmet(data.run(GRAPH, churn + "}]")));
+        assertEquals(List.of(), Runs.unmet(data.run(GRAPH, churn + ", start: online}]")));
     }
 
     @Test
     void validationQueuesIfValidatorsAreFew() {
         String network = "preset: omerta, nodes: 20, loss: off, overlay: {type: random-regular, degree: 4}";
         String workload = "workload={type: gossipsub, messages: 60, size: 100 B, interval: 10 ms, validation: 200 ms";
-        RunResult unlimited = data.run(network, workload + "}");
-        assertSays("workload.validators", unlimited.warnings());
+        RunResult unlimited = data.run(network, workload + ", validators: 1000}");
+        data.assertRefused("workload.validators", network, workload + "}");
         assertEquals(
                 value(unlimited, "gossipsub.delay_p99"),
                 value(data.run(network, workload + ", validators: 60}"), "gossipsub.delay_p99"));

@@ -68,17 +68,15 @@ class PaymentProvidersTest {
     @ParameterizedTest
     @CsvSource({"7 d, 1 d, too short", "7 d, 14 d, too long", "0 d, 7 d, too long", "7 d, 7 d,"})
     void anAttackWhoseGraceIsRefusedNeverActed(String grace, String offered, String fault) {
-        List<String> warnings = Runs.run(Runs.scenario(
+        List<String> warnings = Runs.unmet(Runs.run(Runs.scenario(
                         YAML,
                         "workload.attack.moves=[" + FRIEND_RENTS + "]",
                         "workload.grace=" + grace,
                         "workload.attack.graces=[" + offered + "]"))
-                .result()
-                .warnings();
+                .result());
 
-        String expected =
-                "Warning: workload.attack never acted: providers refused its locks, because their grace period is "
-                        + fault + "; set workload.attack.graces: [" + grace + "]";
+        String expected = "workload.attack never acted: providers refused its locks, because their grace period is "
+                + fault + "; set workload.attack.graces: [" + grace + "]";
         assertEquals(fault == null ? List.of() : List.of(expected), warnings);
     }
 

@@ -10,7 +10,7 @@ import io.omerta.sim.network.plan.Move;
 import io.omerta.sim.network.plan.Plan;
 import io.omerta.sim.network.plan.run.PlanExecutor;
 import io.omerta.sim.record.Outcome;
-import io.omerta.sim.study.Notice;
+import io.omerta.sim.record.Verdict;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -75,13 +75,12 @@ class PlanOutcomesTest {
     }
 
     @Test
-    void aRentalWithoutGraceGivesAWarningThatNamesTheKey() {
-        String warnings = Runs.run(Runs.scenario(SHIFTS.replace("grace: true", "grace: false")))
-                .result()
-                .warnings()
-                .toString();
-        assertTrue(warnings.contains("set \"grace\" to true"), warnings);
-        assertTrue(Notice.saysNeverActed(warnings), warnings);
+    void aRentalWithoutGraceIsInconclusiveAndNamesTheKey() {
+        Verdict acted =
+                Runs.verdict(Runs.run(Runs.scenario(SHIFTS.replace("grace: true", "grace: false"))), "attack.acted");
+
+        assertEquals(Outcome.INCONCLUSIVE, acted.outcome());
+        assertTrue(acted.measured().contains("set \"grace\" to true"), acted::toString);
     }
 
     @Test

@@ -24,7 +24,7 @@ class PrecisionTest {
 
         assertEquals(10, result.manifest().replicationTraces().size());
         assertEquals(10, result.manifest().replications());
-        assertEquals(List.of(), result.warnings());
+        assertEquals(List.of(), Runs.unmet(result));
     }
 
     @Test
@@ -32,7 +32,7 @@ class PrecisionTest {
         RunResult result = run("replications: {at_least: 10, at_most: 16, half_width: 0.000001, metric: trust.mean}");
 
         assertEquals(16, result.manifest().replicationTraces().size());
-        String warned = String.join("\n", result.warnings());
+        String warned = String.join("\n", Runs.unmet(result));
         assertTrue(warned.contains("trust.mean is not known to within 0.0001 % after 16 replications: it is "), warned);
         assertEquals(
                 run("replications: 16").manifest().traceSha256(),

@@ -59,6 +59,15 @@ public final class Runs {
                 .orElseThrow();
     }
 
+    /** Why a run was not the experiment that its scenario describes. */
+    public static List<String> unmet(RunResult result) {
+        return result.verdicts().stream()
+                .filter(verdict -> verdict.outcome() == Outcome.INCONCLUSIVE
+                        && verdict.id().matches("(.*/)?(run\\..*|attack\\.acted)"))
+                .map(Verdict::measured)
+                .toList();
+    }
+
     /** The estimates of a scenario in which everything must hold. */
     public static Map<String, Double> metricsOfHeld(String text) {
         RunOutcome outcome = run(scenario(text));

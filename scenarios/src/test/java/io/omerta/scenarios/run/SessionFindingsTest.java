@@ -267,8 +267,9 @@ class SessionFindingsTest {
     @Test
     void tasksAndDaysThatAreLeftAreTold() {
         List<String> warnings =
-                new ArrayList<>(run(2, JOB, "duration=2 min").result().warnings());
-        warnings.addAll(run(1, "workload.per_day=0.3", "duration=36 h").result().warnings());
+                new ArrayList<>(Runs.unmet(run(2, JOB, "duration=2 min").result()));
+        warnings.addAll(
+                Runs.unmet(run(1, "workload.per_day=0.3", "duration=36 h").result()));
         assertTrue(warnings.toString().contains("without 2 of 2 tasks"), warnings::toString);
         assertTrue(warnings.toString().contains("without 28 of 30 days"), warnings::toString);
     }

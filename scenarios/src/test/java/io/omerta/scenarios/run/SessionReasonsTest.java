@@ -5,11 +5,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.money.Decline;
 import io.omerta.scenarios.run.model.RunSetup;
-import io.omerta.scenarios.run.verdict.IdleAttackers;
 import io.omerta.sim.record.Outcome;
-import io.omerta.sim.record.Warning;
 import io.omerta.sim.record.WarningId;
-import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.TimelinePanel;
 import java.util.Collections;
@@ -46,7 +43,7 @@ class SessionReasonsTest {
     }
 
     private static List<String> idle(RunOutcome run) {
-        return run.result().warnings().stream().filter(Notice::saysNeverActed).toList();
+        return Runs.unmet(run.result());
     }
 
     @ParameterizedTest
@@ -73,7 +70,7 @@ class SessionReasonsTest {
     }
 
     @Test
-    void witnessesThatNoLockNamesAreWarnedOfWithTheKeyToSet() {
+    void witnessesThatNoLockNamesAreInconclusiveWithTheKeyToSet() {
         RunOutcome off = EndOfRunVerdictsIT.run("absent-witnesses");
         RunOutcome on = EndOfRunVerdictsIT.run("absent-witnesses", "workload.metered.with_witnesses=all");
 
@@ -100,6 +97,7 @@ class SessionReasonsTest {
                         "agents={members: [{name: mute, nodes: [node_1], decides: {type: honest}, departures: [{type: withhold, messages: [OFFER]}, {type: withhold, messages: [LOCK_SIGNED]}]}]}"));
 
         assertEquals(1, idle.size(), idle::toString);
+        assertEquals(-1, idle.get(0).indexOf("departures[0]"), idle::toString);
         assertTrue(idle.get(0).contains("agents.members[0].departures[1] never acted"));
     }
 
@@ -112,19 +110,12 @@ class SessionReasonsTest {
 
         assertEquals(Outcome.INCONCLUSIVE, attack.attacks().get(0).outcome());
         assertEquals(Outcome.INCONCLUSIVE, Runs.verdict(attack, "attack.acted").outcome());
-        assertTrue(IdleAttackers.in(run(faulty).result()).isPresent());
-        assertTrue(IdleAttackers.in(
-                        run(faulty.replace("idle-provider", "refusing-witness")).result())
-                .isPresent());
-        assertTrue(IdleAttackers.in(run().result()).isEmpty());
-    }
-
-    @Test
-    void anIdleAttackerCountsAlsoIfTheTextHasNoRoomForItsWarning() {
-        Notice idle = Notice.neverActed("workload.faulty[0]", "it had no session");
-
-        assertTrue(IdleAttackers.in(run().result().withUnnoted(List.of(new Warning(idle.id(), idle.sentence()))))
-                .isPresent());
+        assertEquals(
+                Outcome.INCONCLUSIVE, Runs.verdict(run(faulty), "attack.acted").outcome());
+        assertEquals(
+                1,
+                idle(run(faulty.replace("idle-provider", "refusing-witness"))).size());
+        assertEquals(List.of(), idle(run()));
     }
 
     @Test

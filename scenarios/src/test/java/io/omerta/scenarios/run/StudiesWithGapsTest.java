@@ -39,7 +39,7 @@ class StudiesWithGapsTest {
             """;
 
     private static final String ONE_REPLICATION =
-            "Warning: sampling noise is attributed to the factors, and one replication cannot estimate"
+            "sampling noise is attributed to the factors, and one replication cannot estimate"
                     + " it; use --replications 2 or more";
 
     @ParameterizedTest
@@ -47,18 +47,19 @@ class StudiesWithGapsTest {
     void aDesignWarnsOfPointsWithoutAValue(String method, String consequence) {
         List<String> warnings = design(method, "gossip.t90").warnings();
 
-        assertEquals(List.of(ONE_REPLICATION), warnings.subList(1, warnings.size()));
+        assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).contains("gossip.t90 has no value at "), warnings.get(0));
         assertTrue(warnings.get(0).contains(consequence), warnings.get(0));
     }
 
     @Test
     void aDesignWarnsThatItJudgesNoExpectation() {
-        assertEquals(List.of(ONE_REPLICATION), design("morris", "network.sent").warnings());
+        RunResult plain = design("morris", "network.sent");
+        assertEquals(List.of(ONE_REPLICATION), Runs.unmet(plain));
+        assertEquals(List.of(), plain.warnings());
         assertEquals(
                 List.of(
-                        "Warning: a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does",
-                        ONE_REPLICATION),
+                        "Warning: a sensitivity analysis checks no expectations, figures or attacks; \"omerta run\" does"),
                 design("morris", "network.sent", "expect=[{metric: network.sent, at_most: 5}]")
                         .warnings());
     }

@@ -35,7 +35,7 @@ class TopologiesTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            g.gml ! `` ! 5 ! 5 ! graph [ Note "of two / lines, #1" # three nodes / node [ id 7 ] node [ id 8 graphics [ x 1 ] ] node [ id 3 ] edge [ source 7 target 3 latency "9 ms" ] edge [ source 7 target 8 latency "2 ms" ] edge [ source 8 target 3 latency "3000 us" ] ]
+            g.gml ! routing: least-delay ! 5 ! 5 ! graph [ Note "of two / lines, #1" # three nodes / node [ id 7 ] node [ id 8 graphics [ x 1 ] ] node [ id 3 ] edge [ source 7 target 3 latency "9 ms" ] edge [ source 7 target 8 latency "2 ms" ] edge [ source 8 target 3 latency "3000 us" ] ]
             g.gml ! unit: ms ! 1 ! 4 ! graph [ node [ id 0 ] node [ id 1 ] edge [ source 0 target 1 delay 1 ] edge [ source 1 target 0 delay 4 ] directed 1 ]
             g.gml ! delay_from_distance: true ! 50.04 ! 50.04 ! graph [ node [ id 0 Latitude 0 Longitude 10 ] node [ id 1 Latitude 45 Longitude 100 ] edge [ source 0 target 1 LinkSpeed "1" LinkSpeedUnits "G" LinkSpeedRaw 1.0E9 ] ]
             g.xml ! `` ! 5 ! 5 ! <graphml><key id="k" for="edge" attr.name="latency_ms"><default>2</default></key><graph><node id="a"/><node id="b"/><node id="c"/><edge source="a" target="b"/><edge source="b" target="c"><data key="k">3</data></edge></graph></graphml>
@@ -137,12 +137,9 @@ class TopologiesTest {
         data.write("as.txt", "64501|64502|-1 / 64502|64503|0");
         String network = "preset: omerta, nodes: overlay, loss: off, overlay: {type: file, path: as.txt}";
         RunResult withoutHub = data.run(
-                network,
-                "workload.targets=overlay",
-                "network.groups={hub: ['64502']}",
-                "faults=[{type: crash, at: 0 s, nodes: {group: hub}}]");
+                network, "network.groups={hub: ['64502']}", "faults=[{type: crash, at: 0 s, nodes: {group: hub}}]");
 
         assertEquals(1, value(withoutHub, "network.drop_rate"), 0.02);
-        assertSays("names 3 nodes, not 9", data.run(network, "network.nodes=9").warnings());
+        data.assertRefused("network.nodes is 9 ... names 3 nodes", network, "network.nodes=9");
     }
 }

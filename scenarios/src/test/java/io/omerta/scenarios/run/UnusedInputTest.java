@@ -31,9 +31,7 @@ class UnusedInputTest {
             quoteCharacter = '`',
             textBlock =
                     """
-            network.overlay has no effect ... targets: overlay ! {type: gossip, messages: 2} ! network.overlay={type: random-regular, degree: 4} ! workload.targets=overlay
-            mesh is bypassed ! {type: gossipsub, messages: 2} ! network.loss=off ! network.overlay={type: random-regular, degree: 8}
-            degree distribution ! {type: block-propagation, blocks: 2, interval: 5 s} ! network.preset=simblock-2015 ! network.overlay={type: random-degree}
+            network.overlay has no effect ... targets: anyone ! {type: gossip, messages: 2, targets: anyone} ! network.overlay={type: random-regular, degree: 4} ! workload={type: gossip, messages: 2}
             network.groups.old has no effect ! {type: ping} ! network.groups={old: {count: 2}} ! faults=[{type: crash, at: 1 s, nodes: {group: old}}]
             network.links from node_0 to node_1 has no effect ! {type: ping, interval: 100 s} ! network.links=[{from: node_0, to: node_1, delay: 1 s}] ! workload.interval=1 s
             """)
@@ -42,6 +40,15 @@ class UnusedInputTest {
         assertEquals(
                 List.of(),
                 data.run(NETWORK, "workload=" + workload, cause, remedy).warnings());
+    }
+
+    @Test
+    void aPresetsDegreesAreNotPassedOver() {
+        String blocks = "workload={type: block-propagation, blocks: 2, interval: 5 s}";
+        String network = "preset: simblock-2015, nodes: 30";
+
+        assertSays("degree distribution", Runs.unmet(data.run(network, blocks)));
+        assertEquals(List.of(), Runs.unmet(data.run(network + ", overlay: {type: random-degree}", blocks)));
     }
 
     @Test

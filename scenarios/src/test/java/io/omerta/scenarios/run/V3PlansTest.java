@@ -324,9 +324,8 @@ class V3PlansTest {
                 spend, at: 21 min, by: node_0, to: node_1, amount: 1 cr""";
         String world = "offline: [{node: 2, from: 10 min, until: 1 h}]";
 
-        String warnings = Runs.run(Runs.scenario("replications: 1\n" + scenario(world, "", moves)))
-                .result()
-                .warnings()
+        String warnings = Runs.unmet(Runs.run(Runs.scenario("replications: 1\n" + scenario(world, "", moves)))
+                        .result())
                 .toString();
 
         assertTrue(warnings.contains("move 1 (split) failed: all honest nodes are on one side"), warnings);

@@ -63,13 +63,13 @@ class VariantsOwnKeysTest {
     }
 
     @Test
-    void whatItSetsAboutAnotherIsWarnedOf() {
+    void whatItSetsAboutAnotherIsInconclusive() {
         String ofA = "expect=[{id: many, variant: a, metric: network.sent, at_least: 1}]";
         String difference = "figures: " + FIGURE.replace("{metric", "{variant: b, less: a, metric");
 
-        assertTrue(run("'expect[0].at_least': 5", ofA).notes().toString().contains("expect[0] is not checked"));
-        assertTrue(run(difference).notes().toString().contains("figures[0] is not checked"));
-        assertEquals(List.of(), run("'expect[0].at_least': 1", ofA).notes());
+        assertTrue(Runs.unmet(run("'expect[0].at_least': 5", ofA)).toString().contains("expect[0] is not checked"));
+        assertTrue(Runs.unmet(run(difference)).toString().contains("figures[0] is not checked"));
+        assertEquals(List.of(), Runs.unmet(run("'expect[0].at_least': 1", ofA)));
     }
 
     @Test

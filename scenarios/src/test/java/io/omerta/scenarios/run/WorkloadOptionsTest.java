@@ -61,16 +61,16 @@ class WorkloadOptionsTest {
     }
 
     @Test
-    void lostBlocksAreRetransmittedOrWarnedOf() {
+    void lostBlocksAreRetransmittedOrInconclusive() {
         String mining = "{type: mining, blocks: 1000, block_size: 2 kB}";
         String loss = "faults=[{type: loss, at: 0 s, nodes: all, probability: 0.05}]";
         RunOutcome datagrams = run(mining, loss, "network={preset: omerta, nodes: 6}");
         RunOutcome reliable = run(mining, loss, "network={preset: omerta, nodes: 6, transport: reliable}");
 
         assertTrue(value(datagrams, "mining.stale") > 0.02);
-        assertTrue(datagrams.result().warnings().toString().contains("network.transport: reliable"));
+        assertTrue(Runs.unmet(datagrams.result()).toString().contains("network.transport: reliable"));
         assertTrue(value(reliable, "mining.stale") < 0.005);
-        assertEquals(List.of(), reliable.result().warnings());
+        assertEquals(Outcome.HELD, reliable.result().outcome());
     }
 
     /** About 1,700 ties give a standard error of 0.012. */

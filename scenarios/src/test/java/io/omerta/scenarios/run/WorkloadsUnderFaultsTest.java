@@ -69,10 +69,9 @@ class WorkloadsUnderFaultsTest {
     @ValueSource(strings = {"mining", "block-propagation"})
     void aRunInWhichNobodyIsLeftToMineSaysSo(String type) {
         assertEquals(
-                List.of("Warning: the run ended without 5 of 5 blocks; the results cover only the time until then"),
-                outcome("{type: " + type + ", blocks: 5}", "faults=[{type: crash, at: 0 s, nodes: all}]")
-                        .result()
-                        .warnings());
+                List.of("the run ended without 5 of 5 blocks; the results cover only the time until then"),
+                Runs.unmet(outcome("{type: " + type + ", blocks: 5}", "faults=[{type: crash, at: 0 s, nodes: all}]")
+                        .result()));
     }
 
     /** Else all forty would find one at the moment when they wake. */

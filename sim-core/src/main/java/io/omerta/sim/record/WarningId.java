@@ -4,7 +4,7 @@ import java.util.Locale;
 
 /**
  * What a {@link Warning} is about. Programs match on these names, so none is renamed or removed; later releases may add some. Each is
- * explained in scenarios/docs/results.md.
+ * explained in scenarios/docs/results.md, which also says which of them make a run inconclusive.
  */
 public enum WarningId {
     // The scenario and its files.
@@ -15,6 +15,7 @@ public enum WarningId {
     UNKNOWN_LEAD,
     DATA_FILE,
     CHURN_TRACE,
+    TRACE_ENDED,
     DISCONNECTED_OVERLAY,
     ASSUMED_DELAY,
     UNRECORDED_PROGRAM,
@@ -22,6 +23,7 @@ public enum WarningId {
 
     // What was tested.
     NEVER_ACTED,
+    NEVER_RAN,
     MOVE_FAILED,
     FAULT_NOT_INJECTED,
     NOT_CHECKED,
@@ -33,6 +35,7 @@ public enum WarningId {
     QUEUEING_IGNORED,
     LONG_QUEUE,
     MESSAGES_LOST,
+    BLOCKS_LOST,
     COMPLETE_OVERLAY,
     CHURN_START,
     CLOCK_SKEW,

@@ -14,8 +14,6 @@ import java.util.Objects;
  * @param id what programs know it by
  */
 public record Notice(String subject, String sentence, boolean unanimous, WarningId id) implements Serializable {
-    private static final String NEVER_ACTED = " never acted: ";
-
     public Notice {
         // Shards of earlier releases have none.
         id = Objects.requireNonNullElse(id, WarningId.UNCLASSIFIED);
@@ -31,14 +29,9 @@ public record Notice(String subject, String sentence, boolean unanimous, Warning
         return new Notice(key, Warning.unused(key, reason).message(), true, WarningId.UNUSED_SETTING);
     }
 
-    /** An attack, behaviour or deviation that had no occasion to act. If so in every replication, a suite does not count the run as held. */
+    /** An attack, behaviour or deviation that had no occasion to act. If so in every replication, the run is inconclusive. */
     public static Notice neverActed(String key, String reason) {
-        return new Notice(key, key + NEVER_ACTED + reason, true, WarningId.NEVER_ACTED);
-    }
-
-    /** Whether a warning is that of {@link #neverActed}. */
-    public static boolean saysNeverActed(String sentence) {
-        return sentence.contains(NEVER_ACTED);
+        return new Notice(key, key + " never acted: " + reason, true, WarningId.NEVER_ACTED);
     }
 
     /** Something that may make the results misleading. It is shown if any replication reports it. */

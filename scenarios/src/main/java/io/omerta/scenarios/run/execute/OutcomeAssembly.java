@@ -29,6 +29,7 @@ import io.omerta.scenarios.run.verdict.ExpectationVerdict;
 import io.omerta.scenarios.run.verdict.FigureChecks;
 import io.omerta.scenarios.run.verdict.MissedPrecision;
 import io.omerta.scenarios.run.verdict.ReplicationVerdicts;
+import io.omerta.scenarios.run.verdict.Validity;
 import io.omerta.scenarios.run.warning.EarlyEnds;
 import io.omerta.scenarios.run.warning.EqualVariants;
 import io.omerta.scenarios.run.warning.UnheardModels;
@@ -55,6 +56,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.LongFunction;
 import java.util.stream.Stream;
@@ -92,32 +94,37 @@ public final class OutcomeAssembly {
         return new OutcomeAssembly(scenario, context, startedMillis, parts, complete).outcome();
     }
 
+    /** What its replications noticed of a variant, beyond what was known before the run. */
+    private static List<Warning> noticed(Part part, Study study, List<Warning> known) {
+        List<String> undone =
+                part.findings().stream().map(ReplicationFindings::undone).toList();
+        List<Warning> all = new ArrayList<>(UnusedFaults.of(part.scenario(), study));
+        all.addAll(EarlyEnds.of(part.scenario(), undone));
+        all.addAll(UnheardModels.of(part.scenario(), study));
+        all.addAll(MissedPrecision.of(part.scenario(), part.findings()));
+        all.addAll(new RunNotices(part.scenario(), part.findings()).warnings(known));
+        return all;
+    }
+
     /**
      * Those that are shown.
      *
      * @param omitted takes those that are only counted, by variant
      */
-    private List<Warning> warnings(Map<String, List<Warning>> omitted) {
-        List<Warning> warnings = new ArrayList<>(UnusedSettings.warnings(scenario));
-        Map<String, List<Warning>> byVariant = new LinkedHashMap<>();
-        Map<String, List<ReplicationFindings>> findings = new LinkedHashMap<>();
-        for (Part part : parts) {
-            findings.put(part.variant(), part.findings());
-            Study study = new Study(part.findings(), part.scenario().confidence());
-            warnings.addAll(UnusedFaults.of(part.variant(), part.scenario(), study));
-            List<String> undone =
-                    part.findings().stream().map(ReplicationFindings::undone).toList();
-            List<Warning> own = new ArrayList<>(EarlyEnds.of(part.scenario(), undone));
-            own.addAll(UnheardModels.of(part.scenario(), study));
-            own.addAll(MissedPrecision.of(part.scenario(), part.findings()));
-            List<Warning> noticed = new RunNotices(part.scenario(), part.findings()).warnings(warnings);
-            own.addAll(Warnings.shown(noticed, " similar warnings omitted"));
-            omitted.put(part.variant(), Warnings.omitted(noticed));
-            byVariant.put(part.variant(), own);
-        }
-        warnings.addAll(Warnings.once(byVariant, "variants"));
+    private List<Warning> warnings(
+            Map<String, List<Warning>> known, Map<String, List<Warning>> noticed, Map<String, List<Warning>> omitted) {
+        List<Warning> warnings = new ArrayList<>(Warnings.once(known, "variants"));
+        warnings.removeIf(Validity::isVerdict);
+        Map<String, List<Warning>> shown = new LinkedHashMap<>();
+        noticed.forEach((variant, all) -> {
+            List<Warning> own =
+                    all.stream().filter(each -> !Validity.isVerdict(each)).toList();
+            shown.put(variant, Warnings.shown(own, " similar warnings omitted"));
+            omitted.put(variant, Warnings.omitted(own));
+        });
+        warnings.addAll(Warnings.once(shown, "variants"));
         if (scenario.attack() == null) { // attacks are meant to fail alike, and their controls must differ
-            warnings.addAll(EqualVariants.warnings(findings));
+            warnings.addAll(EqualVariants.warnings(findingsByVariant()));
         }
         return warnings;
     }
@@ -138,6 +145,8 @@ public final class OutcomeAssembly {
         Map<String, Map<String, Metric>> byVariant = new LinkedHashMap<>();
         Map<String, Scenario> scenarios = new LinkedHashMap<>();
         Coverage coverage = Coverage.NONE;
+        Map<String, List<Warning>> known = UnusedSettings.byVariant(scenario);
+        Map<String, List<Warning>> noticed = new LinkedHashMap<>();
         for (Part part : parts) {
             Study study = new Study(part.findings(), part.scenario().confidence());
             coverage = coverage.plus(study.coverage());
@@ -146,7 +155,11 @@ public final class OutcomeAssembly {
             scenarios.put(part.variant(), part.scenario());
             List<Metric> own = study.metrics().stream().map(badge::on).toList();
             byVariant.put(part.variant(), byName(own));
-            verdicts.addAll(verdicts(part, study, own));
+            List<Warning> doubts = new ArrayList<>(Objects.requireNonNull(known.get(part.variant())));
+            List<Warning> during = noticed(part, study, doubts);
+            noticed.put(part.variant(), during);
+            doubts.addAll(during);
+            verdicts.addAll(verdicts(part, study, own, Validity.verdicts(doubts)));
             own.forEach(metric -> metrics.add(named(part.variant(), metric)));
             charts.add(part.variant(), study.charts().stream().map(badge::on).toList());
             part.scenario().report().charts().forEach(recipe -> charts.add(part.variant(), recipe.charts(study)));
@@ -185,7 +198,7 @@ public final class OutcomeAssembly {
                 .forEach(note -> notes.add(part.variant() + ": " + note)));
         notes.addAll(charts.notes());
         Map<String, List<Warning>> omitted = new LinkedHashMap<>();
-        List<Warning> warnings = warnings(omitted);
+        List<Warning> warnings = warnings(known, noticed, omitted);
         List<Chart> drawn = charts.all();
         warnings.addAll(unknownLeads(byVariant, drawn, tables));
         return new RunOutcome(
@@ -280,7 +293,7 @@ public final class OutcomeAssembly {
         return badges.isEmpty() ? scenario.description() : String.join("\n\n", paragraphs);
     }
 
-    private List<Verdict> verdicts(Part part, Study study, List<Metric> metrics) {
+    private List<Verdict> verdicts(Part part, Study study, List<Metric> metrics, List<Verdict> unmet) {
         LongFunction<String> replay = seed -> context.command().ofReplication(part.variant(), seed);
         List<Verdict> verdicts = new ArrayList<>(study.verdicts(replay));
         verdicts.replaceAll(verdict -> ReplicationVerdicts.required(verdict, part.scenario(), part.findings(), replay));
@@ -295,7 +308,7 @@ public final class OutcomeAssembly {
         if (!part.findings().isEmpty()) {
             Attack attack = part.scenario().attack();
             if (attack != null) {
-                AttackTrial trial = attack(attack, part, verdicts, expectations, replay);
+                AttackTrial trial = attack(attack, part, verdicts, unmet, expectations, replay);
                 attacks.add(trial);
                 // A built-in property that judged nothing matters only where the attack relies on it.
                 verdicts.removeIf(verdict -> verdict.outcome() == Outcome.INCONCLUSIVE
@@ -307,6 +320,8 @@ public final class OutcomeAssembly {
                 verdicts.removeIf(verdict ->
                         trial.isControl() && verdict.outcome() == Outcome.VIOLATED && !ofPlugins.contains(verdict));
                 verdicts.addAll(trial.verdicts());
+            } else {
+                verdicts.addAll(unmet);
             }
             for (Expectation expectation : part.scenario().expectations()) {
                 verdicts.add(expectations.of(expectation));
@@ -319,6 +334,7 @@ public final class OutcomeAssembly {
             Attack attack,
             Part part,
             List<Verdict> properties,
+            List<Verdict> unmet,
             ExpectationVerdict expectations,
             LongFunction<String> replay) {
         // The scenario of a variant knows one control at most: itself.
@@ -330,7 +346,7 @@ public final class OutcomeAssembly {
                         expectations,
                         replay,
                         part.scenario().confidence())
-                .of(part.variant(), control);
+                .of(part.variant(), control, unmet);
     }
 
     /** Each variant is put beside the figures as it has them itself; those of one id stand together. */

@@ -173,7 +173,7 @@ final class NetworkUse {
             notices.add(Notice.unused(
                     OVERLAY,
                     "the workload never asked for a node's neighbours"
-                            + (hasTargets ? "; that needs workload.targets: overlay" : "")));
+                            + (hasTargets ? "; remove workload.targets: anyone" : "")));
         } else if (mesh.network().overlay() instanceof OverlaySpec.Complete
                 && !preset.degreeDistribution().isEmpty()
                 && network.nodes() > preset.degreeDistribution().size()) {

@@ -64,8 +64,11 @@ public final class AttackJudgement {
         this.level = level;
     }
 
-    /** @param control what the variant is a control of, or null if all defences are on */
-    public AttackTrial of(String variant, @Nullable Control control) {
+    /**
+     * @param control what the variant is a control of, or null if all defences are on
+     * @param unmet the verdicts of {@link Validity}
+     */
+    public AttackTrial of(String variant, @Nullable Control control, List<Verdict> unmet) {
         List<Verdict> stated = attack.happened().stream()
                 .map(this::verdict)
                 .map(AttackJudgement::ofHappening)
@@ -73,7 +76,8 @@ public final class AttackJudgement {
         // A control shows by its success that there was an attack.
         List<Verdict> happened = control != null || worst(stated) != Outcome.HELD
                 ? stated
-                : Stream.concat(stated.stream(), IdleAttackers.inAll(findings).stream())
+                : Stream.concat(stated.stream(), unmet.stream().filter(each -> each.id()
+                                .equals(Validity.ACTED)))
                         .toList();
         boolean tookPlace = happened.stream().allMatch(verdict -> verdict.outcome() == Outcome.HELD);
         // What goes wrong without an attack is no success of it.
@@ -95,7 +99,9 @@ public final class AttackJudgement {
                     .filter(i -> attack.resisted().get(i) instanceof Measured || !properties.contains(resisted.get(i)))
                     .map(resisted::get)
                     .forEach(verdicts::add);
-            outcome = worst(Stream.concat(happened.stream(), resisted.stream()).toList());
+            unmet.stream().filter(each -> !happened.contains(each)).forEach(verdicts::add);
+            outcome = worst(
+                    Stream.of(happened, resisted, unmet).flatMap(List::stream).toList());
             measured = measured(resisted, succeeded);
         } else {
             outcome = ofControl(tookPlace, resisted);

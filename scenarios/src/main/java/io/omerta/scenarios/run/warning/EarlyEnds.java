@@ -28,6 +28,9 @@ public final class EarlyEnds {
                 (undone.size() == 1 ? "the run" : cut.size() + " of " + undone.size() + " replications")
                         + (cut.size() == 1 ? " ended without " : " ended early, the first without ") + cut.get(0)
                         + "; the results cover only the time until then"
-                        + (duration == null ? "" : " (the duration is " + VirtualTime.format(duration) + ")")));
+                        + (duration == null
+                                ? ""
+                                : ". Raise duration, which is " + VirtualTime.format(duration)
+                                        + ", or ask for less work")));
     }
 }

@@ -31,6 +31,7 @@ public final class UnheardModels {
         for (String name : asking) {
             String metrics = mesh.agents().members().size() > 1 ? "agents." + name : "agents";
             long unusable = sum(study, metrics + ".invalid");
+            long decisions = sum(study, metrics + ".decisions");
             if (unusable > 0) {
                 warnings.add(new Warning(
                         WarningId.AGENT_FALLBACK,
@@ -40,7 +41,11 @@ public final class UnheardModels {
                                         + " fallback decided instead; with \"fallback: fail\" the run says why",
                                 name,
                                 unusable,
-                                sum(study, metrics + ".decisions"))));
+                                decisions)));
+            }
+            if (unusable > 0 && unusable == decisions) {
+                warnings.add(
+                        new Warning(WarningId.NEVER_ACTED, "the language model of agent " + name + " never acted"));
             }
         }
         return warnings;

@@ -17,7 +17,7 @@ public final class UnusedFaults {
     private UnusedFaults() {}
 
     /** A warning for each. */
-    public static List<Warning> of(String variant, Scenario scenario, Study study) {
+    public static List<Warning> of(Scenario scenario, Study study) {
         List<Warning> warnings = new ArrayList<>();
         double endSeconds = study.observations("run.virtual_time").stream()
                 .mapToDouble(Observation::value)
@@ -32,7 +32,6 @@ public final class UnusedFaults {
                             "faults[" + i + "], a "
                                     + FaultTimes.label(fault) + " at "
                                     + VirtualTime.format(fault.at())
-                                    + (variant.isEmpty() ? "" : " in variant " + variant)
                                     + ", was never injected: every replication had ended by "
                                     + VirtualTime.format((long) (endSeconds * VirtualTime.SECOND))));
                 }

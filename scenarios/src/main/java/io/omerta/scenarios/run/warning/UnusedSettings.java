@@ -24,12 +24,16 @@ import java.util.BitSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 
 /**
  * What a scenario sets and its run cannot use. Variants may share such keys with others that use them, so they are not refused; but what
  * holds in the run says nothing of them.
  */
 public final class UnusedSettings {
+    /** A place that has no node in so many has hardly any. */
+    private static final int REPLICATIONS_TRIED = 100;
+
     private UnusedSettings() {}
 
     /** The {@link #warnings} as lines for the console. */
@@ -39,6 +43,11 @@ public final class UnusedSettings {
 
     /** A warning for each, once for all variants that have it. */
     public static List<Warning> warnings(Scenario scenario) {
+        return Warnings.once(byVariant(scenario), "variants");
+    }
+
+    /** Those of each variant; of "" if there is none. */
+    public static Map<String, List<Warning>> byVariant(Scenario scenario) {
         Map<String, List<Warning>> idle = new LinkedHashMap<>();
         for (Variant variant : scenario.variants()) {
             List<Warning> own = in(variant.scenario());
@@ -48,7 +57,7 @@ public final class UnusedSettings {
         if (idle.isEmpty()) {
             idle.put("", in(scenario));
         }
-        return Warnings.once(idle, "variants");
+        return idle;
     }
 
     private static List<Warning> in(Scenario scenario) {
@@ -77,7 +86,9 @@ public final class UnusedSettings {
             for (Warning warning : in(option)) {
                 if (!said.contains(warning)) {
                     said.add(warning);
-                    idle.add(warning.prefixed("where swarm testing draws " + drawn + ", "));
+                    // Other draws use it, so the run stays valid.
+                    idle.add(new Warning(
+                            WarningId.UNUSED_SETTING, "where swarm testing draws " + drawn + ", " + warning.message()));
                 }
             }
         });
@@ -118,17 +129,21 @@ public final class UnusedSettings {
                     key + " has no node: its fraction of " + nodes
                             + " is less than half a node; give {count: 1} or more nodes"));
         } else if ((selector instanceof NodeSelector.InRegion || selector instanceof NodeSelector.WithAccess)
-                && count(selector, scenario) == 0) {
+                && IntStream.range(0, Math.min(scenario.replications(), REPLICATIONS_TRIED))
+                        .allMatch(i -> count(selector, scenario, i) == 0)) {
             idle.add(new Warning(
                     WarningId.NO_NODE_SELECTED,
-                    key + " has no node in the first replication: none of the " + nodes
-                            + " has that region or connection"));
+                    key + " has no node: none of the " + nodes + " has that region or connection"));
         }
     }
 
     /** How many nodes are selected in the first replication. */
     public static int count(NodeSelector selector, Scenario scenario) {
-        RandomStreams streams = new RandomStreams(scenario.seed());
+        return count(selector, scenario, 0);
+    }
+
+    private static int count(NodeSelector selector, Scenario scenario, int replication) {
+        RandomStreams streams = new RandomStreams(RandomStreams.replicationSeed(scenario.seed(), replication));
         NodePopulation population = MeshNetwork.population(scenario.mesh().network(), streams);
         return new NodeSelection(population)
                 .select(selector, streams.stream("idle"), new BitSet())

@@ -68,7 +68,7 @@ final class UnusedTraceHosts {
         if (duration != null && end < Math.min(churn.duration(), duration - churn.at())) {
             idle.add(
                     new Warning(
-                            WarningId.CHURN_TRACE,
+                            WarningId.TRACE_ENDED,
                             trace + "ends after " + VirtualTime.format(end)
                                     + ", and all its nodes are down from then on; shorten the fault or the run, or check unit"));
         }

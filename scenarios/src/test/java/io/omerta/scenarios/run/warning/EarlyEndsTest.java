@@ -18,9 +18,8 @@ class EarlyEndsTest {
     private static final String HEAD = "schema_version: 1\nname: short\nreplications: 1\n";
     private static final String MESH = HEAD + "network: {preset: omerta, nodes: 20}\n";
 
-    /** Blocks that neither queue nor are sent again would be warned of too. */
-    private static final String FOR_BLOCKS =
-            HEAD + "network: {preset: omerta, nodes: 20, contention: queues, loss: off}\n";
+    /** Blocks that are lost would make the run inconclusive too. */
+    private static final String FOR_BLOCKS = HEAD + "network: {preset: omerta, nodes: 20, loss: off}\n";
 
     private static RunResult run(String text, String... settings) {
         return Runs.run(Runs.scenario(text, settings)).result();
@@ -43,23 +42,22 @@ class EarlyEndsTest {
     void aRunThatIsCutSaysWhatIsMissing(String subject, String duration, String missing) {
         String text = (subject.startsWith("economy") ? HEAD : subject.contains("blocks") ? FOR_BLOCKS : MESH) + subject
                 + "\n";
-        List<String> warnings = run(text, "duration=" + duration).warnings();
-        assertEquals(1, warnings.size(), warnings::toString);
-        assertTrue(warnings.get(0).contains("the run ended without " + missing + ";"), warnings::toString);
-        assertEquals(List.of(), run(text, "duration=30 d").warnings());
+        List<String> reasons = Runs.unmet(run(text, "duration=" + duration));
+        assertEquals(1, reasons.size(), reasons::toString);
+        assertTrue(reasons.get(0).contains("the run ended without " + missing + ";"), reasons::toString);
+        assertEquals(List.of(), Runs.unmet(run(text, "duration=30 d")));
     }
 
     /** On average a block would be found every 82 years. */
     @Test
     void timersThatRunOutAfterTheEndOfTimeNeverDo() {
-        List<String> warnings = run(FOR_BLOCKS + "workload: {type: mining, blocks: 30, interval: 30000 d}\n")
-                .warnings();
+        List<String> reasons =
+                Runs.unmet(run(FOR_BLOCKS + "workload: {type: mining, blocks: 30, interval: 30000 d}\n"));
 
-        assertEquals(1, warnings.size(), warnings::toString);
+        assertEquals(1, reasons.size(), reasons::toString);
         assertTrue(
-                warnings.get(0)
-                        .matches(".*the run ended without (2[5-9]|30) of 30 blocks at the limit of 146 years;.*"),
-                warnings::toString);
+                reasons.get(0).matches(".*the run ended without (2[5-9]|30) of 30 blocks at the limit of 146 years;.*"),
+                reasons::toString);
     }
 
     @Test
@@ -79,10 +77,14 @@ class EarlyEndsTest {
     @Test
     void variantsThatAreCutAreNamed() {
         assertEquals(
-                List.of("Warning: in fanout-4, 2 of 2 replications ended early, the first without 9 of 20 rumours;"
-                        + " the results cover only the time until then (the duration is 10 s)"),
-                run(Runs.GOSSIP_VARIANTS.replace("fanout: 4}", "fanout: 4, duration: 10 s}"))
-                        .warnings());
+                List.of(
+                        "2 of 2 replications ended early, the first without 9 of 20 rumours;"
+                                + " the results cover only the time until then. Raise duration, which is 10 s, or ask for less work"),
+                List.of(Runs.verdict(
+                                Runs.run(Runs.scenario(
+                                        Runs.GOSSIP_VARIANTS.replace("fanout: 4}", "fanout: 4, duration: 10 s}"))),
+                                "fanout-4/run.ended_early")
+                        .measured()));
     }
 
     /** Two of them keep each other company, and still both stop. */

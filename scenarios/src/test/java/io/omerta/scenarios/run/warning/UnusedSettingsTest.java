@@ -13,6 +13,7 @@ import io.omerta.sim.record.WarningId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -36,7 +37,10 @@ class UnusedSettingsTest {
     }
 
     private static List<String> warnings(RunResult result) {
-        return result.warnings();
+        return Stream.concat(
+                        result.warnings().stream(),
+                        Runs.unmet(result).stream().map(reason -> "Inconclusive: " + reason))
+                .toList();
     }
 
     private static String trace(RunResult result) {
@@ -67,8 +71,9 @@ class UnusedSettingsTest {
     void aSettingOfTheOtherVersion(int version, String key, String setting) {
         RunResult idle = run(version, "workload." + setting);
         assertEquals(1, warnings(idle).size(), warnings(idle)::toString);
+        String kind = key.matches("faulty.*|eclipse") ? "Inconclusive" : "Warning";
         assertTrue(
-                warnings(idle).get(0).startsWith("Warning: workload." + key + " has no effect: "),
+                warnings(idle).get(0).startsWith(kind + ": workload." + key + " has no effect: "),
                 warnings(idle)::toString);
         assertEquals(trace(run(version)), trace(idle));
 
@@ -131,7 +136,7 @@ class UnusedSettingsTest {
         RunResult none = run(2, "workload.metered.away={meters: {count: 3}, limit: 1 cr}");
         RunResult some = run(2, "workload.metered.away={meters: {count: 5}, limit: 1 cr}");
 
-        assertTrue(warnings(none).get(0).startsWith("Warning: no lock can be made: "), warnings(none)::toString);
+        assertTrue(warnings(none).get(0).startsWith("Inconclusive: no lock can be made: "), warnings(none)::toString);
         assertEquals(0, locks(none));
         assertEquals(List.of(), warnings(some));
         assertTrue(locks(some) > 0);
@@ -162,7 +167,8 @@ class UnusedSettingsTest {
     void aJobInVersion1AndAnAttestationInVersion2() {
         RunResult job = run(1, "workload.metered.job={consumer: node_0, tasks: 3, work: 10 s}");
         assertEquals(
-                List.of("Warning: no task of workload.metered.job gets done: it needs protocol v2 (\"version: 2\")"),
+                List.of(
+                        "Inconclusive: no task of workload.metered.job gets done: it needs protocol v2 (\"version: 2\")"),
                 warnings(job));
         RunResult attested = run(2, "workload.until=attestation");
         assertEquals(
@@ -243,8 +249,7 @@ class UnusedSettingsTest {
                 "network={preset: omerta, nodes: [{id: a, region: europe, connection: cable}, {id: b, region: europe, connection: cable}]}";
         String crash = "faults=[{type: crash, at: 0 s, nodes: {region: R}}]";
         assertEquals(
-                List.of(
-                        "Warning: faults[0] has no node in the first replication: none of the 2 has that region or connection"),
+                List.of("Warning: faults[0] has no node: none of the 2 has that region or connection"),
                 UnusedSettings.of(
                         Runs.scenario(Runs.GOSSIP, members, "workload.fanout=1", crash.replace("R", "asia"))));
         assertEquals(

@@ -167,7 +167,7 @@ final class FileOverlay implements OverlayRule {
                     .toArray();
         }
         long byName = Arrays.stream(matched).filter(node -> node >= 0).count();
-        boolean mayCount = listed.names().stream().allMatch(name -> index(name) < 0)
+        boolean mayCount = listed.size() == 0
                 && (graph.format() == GraphFormat.EDGES || (graph.format().declaresVertices() && byName == 0));
         int byPosition = 0;
         for (int i = 0; i < matched.length; i++) {
@@ -193,10 +193,6 @@ final class FileOverlay implements OverlayRule {
                         : byName == 0
                                 ? "matched by position"
                                 : byName + " matched by name, " + byPosition + " by position");
-        if (byPosition > 0 && listed.size() > 0) {
-            notes.warn("its nodes were matched by position, with "
-                    + FileNotes.quote(listed.names().get(0)) + " first; use the names of the network to be sure");
-        }
         return matched;
     }
 

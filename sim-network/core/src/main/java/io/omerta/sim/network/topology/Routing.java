@@ -1,6 +1,7 @@
 package io.omerta.sim.network.topology;
 
 import io.omerta.sim.kernel.VirtualTime;
+import io.omerta.sim.network.measured.DataError;
 import io.omerta.sim.network.measured.FileNotes;
 import io.omerta.sim.network.measured.Host;
 import java.util.List;
@@ -19,7 +20,7 @@ enum Routing {
      *
      * @param arcs at most one for each ordered pair, with all self-loops
      */
-    static void warnOfDetours(List<Arc> arcs, List<Host> hosts, FileNotes notes) {
+    static void refuseDetours(List<Arc> arcs, List<Host> hosts) {
         int size = hosts.size();
         if (arcs.size() != (long) size * size) {
             return;
@@ -31,13 +32,15 @@ enum Routing {
                 for (int to = 0; to < size; to++) {
                     long detour = nanos[from][via] + nanos[via][to];
                     if (100 * detour < 99 * nanos[from][to]) {
-                        notes.warn("the graph is complete, but detours replace some edges: "
-                                + FileNotes.quote(hosts.get(from).name()) + " to "
-                                + FileNotes.quote(hosts.get(to).name()) + " takes " + VirtualTime.format(detour)
-                                + " through " + FileNotes.quote(hosts.get(via).name())
-                                + ", not " + VirtualTime.format(nanos[from][to])
-                                + "; set routing: direct, or confirm routing: least-delay");
-                        return;
+                        throw new DataError(
+                                0,
+                                "the graph is complete, but detours replace some edges: "
+                                        + FileNotes.quote(hosts.get(from).name()) + " to "
+                                        + FileNotes.quote(hosts.get(to).name()) + " takes " + VirtualTime.format(detour)
+                                        + " through "
+                                        + FileNotes.quote(hosts.get(via).name())
+                                        + ", not " + VirtualTime.format(nanos[from][to]),
+                                "set routing: direct, or routing: least-delay");
                     }
                 }
             }

@@ -87,7 +87,7 @@ final class Topology {
         boolean direct = options.routing() == Routing.DIRECT;
         notes.say(direct ? "routed over the direct edge, else by least delay" : "routed by least delay");
         if (options.routing() == null) {
-            Routing.warnOfDetours(arcs, hosts, notes);
+            Routing.refuseDetours(arcs, hosts);
         }
         return new MeasuredNetwork.Hosts(
                 hosts, new ShortestRoutes(hosts.size(), arcs, direct), guessed, dropped, notes);

@@ -2,8 +2,6 @@ package io.omerta.sim.network.gossipsub;
 
 import io.omerta.sim.network.workload.WorkloadKinds;
 import io.omerta.sim.network.workload.WorkloadSpec;
-import io.omerta.sim.record.Warning;
-import io.omerta.sim.record.WarningId;
 import io.omerta.sim.schema.BooleanSchema;
 import io.omerta.sim.schema.Fields;
 import io.omerta.sim.schema.IntegerSchema;
@@ -88,7 +86,7 @@ public final class GossipSubSchema implements WorkloadKinds {
     private static final Key<Long> VALIDATORS = Key.optional(
             "validators",
             new IntegerSchema(1, 1_000_000),
-            "unlimited",
+            "unlimited; required if validation exceeds interval",
             "Messages that a node validates at once; the others wait in order.");
     private static final Key<Boolean> IDONTWANT = Key.withDefault(
             "idontwant",
@@ -138,12 +136,10 @@ public final class GossipSubSchema implements WorkloadKinds {
         } else if (!fields.isGiven(VALIDATORS)
                 && fields.get(MESSAGES) > 1
                 && fields.get(VALIDATION) > fields.get(INTERVAL)) {
-            fields.reading()
-                    .notes()
-                    .warn(
-                            new Warning(
-                                    WarningId.QUEUEING_IGNORED,
-                                    "messages come faster than one processor validates them, but none waits; set workload.validators"));
+            fields.problem(
+                    VALIDATION,
+                    "messages come faster than one processor validates them",
+                    "set workload.validators to the number that a node validates at once");
         }
         return new GossipSubSpec(
                 fields.get(MESSAGES).intValue(),

@@ -186,7 +186,7 @@ final class MiningModel implements ReplicationModel, NodeLifecycle, MessageHandl
         if (network.transport() == null && blocks.dropped(DropReason.LOSS) > 0) {
             notices.add(
                     Notice.warning(
-                            WarningId.MESSAGES_LOST,
+                            WarningId.BLOCKS_LOST,
                             "network.transport",
                             "blocks were lost and never sent again, which can raise mining.stale; set network.transport: reliable to retransmit them, or network.loss: off"));
         }

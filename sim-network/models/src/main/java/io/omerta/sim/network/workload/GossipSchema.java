@@ -46,7 +46,7 @@ public final class GossipSchema implements WorkloadKinds {
     private static final Key<Targets> TARGETS = Key.withDefault(
             "targets",
             ChoiceSchema.of(Targets.class),
-            "anyone",
+            "overlay",
             "How a node picks peers: uniformly from all nodes, or from its overlay neighbours.");
     private static final Key<Boolean> EXCLUDE_SOURCE = Key.withDefault(
             "exclude_source", new BooleanSchema(), "true", "Whether a node skips the peer that sent it the rumour.");

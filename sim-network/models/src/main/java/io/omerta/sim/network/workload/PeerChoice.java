@@ -10,7 +10,8 @@ final class PeerChoice {
     private final int nodes;
 
     PeerChoice(WorkloadSpec.Targets targets, Overlay overlay, int nodes) {
-        this.targets = targets;
+        // The same peers, without a search of the neighbours.
+        this.targets = overlay.isComplete() ? WorkloadSpec.Targets.ANYONE : targets;
         this.overlay = overlay;
         this.nodes = nodes;
     }

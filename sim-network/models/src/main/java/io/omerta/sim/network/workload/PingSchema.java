@@ -18,7 +18,7 @@ public final class PingSchema implements WorkloadKinds {
     private static final Key<Targets> TARGETS = Key.withDefault(
             "targets",
             ChoiceSchema.of(Targets.class),
-            "anyone",
+            "overlay",
             "Destination of each message: any node, uniformly at random, or a random overlay neighbour.");
     private static final Key<Arrivals> ARRIVALS = Key.withDefault(
             "arrivals",

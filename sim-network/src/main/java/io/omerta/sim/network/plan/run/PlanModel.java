@@ -174,9 +174,7 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
         for (Move move : run.refusedForGrace()) {
             String rental = "the rental \"" + move.text("name") + "\"";
             all.add(Notice.warning(
-                    WarningId.MOVE_FAILED,
-                    rental,
-                    rental + " failed: the provider refused its lock, which has no grace period"));
+                    rental, rental + " failed: the provider refused its lock, which has no grace period"));
         }
         if (challenge.protocolVersion() == 3) {
             all.addAll(missedMoves());

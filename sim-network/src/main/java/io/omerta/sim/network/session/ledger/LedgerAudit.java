@@ -196,7 +196,7 @@ public final class LedgerAudit {
         }
         if (losses.hasUnjudged()) {
             notices.add(Notice.warning(
-                    WarningId.NOT_CHECKED, losses.id(), "bounded-losses has no verdict: " + losses.idle()));
+                    WarningId.NOT_GUARANTEED, losses.id(), "bounded-losses has no verdict: " + losses.idle()));
         }
         return notices;
     }
