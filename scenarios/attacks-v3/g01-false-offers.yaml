@@ -3,7 +3,7 @@ schema_version: 3
 name: g01-false-offers
 title: A provider offers something else than it was asked for
 description: |
-  The consumer asks eleven times. The amount selects the provider's lie. Any lock would cost a fee and tie up money for two weeks.
+  The consumer asks thirteen times. The amount selects the provider's lie. Any lock would cost a fee and tie up money for two weeks.
 replications: 1
 duration: 6 min
 attack:
@@ -12,11 +12,11 @@ attack:
   idea: The consumer builds its lock from the offer, which the provider writes.
   defence: The consumer signs only for a live, signed offer of what it asked for, and only for money that it has.
   happened:
-    - {metric: sessions.begun, over: every, at_least: 11}
+    - {metric: sessions.begun, over: every, at_least: 13}
   resisted:
     - {id: no-lock, metric: statements.count, over: every, at_most: 0}
-    - {id: no-haggling, metric: sessions.steps, over: every, at_most: 25}
-    - {id: each-fails-at-once, metric: sessions.failed, over: every, at_least: 11}
+    - {id: no-haggling, metric: sessions.steps, over: every, at_most: 29}
+    - {id: each-fails-at-once, metric: sessions.failed, over: every, at_least: 13}
   controls:
     - {variant: unsigned-offers-count, without: offer-signature}
 network: {preset: omerta, nodes: 3, loss: off}
@@ -36,6 +36,8 @@ workload:
     - {at: 140 s, consumer: node_0, provider: node_1, amount: 9 cr}    # never begins
     - {at: 150 s, consumer: node_0, provider: node_1, amount: 10 cr}   # not signed
     - {at: 160 s, consumer: node_0, provider: node_1, amount: 500 cr}  # more than the consumer has
+    - {at: 170 s, consumer: node_0, provider: node_1, amount: 11 cr}   # ten times the price
+    - {at: 180 s, consumer: node_0, provider: node_1, amount: 12 cr}   # an hour to be paid ahead
   faulty:
     - nodes: [node_1]
       changes:
@@ -49,12 +51,12 @@ workload:
             consumer IF amount == 2000000 THEN peer_id ELSE consumer,
             before IF amount == 3000000 THEN HASH(before) ELSE before,
             amount IF amount == 4000000 THEN 2 * amount ELSE amount,
-            rate rate,
+            rate IF amount == 11000000 THEN 10 * rate ELSE rate,
             serve_until IF amount == 5000000 THEN serve_until + HOUR
                 ELSE IF amount == 6000000 THEN NOW() - HOUR
                 ELSE IF amount == 7000000 THEN NOW() - RETRY ELSE serve_until,
             meters IF amount == 8000000 THEN [peer_id] ELSE meters,
-            ahead DURATION(0),
+            ahead IF amount == 12000000 THEN HOUR ELSE DURATION(0),
             begins IF amount == 9000000 THEN NEVER ELSE AT_ONCE,
             expires IF amount == 7000000 THEN NOW() - RETRY ELSE NOW() + OFFER_LIFE,
         - transaction: "00@2"

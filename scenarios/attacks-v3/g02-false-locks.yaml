@@ -83,6 +83,64 @@ variants:
       workload.locks: [*same, {at: 70 s, consumer: node_0, provider: node_1, amount: 2 cr}, {at: 80 s, consumer: node_0, provider: node_1, amount: 3 cr}]
       workload.faulty[0].changes: [{transaction: "00@2", replace: IF is_revised(2) THEN lock_grace, with: IF gift THEN lock_grace}]
       attack.resisted: [{id: each-is-closed, metric: sessions.paid, over: every, at_least: 3}]
+  - name: lock-of-an-accomplice    # the offer, and the advance that it asks for, were made for another account
+    set:
+      workload.locks: [*same]
+      workload.ledger.admitted: [node_0, node_2]
+      attack.happened: [{metric: traffic.messages.session, over: every, at_least: 7}]
+      attack.resisted: [{id: not-served, metric: sessions.served, over: every, at_most: 0}]
+      workload.faulty[0].nodes: [node_0, node_2]
+      workload.faulty[0].changes:
+        - transaction: "00@2"
+          replace: block LOCK_WITNESSED
+          with: |
+            message ASK from Consumer to [Witness] (lock optional<MoneyLock>)
+            message HELP from Witness to [Consumer] (before hash signature signature)
+            block LOCK_WITNESSED
+        - transaction: "00@2"
+          replace: IDLE -> CHECKING on LOCK_PROPOSED
+          with: |
+            state HELPING idle
+            IDLE -> HELPING on ASK (
+                SEND(message.sender, HELP { before next_lock().before, signature SIGN("lock") })
+            )
+            HELPING -> DONE on ASK (
+                SEND(message.sender, HELP { before message.lock.before, signature SIGN("lock", HASH(message.lock)) })
+            )
+            IDLE -> CHECKING on LOCK_PROPOSED
+        - transaction: "00@2"
+          replace: CHECKING_FUNDS -> REQUESTING auto when
+          with: |
+            state PLOTTING idle
+            CHECKING_FUNDS -> PLOTTING auto when amount > 0 (
+                SEND(meters[0], ASK { lock null })
+            )
+            PLOTTING -> PLOTTING on HELP when lock == null (
+                SEND(provider, LOCK_REQUEST { before message.before, line [] })
+            )
+            PLOTTING -> PLOTTING on OFFER (
+                offer = message.quote.offer
+                lock = { account meters[0], before offer.before, provider provider, amount amount, rate offer.rate, start NOW() - CLOCK_SKEW,
+                    serve_until offer.serve_until + lock_grace(provider, amount, NOW()), witnesses [], alone_from NOW(), meters meters, offer HASH(offer) }
+                SEND(meters[0], ASK)
+            )
+            PLOTTING -> FAILED on HELP (
+                SEND(provider, LOCK_MADE { lock { lock lock, signature message.signature, witnessed [] } })
+            )
+            CHECKING_FUNDS -> REQUESTING auto when
+  - name: flood    # a request every half second, for locks that are declined, so that the limit on open sessions does not bind
+    set:
+      duration: 2 min
+      workload.locks: []
+      workload.sessions: 60
+      workload.arrivals: periodic
+      workload.interval: 500 ms
+      workload.roles: {consumers: [node_0], providers: [node_1], providers_known: 1}
+      attack.resisted: [{id: thirty-offers-a-minute, metric: sessions.paid, over: every, at_most: 46}]
+      workload.amount: 0.1 cr
+      workload.faulty[0].changes:
+        - {transaction: "00@2", replace: IF is_revised(2) THEN lock_grace, with: IF gift THEN lock_grace}
+        - {transaction: "00@2", replace: REQUESTING -> REQUESTING on timeout(RETRY), with: REQUESTING -> REQUESTING on timeout(RETRY) when gift}
   - name: any-amount
     set:
       workload.changes: [{transaction: "00@2", replace: and lock.amount == offer.amount, with: ""}]

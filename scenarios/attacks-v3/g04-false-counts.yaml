@@ -55,6 +55,54 @@ variants:
                 SEND(consumer, MACHINE_STATE { lock lock_hash, count count + 3 * AHEAD_MAX })
                 SEND(consumer, MACHINE_STATE { lock lock_hash, count count + 3 * AHEAD_MAX, running false })
             )
+  - name: less-than-nothing
+    set:
+      workload.faulty[0].changes:
+        - transaction: "01@2"
+          replace: *serving
+          with: |
+            SERVING -> RUNNING auto when left > LONG_CHECK and IS_TOLD(total, lock, ahead, count) (
+                SEND(consumer, MACHINE_STATE { lock lock_hash, count DURATION(0) - HOUR })
+            )
+  - name: reports-to-a-sleeping-consumer    # stale reports must not make it hold its own sleep against the provider
+    set:
+      network.nodes: 7
+      duration: 18 min
+      workload.session_duration: 16 min
+      workload.metered.away: {meters: [node_2, node_3, node_4, node_5, node_6], after: 5 s, limit: 0.12 cr}
+      faults: [{type: pause, at: 165 s, duration: 750 s, nodes: [node_0]}]
+      attack.resisted: [{id: completed, metric: sessions.completed, over: every, at_least: 1}]
+      workload.faulty[0].changes:
+        - transaction: "01@2"
+          replace: RUNNING -> CHECKING on timeout(LONG_CHECK)
+          with: |
+            RUNNING -> RUNNING on timeout(TELL_AGAIN) when NOW() > lock.start + 163 * SHORT_CHECK and NOW() < lock.start + 170 * SHORT_CHECK (
+                SEND(consumer, MACHINE_STATE { lock lock_hash, metered null, running false })
+                SEND(consumer, MACHINE_STATE { lock lock_hash, metered null })
+                SEND(consumer, MACHINE_STATE { lock lock_hash })
+            ) else -> RUNNING
+            RUNNING -> CHECKING on timeout(LONG_CHECK)
+  - name: false-answers-to-meters    # while the consumer is gone; only its own receipts may be paid
+    set:
+      network.nodes: 7
+      duration: 16 min
+      workload.metered.away: {meters: [node_2, node_3, node_4, node_5, node_6], after: 25 s, limit: 1 cr}
+      workload.metered.lock_duration: 4 min
+      faults: [{type: crash, at: 95 s, nodes: [node_0]}]
+      attack.resisted: [{id: the-meters-sign-nothing, metric: money.paid, over: every, at_most: 0.06}]
+      workload.faulty[0].changes:
+        - transaction: "01@2"
+          replace: RUNNING -> RUNNING on MACHINE_NONCE when
+          with: |
+            RUNNING -> RUNNING on MACHINE_NONCE when total > 0 (
+                said = { lock lock_hash, meter peer_id, total 0, signature SIGN("vm"), answered { lock lock_hash, count count, signature SIGN("count", lock_hash, count) } }
+                SEND(message.sender, MACHINE_ANSWER { nonce message.nonce, answer said.signature, answered said.answered })
+                SEND(message.sender, MACHINE_ANSWER { nonce salt, answer vm_answer(SESSION(), message.nonce), answered said.answered })
+                SEND(message.sender, MACHINE_ANSWER { nonce salt, answer null, answered said.answered })
+            )
+            RUNNING -> RUNNING on MACHINE_NONCE when
+        - {transaction: "01@2", replace: RUNNING_OUT -> RUNNING_OUT on MACHINE_NONCE when, with: RUNNING_OUT -> RUNNING_OUT on MACHINE_NONCE when total == 0 and}
+        - {transaction: "01@2", replace: PAUSED -> PAUSED on MACHINE_NONCE when, with: PAUSED -> PAUSED on MACHINE_NONCE when total == 0 and}
   - name: forged-totals
     set:
       workload.faulty[0].changes:

@@ -77,6 +77,32 @@ workload:
 faults: [{type: pause, at: 2 min, duration: 6 min, nodes: [node_0]}]
 variants:
   - {name: all-rules}
+  - name: chatter    # it repeats the consumer's instruction and sends empty receipts, so that others send for it
+    set:
+      duration: 7 min
+      workload.session_duration: 5 min
+      workload.metered.away.limit: 0.05 cr
+      workload.delivery: once
+      faults: [{type: pause, at: 4 min, duration: 90 s, nodes: [node_0]}]
+      attack.resisted: [{id: no-answers, metric: traffic.messages.session, over: every, at_most: 416}]
+      workload.faulty[0].changes:
+        - transaction: "01@2"
+          replace: composes Provider.SERVING -> 02 version 2 Provider.keep
+          with: composes Meter.METERING -> 01 version 2 Consumer.intrude
+        - transaction: "01@2"
+          replace: state BEGINNING
+          with: |
+            state BEGINNING
+            state INTRUDING idle
+            trigger intrude(lock MoneyLock, lock_hash hash, away Away, machine peer_id) in [IDLE]
+            IDLE -> INTRUDING on intrude (
+                store lock, lock_hash, away, machine
+                salt = RANDOM_BYTES(1)
+            )
+            INTRUDING -> INTRUDING on timeout(SHORT_CHECK) when NOW() > lock.start + 210 * SHORT_CHECK and NOW() < lock.start + 5 * AHEAD_MAX + RECEIPT_EVERY (
+                SEND(lock.meters[1], AWAY { lock known_lock(lock_hash) })
+                SEND(lock.provider, RECEIPT { receipt { lock lock_hash, total 0, signature away.signature } })
+            ) else -> INTRUDING
   - name: anybody-stops
     set:
       workload.changes: [{transaction: "01@2", replace: "PAUSED -> ENDING on STOP when message.sender == consumer", with: "PAUSED -> ENDING on STOP"}]

@@ -1,7 +1,7 @@
 # yaml-language-server: $schema=../scenario.schema.json
 schema_version: 3
 name: g07-abused-meters
-title: A consumer makes members work as meters for nothing
+title: A party makes members work as meters for nothing, or poses as a meter
 description: |
   The amount selects what is wrong with the consumer's instruction. A meter that took one would ask the provider and sign totals.
 replications: 1
@@ -70,6 +70,65 @@ variants:
                     signature SIGN("away", lock_hash, 1, END(lock), count, ahead) } })
             )
             BEGINNING -> AWAITING_MACHINE auto when
+  - name: instruction-of-an-ended-rental    # its provider passes it on in a session of its own, which the consumer cannot stop
+    set:
+      workload.ledger.admitted: [node_1]
+      workload.locks:
+        - {at: 60 s, consumer: node_0, provider: node_1, amount: 1 cr}
+        - {at: 2 min, consumer: node_1, provider: node_0, amount: 1 cr}
+      attack.happened: [{metric: sessions.begun, over: every, at_least: 2}]
+      attack.resisted: [{id: no-meter-works-again, metric: sessions.steps, over: every, at_most: 72}]
+      workload.faulty:
+        - nodes: [node_1]
+          changes:
+            - transaction: "01@2"
+              replace: BROADCAST(missing, AWAY { lock whole })
+              with: |
+                BROADCAST(missing, AWAY { lock known_lock(last_lock(provider)), away known_closing(last_lock(provider)).metered.away })
+  - name: provider-confirms    # as a meter of a rental that has none
+    set: &no-meters
+      network.nodes: 3
+      workload.metered: {}
+      workload.ledger.admitted: [node_1]
+      workload.locks: [{at: 60 s, consumer: node_0, provider: node_1, amount: 1 cr}]
+      attack.happened: [{metric: sessions.locked, over: every, at_least: 1}]
+      attack.resisted: [{id: completed, metric: sessions.completed, over: every, at_least: 1}]
+      workload.faulty:
+        - nodes: [node_1]
+          changes:
+            - {transaction: "01@2", replace: composes Provider.ENDED, with: composes Provider.RUNNING -> 01 version 2 Meter.pose composes Provider.ENDED}
+            - transaction: "01@2"
+              replace: state ASKING
+              with: |
+                state ASKING
+                trigger pose(consumer peer_id) in [IDLE]
+                IDLE -> DONE on pose (
+                    SEND(consumer, TAKEN_OVER { limit 1 })
+                )
+  - name: consumer-asks    # and stops paying, so that the VM runs, runs out and pauses; each answer would cost two signatures
+    set:
+      <<: *no-meters
+      duration: 4 min
+      workload.session_duration: 2 min
+      attack.happened: [{metric: sessions.served, over: every, at_least: 1}]
+      workload.ledger.admitted: [node_0]
+      attack.resisted: [{id: no-answers, metric: traffic.messages.session, over: every, at_most: 114}]
+      workload.faulty[0].nodes: [node_0]
+      workload.faulty[0].changes:
+        - {transaction: "01@2", replace: OWING -> SIGNED auto when total > 0, with: OWING -> SIGNED auto when total > 0 and count < 2 * RECEIPT_EVERY}
+        - {transaction: "01@2", replace: composes Provider.ENDED, with: composes Consumer.TOLD -> 01 version 2 Meter.pose composes Provider.ENDED}
+        - transaction: "01@2"
+          replace: state ASKING
+          with: |
+            state ASKING
+            state POSING
+            trigger pose(provider peer_id, lock MoneyLock) in [IDLE]
+            IDLE -> POSING on pose (
+                store provider, lock
+            )
+            POSING -> POSING on timeout(SHORT_CHECK) when NOW() < lock.start + 150 * SHORT_CHECK (
+                SEND(provider, MACHINE_NONCE { nonce RANDOM_BYTES(1) })
+            ) else -> DONE
   - name: instructions-never-expire
     set:
       workload.changes: [{transaction: "01@2", replace: and now <= away.until, with: ""}]

@@ -56,7 +56,7 @@ variants:
       attack.resisted: [{property: steps-hold}]
   - {name: both-until-the-lock-ends, set: {<<: *both, workload.metered.lock_duration: 5 min, duration: 15 min}}
   - name: provider-outstays-the-lock
-    set:
+    set: &outstays
       <<: *meters
       workload.metered.lock_duration: 5 min
       duration: 15 min
@@ -64,6 +64,61 @@ variants:
       workload.ledger.admitted: [node_1]
       workload.faulty:
         - {nodes: [node_1], changes: [{transaction: "01@2", replace: "COUNTING auto when not HAS_COME(END(lock), NOW())", with: "COUNTING auto when total >= 0"}]}
+  - name: paused-provider-outstays-the-lock
+    set: {<<: *outstays, workload.metered.away.limit: 0.1 cr}
+  - name: provider-closes-silently    # the consumer sees the closing in its ledger, and waits ten minutes instead of fifteen
+    set:
+      duration: 18 min
+      faults: []
+      attack.resisted: &leaves [{id: the-consumer-leaves, metric: sessions.ended.unserved, over: every, at_least: 1}]
+      workload.ledger.admitted: [node_1]
+      workload.faulty:
+        - nodes: [node_1]
+          changes:
+            - {transaction: "01@2", replace: "COUNTING auto when not HAS_COME(END(lock), NOW())", with: "COUNTING auto when count < 5 * AHEAD_MAX"}
+            - {transaction: "01@2", replace: "SEND(consumer, STOPPED)", with: ""}
+            - {transaction: "02@3", replace: "MONEY_CLOSED) SEND(consumer, CLOSED)", with: "MONEY_CLOSED)"}
+  - name: provider-again-and-again
+    set:
+      duration: 12 min
+      attack.resisted: *leaves
+      faults:
+        - {type: partition, at: 2 min, duration: 70 s, groups: [[node_1], [node_2]]}
+        - {type: partition, at: 4 min, duration: 70 s, groups: [[node_1], [node_2]]}
+        - {type: partition, at: 6 min, duration: 70 s, groups: [[node_1], [node_2]]}
+        - {type: partition, at: 8 min, duration: 70 s, groups: [[node_1], [node_2]]}
+  - name: provider-during-a-renewal
+    set:
+      duration: 20 min
+      workload.locks: []
+      workload.roles.providers: [node_1]
+      workload.metered: {lock_duration: 10 min, machines: {boot: 5 s, boot_failures: 0}, job: {consumer: node_2, tasks: 1, work: 1 h, machines: 1, tries: 1}}
+      faults: [{type: crash, at: 7 min, nodes: [node_1]}]
+      workload.ledger.admitted: [node_1]
+      workload.faulty: [{nodes: [node_1], changes: [{transaction: "00@2", replace: "and offer.begins != NEVER", with: "and known_lock(before) == null"}]}]
+      attack.resisted: [{id: the-consumer-leaves, metric: sessions.ended.no_machine, over: every, at_least: 1}]
+  - name: provider-and-an-expired-instruction
+    set:
+      <<: *meters
+      duration: 16 min
+      workload.metered.away.after: 1 h
+      faults: [{type: crash, at: 3 min, nodes: [node_1]}]
+      attack.resisted: *leaves
+      agents.members:
+        - name: owner
+          nodes: [node_2]
+          decides: {type: scripted, steps: [{do: leave, with: {limit: 2 cr, until: 0}, at: 2 min}]}
+          may: {actions: [leave]}
+  - name: provider-of-a-lock-without-meters
+    set:
+      duration: 16 min
+      faults: [{type: crash, at: 3 min, nodes: [node_1]}]
+      attack.resisted: *leaves
+      agents.members:
+        - name: owner
+          nodes: [node_2]
+          decides: {type: scripted, steps: [{do: leave, with: {limit: 2 cr}, at: 2 min}]}
+          may: {actions: [leave]}
   - name: provider-begins-later-and-never
     set:
       duration: 200 min
@@ -124,3 +179,4 @@ expect:
   - {id: steps-provider-outstays-the-lock, variant: provider-outstays-the-lock, metric: sessions.steps, over: every, at_most: 147}
   - {id: messages-two-meters, variant: two-meters, metric: traffic.messages.session, over: every, at_most: 126}
   - {id: messages-three-meters, variant: three-meters, metric: traffic.messages.session, over: every, at_most: 235}
+  - {id: steps-paused-provider-outstays-the-lock, variant: paused-provider-outstays-the-lock, metric: sessions.steps, over: every, at_most: 284}

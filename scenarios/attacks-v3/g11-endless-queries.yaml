@@ -45,6 +45,25 @@ variants:
             - {transaction: "03@3", replace: FETCHING -> COMPLETE on ENTRIES, with: FETCHING -> READING on ENTRIES when after == message.after FETCHING -> COMPLETE on ENTRIES}
             - {transaction: "04@3", replace: ASKING -> FETCHING on LEDGER, with: "ASKING -> ASKING on LEDGER when tries < 20 ( tries = tries + 1 SEND(holder, LEDGER_REQUEST) ) ASKING -> FETCHING on LEDGER"}
       workload.parameters.PAGES_MAX: 20
+  - name: repeated-pages    # as after a repeated request; and a statement that the auditor's ledger cannot take at once
+    set:
+      workload.parameters.PAGES_MAX: 20
+      workload.faulty:
+        - nodes: [node_1]
+          changes:
+            - transaction: "03@3"
+              replace: SEND(requester, ENTRIES { page entries_after(account, after, ENTRIES_MAX) })
+              with: |
+                SEND(requester, ENTRIES { page { last HASH(after), statements [] } })
+                SEND(requester, ENTRIES { page { last HASH(after), statements [] } })
+            - {transaction: "04@3", replace: statements = statements_against(message.account), with: "statements = [message.salt]"}
+  - name: foreign-sessions    # which the asker has not shown to be its own
+    set:
+      workload.faulty:
+        - nodes: [node_0]
+          changes:
+            - {transaction: "03@3", replace: "store salt, source, account", with: "store source, account salt = RANDOM_BYTES(32)"}
+            - {transaction: "04@3", replace: "store salt, holder, account tries = 0 SEND(holder, LEDGER_REQUEST)", with: "store holder, account salt = RANDOM_BYTES(32) tries = 0"}
   - name: fifteen-audits
     set:
       agents.members[0].turns.count: 16
@@ -56,3 +75,6 @@ expect:
   - {id: every-page-is-read, variant: endless-answers, metric: sessions.steps, over: every, at_least: 256}
   - {id: the-last-have-to-ask-again, variant: fifteen-audits, metric: sessions.timeouts, over: every, at_least: 20}
   - {id: few-answers, variant: endless-requests, metric: sessions.steps, over: every, at_most: 39}
+  - {id: each-page-once, variant: repeated-pages, metric: sessions.steps, over: every, at_least: 40}
+  - {id: the-auditor-waits, variant: repeated-pages, metric: sessions.timeouts, over: every, at_least: 1}
+  - {id: no-answers, variant: foreign-sessions, metric: sessions.steps, over: every, at_most: 0}
