@@ -22,10 +22,7 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/**
- * What a lock withstands although several lie together, and where its limits lie to the unit. The controls are the mutants
- * of the file: each guard that is asked for here is dropped in one of them.
- */
+/** What a lock withstands although several lie together, and where its limits lie to the unit. */
 class EscrowDefencesTest {
     private static final TransactionSpec ESCROW = ShippedTransactions.ESCROW_LOCK.compile();
 

@@ -54,32 +54,18 @@ final class Forgeries {
     /** Forgeries that a machine has believed, by actor, state, message and what was changed. */
     final TreeSet<String> believed = new TreeSet<>();
 
-    /** Those that are known to be believed; the first other one is an error, if any are known. */
-    private final Set<String> expected;
-
     private final Set<String> transactions;
 
     /** @param transactions by their ids: whose machines are told forgeries */
-    Forgeries(SessionHarness harness, Set<String> expected, Set<String> transactions) {
-        this(
-                harness.hasher,
-                harness.stranger(7),
-                peer -> harness.nodes.get(harness.node(peer)).identity,
-                expected,
-                transactions);
+    Forgeries(SessionHarness harness, Set<String> transactions) {
+        this(harness.hasher, harness.stranger(7), peer -> harness.nodes.get(harness.node(peer)).identity, transactions);
     }
 
     /** @param authors the peers that can send something */
-    Forgeries(
-            Hasher hasher,
-            NodeIdentity stranger,
-            Function<PeerId, NodeIdentity> authors,
-            Set<String> expected,
-            Set<String> transactions) {
+    Forgeries(Hasher hasher, NodeIdentity stranger, Function<PeerId, NodeIdentity> authors, Set<String> transactions) {
         this.hasher = hasher;
         this.stranger = stranger;
         this.authors = authors;
-        this.expected = expected;
         this.transactions = transactions;
     }
 
@@ -105,20 +91,10 @@ final class Forgeries {
                 Surroundings surroundings = asked.get();
                 tryAll(place + " ", machine, before, received, surroundings);
                 if (isTaken(machine.step(outcome.next(), received, surroundings))) {
-                    believe(place + " again in " + outcome.next().state().name());
+                    believed.add(place + " again in " + outcome.next().state().name());
                 }
             }
         }
-    }
-
-    private void believe(String forgery) {
-        if (!expected.isEmpty()
-                && !expected.contains(forgery)
-                && !forgery.contains("Consumer.LOCKED ")
-                && !forgery.contains(" held.")) {
-            throw new AssertionError("believed: " + forgery);
-        }
-        believed.add(forgery);
     }
 
     /** What a message did that left the state as it was: the variables that have changed, and what was sent. */
@@ -184,7 +160,7 @@ final class Forgeries {
         MachineInput forged = new MachineInput.Received(sender, message, signed(sender, message, body));
         Outcome outcome = machine.step(before, forged, surroundings);
         if (isTaken(outcome)) {
-            believe(name + " -> " + outcome.next().state().name());
+            believed.add(name + " -> " + outcome.next().state().name());
         }
     }
 

@@ -32,11 +32,11 @@ class ForgeriesTest {
 
     /** Sessions in which everything that is said is forged as well, and the list of what is believed of it nevertheless. */
     private record Script(long seed, String list, Consumer<EscrowSession> script) {
-        TreeSet<String> believed(Set<String> expected) {
+        TreeSet<String> believed() {
             boolean isLock = list.equals(OF_A_LOCK);
             SessionHarness harness = new SessionHarness(
                     seed, SessionHarness.CANDIDATES, isLock ? List.of(ESCROW) : List.of(ESCROW, CABAL));
-            Forgeries forgeries = new Forgeries(harness, expected, Set.of("00", "01"));
+            Forgeries forgeries = new Forgeries(harness, Set.of("00", "01"));
             harness.forgeries = forgeries;
             script.accept(new EscrowSession(harness, harness.lock(300)));
             if (!isLock) {
@@ -75,18 +75,6 @@ class ForgeriesTest {
         return scripts;
     }
 
-    /** What can be asked about one by one. */
-    static Set<String> names() {
-        return scripts().keySet();
-    }
-
-    /** Whether something is believed in some sessions that is not listed; ends with the first. */
-    static boolean isMoreBelieved(String name) throws IOException {
-        Script script = Objects.requireNonNull(scripts().get(name), name);
-        Set<String> listed = listed(script.list());
-        return !listed.containsAll(script.believed(listed));
-    }
-
     /** Lines of a list beside this class; comments begin with #. */
     static TreeSet<String> listed(String list) throws IOException {
         TreeSet<String> listed = new TreeSet<>();
@@ -103,7 +91,7 @@ class ForgeriesTest {
         TreeSet<String> believed = new TreeSet<>();
         for (Script script : scripts().values()) {
             if (script.list().equals(list)) {
-                believed.addAll(script.believed(Set.of()));
+                believed.addAll(script.believed());
             }
         }
         return believed;

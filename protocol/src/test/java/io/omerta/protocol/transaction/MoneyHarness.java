@@ -8,7 +8,6 @@ import io.omerta.protocol.crypto.Hasher;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.Instance;
-import io.omerta.protocol.machine.MachineEffect;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.machine.PropertySpec;
 import io.omerta.protocol.machine.TransactionSpec;
@@ -36,9 +35,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -88,9 +85,6 @@ final class MoneyHarness {
 
     @Nullable
     Transcript transcript;
-
-    /** States in which machines took an input or went on by themselves. */
-    final Set<String> visited = new TreeSet<>();
 
     /** Tries forgeries of what machines take, or null. */
     @Nullable
@@ -210,18 +204,6 @@ final class MoneyHarness {
     void stepped(MoneyPeer peer, SessionKey session, Outcome outcome) {
         if (transcript != null) {
             transcript.stepped(session, outcome);
-        }
-        String machine = session.transaction() + " " + session.role() + ".";
-        visited.add(machine + outcome.next().state().name());
-        for (MachineEffect effect : outcome.effects()) {
-            if (effect instanceof MachineEffect.Moved moved) {
-                visited.add(machine
-                        + outcome.next()
-                                .actor()
-                                .states()
-                                .get(moved.transition().from())
-                                .name());
-            }
         }
         if (session.transaction().equals("01@2")
                 && session.role().equals("Provider")

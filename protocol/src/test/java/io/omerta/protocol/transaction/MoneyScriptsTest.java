@@ -31,8 +31,7 @@ class MoneyScriptsTest {
      */
     private record Played(String transcript, TreeSet<String> believed) {}
 
-    /** @param expected forgeries after which the session goes on; all if there are none */
-    private static Played play(String name, Set<String> expected) {
+    private static Played play(String name) {
         MoneyScripts.Script script = Objects.requireNonNull(MoneyScripts.all().get(name), name);
         MoneyHarness harness = script.harness(1);
         Transcript transcript = new Transcript();
@@ -40,7 +39,6 @@ class MoneyScriptsTest {
                 harness.hasher,
                 harness.identity(1_007),
                 peer -> harness.peers.get(harness.address(peer).orElseThrow()).identity,
-                expected,
                 TRANSACTIONS);
         harness.transcript = transcript;
         harness.forgeries = forgeries;
@@ -77,19 +75,12 @@ class MoneyScriptsTest {
         }
     }
 
-    /** Whether a session comes to what was written down, and nothing else is believed in it than what is listed. */
-    static boolean isAsWritten(String name) throws IOException {
-        Set<String> listed = ForgeriesTest.listed(BELIEVED);
-        Played played = play(name, listed);
-        return written(TRANSCRIPTS).contains(played.transcript()) && listed.containsAll(played.believed());
-    }
-
     @Test
     void sessionsComeToWhatWasWrittenDown() throws IOException {
         StringBuilder transcripts = new StringBuilder();
         TreeSet<String> believed = new TreeSet<>();
         for (String name : MoneyScripts.all().keySet()) {
-            Played played = play(name, Set.of());
+            Played played = play(name);
             transcripts.append(played.transcript());
             believed.addAll(played.believed());
         }

@@ -25,14 +25,13 @@ class ScriptedSessionsTest {
      */
     private record Played(String transcript, TreeSet<String> believed) {}
 
-    /** @param expected forgeries after which the session goes on; all if there are none */
-    private static Played play(ShippedTransactions transaction, String name, Set<String> expected) {
+    private static Played play(ShippedTransactions transaction, String name) {
         ScriptedSessions.Script script = Objects.requireNonNull(
                         ScriptedSessions.of(transaction).get(name), name)
                 .get();
         SessionHarness harness = script.harness();
         Transcript transcript = new Transcript();
-        Forgeries forgeries = new Forgeries(harness, expected, Set.of(transaction.id()));
+        Forgeries forgeries = new Forgeries(harness, Set.of(transaction.id()));
         harness.transcript = transcript;
         harness.forgeries = forgeries;
         script.events().run();
@@ -57,18 +56,11 @@ class ScriptedSessionsTest {
         }
     }
 
-    /** Whether one session comes to what was written down, and nothing else is believed in it than what is listed. */
-    static boolean isAsWritten(ShippedTransactions transaction, String name) throws IOException {
-        Set<String> listed = ForgeriesTest.listed(believed(transaction));
-        Played played = play(transaction, name, listed);
-        return written(transaction).contains(played.transcript()) && listed.containsAll(played.believed());
-    }
-
     private static void assertAsWritten(ShippedTransactions transaction) throws IOException {
         StringBuilder transcripts = new StringBuilder();
         TreeSet<String> believed = new TreeSet<>();
         for (String name : ScriptedSessions.of(transaction).keySet()) {
-            Played played = play(transaction, name, Set.of());
+            Played played = play(transaction, name);
             transcripts.append(played.transcript());
             believed.addAll(played.believed());
         }

@@ -13,11 +13,9 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.LinkedHashMap;
-import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -58,23 +56,6 @@ class TranscriptsTest {
         try (InputStream stream = Objects.requireNonNull(TranscriptsTest.class.getResourceAsStream(file), file)) {
             return new String(stream.readAllBytes(), StandardCharsets.UTF_8);
         }
-    }
-
-    /** What can be asked about one by one. */
-    static Set<String> names() {
-        Set<String> names = new LinkedHashSet<>(locks().keySet());
-        names.addAll(sessions().keySet());
-        return names;
-    }
-
-    /** Whether a session comes to what was written down of it. */
-    static boolean isAsWritten(String name) throws IOException {
-        Consumer<EscrowSession> lock = locks().get(name);
-        return lock != null
-                ? written(OF_LOCKS).contains(transcript(name, lock, ESCROW))
-                : written(OF_SESSIONS)
-                        .contains(transcript(
-                                name, Objects.requireNonNull(sessions().get(name), name), ESCROW, CABAL));
     }
 
     /** Silences the last witnesses of the cabal from now on. */

@@ -19,9 +19,6 @@ import java.util.regex.Matcher;
  * the guard is for, or the program of a peer that does not keep to the protocol.
  */
 public final class Variant {
-    /** How it begins to say that there is nothing to replace. */
-    static final String NOT_FOUND = "the transaction does not hold ";
-
     private final ShippedTransactions shipped;
     private final Map<String, String> replacements = new LinkedHashMap<>();
     private final Map<String, Value> parameters = new LinkedHashMap<>();
@@ -94,7 +91,7 @@ public final class Variant {
             }
         });
         if (!unused.isEmpty()) {
-            throw new AssertionError(NOT_FOUND + unused.keySet());
+            throw new AssertionError("the transaction does not hold " + unused.keySet());
         }
         return checked.requireModel();
     }

@@ -120,8 +120,7 @@ public final class Conditions {
                 dropping.path(),
                 dropping.kind(),
                 dropping.place(),
-                "(" + dropping.place().text() + " or true)",
-                dropping.state());
+                "(" + dropping.place().text() + " or true)");
     }
 
     /** The function that an expression calls; "" if it is no call. */

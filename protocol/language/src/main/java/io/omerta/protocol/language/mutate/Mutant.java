@@ -10,10 +10,8 @@ import io.omerta.protocol.language.source.Span;
  * @param kind of change
  * @param place that is replaced
  * @param replacement what stands there instead
- * @param state of which actor a machine must be in for the change to matter, such as {@code Consumer.LOCKED}; an empty text if
- *     that is not known
  */
-public record Mutant(String path, Kind kind, Span place, String replacement, String state) {
+public record Mutant(String path, Kind kind, Span place, String replacement) {
     private static final int TEXT_MAX = 90;
 
     /** What is done to the text. */

@@ -40,9 +40,6 @@ public final class Mutants {
     private final Source source;
     private final List<Mutant> mutants = new ArrayList<>();
 
-    /** Of the transition that is looked at. */
-    private String state = "";
-
     private Mutants(String path, Source source) {
         this.path = path;
         this.source = source;
@@ -57,13 +54,7 @@ public final class Mutants {
             } else if (declaration instanceof Declaration.Function function) {
                 expressions(function.body()).forEach(all::within);
             } else if (declaration instanceof Declaration.Actor actor) {
-                for (ActorMember member : actor.members()) {
-                    all.state = member instanceof ActorMember.Transition transition
-                            ? actor.name().text() + "." + transition.from().text()
-                            : "";
-                    all.member(member);
-                }
-                all.state = "";
+                actor.members().forEach(all::member);
             }
         }
         return List.copyOf(all.mutants);
@@ -116,7 +107,7 @@ public final class Mutants {
     }
 
     private void add(Mutant.Kind kind, Span place, String replacement) {
-        mutants.add(new Mutant(path, kind, place, replacement, state));
+        mutants.add(new Mutant(path, kind, place, replacement));
     }
 
     private void parameter(Parameter parameter) {
