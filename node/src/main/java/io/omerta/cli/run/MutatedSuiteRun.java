@@ -146,11 +146,8 @@ record MutatedSuiteRun(ScenarioSeries series, Path path, List<String> only, List
             return series.runOptions().finish(series.terminal(), result, finished);
         }
         Terminal.Channel out = series.terminal().out();
-        List<String> lines = report.lines();
-        lines.forEach(out::println);
-        if (!lines.isEmpty()) {
-            out.println("");
-        }
+        report.lines().forEach(out::println);
+        out.println("");
         out.println(result.scenario() + ": " + out.ansi().string(VerdictLines.coloured(result.outcome()))
                 + (result.completion() == Completion.INTERRUPTED ? ", interrupted, " : ", ") + report.counts()
                 + String.format(Locale.ROOT, ", %.1f s", result.manifest().wallSeconds()));

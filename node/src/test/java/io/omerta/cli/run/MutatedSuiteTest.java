@@ -149,6 +149,7 @@ class MutatedSuiteTest {
         String out = transcript.out();
         assertTrue(out.contains(folder.resolve("bank.omt") + ":37:17: survived: the condition is never false"), out);
         assertTrue(out.contains("7 mutants: 2 noticed, 2 survived, 1 hung, 1 did not compile, 1 in roles"), out);
+        assertTrue(out.contains("mutated files: ../bank.omt, ../limits.omt\nroles that never ran: bank Auditor"), out);
         assertTrue(read("index.html").contains("limits.omt:3"));
         assertTrue(read("junit.xml").contains("failures=\"2\""));
         assertTrue(read("junit.xml").contains("limits.omt:3:13"));

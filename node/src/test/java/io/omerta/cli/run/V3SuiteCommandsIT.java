@@ -7,6 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.protocol.transaction.ShippedTransactions;
+import io.omerta.scenarios.suite.AttackRecord;
+import io.omerta.scenarios.suite.AttackResult;
+import io.omerta.sim.record.Outcome;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -63,6 +66,52 @@ class V3SuiteCommandsIT {
 
         assertEquals(1, run("suite", SUITE, "--only", "L16", "--protocol", changed.toString()), transcript.err());
         assertTrue(transcript.out().contains("node_1 lost"), transcript.out());
+    }
+
+    /** A lock's price, amount, end and meters, the offer's signature, the rate limit, the senders of stops, and the bound on a count. */
+    @Test
+    void theSuiteFailsWithoutNineGuardsOfLocksAndMetering() throws IOException {
+        String lock = without(
+                ShippedTransactions.MONEY_LOCK,
+                "and lock.rate == offer.rate",
+                "and lock.amount == offer.amount",
+                "and END(lock) == offer.serve_until",
+                "and lock.meters == offer.meters",
+                "and within_rate(message.sender, \"lock\", REQUESTS, RATE_PERIOD)",
+                "and VERIFY(provider, quote.signature, \"offer\", HASH(quote.offer))");
+        String metering = without(
+                        ShippedTransactions.METERING,
+                        " and count <= waited + COUNT_SLACK and count <= most + COUNT_SLACK")
+                .replace("on STOP when message.sender == consumer", "on STOP")
+                .replace("on STOPPED when message.sender == provider", "on STOPPED");
+
+        int status = run(
+                "suite",
+                SUITE,
+                "--only",
+                "G1,G2,G4,G5",
+                "--no-pictures",
+                "--protocol",
+                Files.writeString(folder.resolve("00.omt"), lock).toString(),
+                "--protocol",
+                Files.writeString(folder.resolve("01.omt"), metering).toString());
+
+        assertEquals(1, status, transcript.err());
+        for (AttackResult attack : AttackRecord.read(folder.resolve("latest")).attacks()) {
+            assertTrue(
+                    attack.trials().stream()
+                            .anyMatch(trial -> trial.without().isEmpty() && trial.outcome() == Outcome.VIOLATED),
+                    attack::toString);
+        }
+    }
+
+    private static String without(ShippedTransactions transaction, String... guards) {
+        String text = transaction.source().text();
+        for (String guard : guards) {
+            assertTrue(text.contains(guard), guard);
+            text = text.replace(guard, "");
+        }
+        return text;
     }
 
     @Test

@@ -164,6 +164,11 @@ public final class MutationReport {
             lines.add(each.file() + ":" + each.line() + ": accepted, but " + each.detail() + "; remove the entry");
             lines.add("    - '" + each.name().replace("'", "''") + "'");
         }
+        lines.add("mutated files: "
+                + results.stream()
+                        .map(result -> fileOf(result.name()) + ".omt")
+                        .distinct()
+                        .collect(Collectors.joining(", ")));
         List<String> idle = with(Status.NOT_RUN).stream()
                 .flatMap(result -> result.roles().stream())
                 .distinct()
