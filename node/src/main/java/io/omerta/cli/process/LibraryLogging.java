@@ -1,5 +1,8 @@
 package io.omerta.cli.process;
 
+import static java.util.logging.Level.SEVERE;
+import static java.util.logging.Level.WARNING;
+
 import io.omerta.scenarios.run.model.PluginLog;
 import ch.qos.logback.classic.spi.ThrowableProxy;
 import ch.qos.logback.classic.Level;
@@ -14,6 +17,9 @@ import ch.qos.logback.core.ConsoleAppender;
 import ch.qos.logback.core.spi.ContextAwareBase;
 import ch.qos.logback.core.spi.FilterReply;
 import java.util.function.Consumer;
+import java.util.logging.Handler;
+import java.util.logging.LogRecord;
+import java.util.logging.SimpleFormatter;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.LoggerFactory;
 import org.slf4j.Marker;
@@ -40,7 +46,25 @@ public final class LibraryLogging extends ContextAwareBase implements Configurat
 
         context.getLogger(org.slf4j.Logger.ROOT_LOGGER_NAME).addAppender(appender);
         context.addTurboFilter(new WarningsOnly());
+        for (Handler console : java.util.logging.Logger.getLogger("").getHandlers()) {
+            console.setFilter(record -> !isTakenByStep(record));
+        }
         return ExecutionStatus.DO_NOT_INVOKE_NEXT_IF_ANY;
+    }
+
+    /** For {@code java.util.logging}, and so for {@link System.Logger}. */
+    private static boolean isTakenByStep(LogRecord record) {
+        PluginLog log = PluginLog.current();
+        if (log == null) {
+            return false;
+        }
+        int level = record.getLevel().intValue();
+        log.add(
+                level >= SEVERE.intValue() ? "ERROR" : level >= WARNING.intValue() ? "WARN" : "INFO",
+                String.valueOf(record.getLoggerName()),
+                String.valueOf(new SimpleFormatter().formatMessage(record)),
+                record.getThrown());
+        return true;
     }
 
     /** Gives what libraries say from now on to a log of the program's own, one line each. */

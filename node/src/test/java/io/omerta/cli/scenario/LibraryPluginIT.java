@@ -31,7 +31,7 @@ class LibraryPluginIT {
                 }
 
                 public long next(long id) {
-                    LOG.warn("serves {}", id);
+                    System.getLogger("tickets.Counter").log(System.Logger.Level.WARNING, "serves {0}", id);
                     return %d * id;
                 }
             }
@@ -131,7 +131,7 @@ class LibraryPluginIT {
                 List.of(
                         "0,0,INFO Dispenser: opens",
                         "0,1,INFO Dispenser: opens",
-                        "T,1,WARN Dispenser: serves 7",
+                        "T,1,WARN Counter: serves 7",
                         "2,1,INFO Dispenser: opens",
                         "2,1,ERROR Dispenser: lost its roll: java.lang.IllegalStateException: empty"),
                 user.rows("log").stream()

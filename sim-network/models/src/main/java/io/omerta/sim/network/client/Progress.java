@@ -123,11 +123,12 @@ final class Progress {
         return String.format(
                         Locale.ROOT,
                         "first at %.6f s: no %s succeeded in %d tries since %.3f s, when the faults and clients.settle were"
-                                + " over; the last were:",
+                                + " over",
                         last.ended().nanos() / 1e9,
                         last.call().op(),
                         failed.size(),
                         failed.get(0).called().nanos() / 1e9)
+                + (failed.size() > SHOWN_MAX ? "\n  the last " + SHOWN_MAX + " tries:" : "")
                 + failed.stream()
                         .skip(Math.max(0, failed.size() - SHOWN_MAX))
                         .map(history::line)
