@@ -187,8 +187,7 @@ public final class HuntCommand implements Callable<Integer> {
                     + " than the fault-free one, as in a message storm, or if a program's check at the end runs out of time. They are marked inconclusive in "
                     + tries.file()));
         }
-        // Aborted runs alone only warn: scripts rely on status 0 for them.
-        long withoutVerdict = 0;
+        long withoutVerdict = result.unjudged();
         for (InconclusiveChecks.Tally tally : trials.inconclusive()) {
             if (result.failing() == null && !known.contains(tally.id())) {
                 progress.println(
@@ -217,7 +216,7 @@ public final class HuntCommand implements Callable<Integer> {
     private String tooShort(Scenario scenario, Hunt.Result result, long made, long nanos) {
         boolean hasFaults = Hunt.injectsFaults(scenario, faults(scenario));
         String lack = !result.untried().isEmpty()
-                ? " did not try " + String.join(", ", result.untried())
+                ? (result.unjudged() > 0 ? " had no result with " : " did not try ") + String.join(", ", result.untried())
                 : hasFaults && made < Math.max(2, Math.min(runs, RUNS_MIN)) ? " cannot have tried the faults" : "";
         return lack.isEmpty()
                 ? ""

@@ -125,7 +125,7 @@ class HuntCommandTest {
     }
 
     @Test
-    void runsThatGrowTooLongToBeJudgedAreTold() {
+    void aHuntIsInconclusiveIfMostRunsGrowTooLongToBeJudged() {
         SmallProtocol.write(
                 folder,
                 "storm.omt",
@@ -141,9 +141,10 @@ class HuntCommandTest {
                 workload: {type: protocol, file: storm.omt, sessions: 3, calls: ['Caller.greet(Host, "hi")']}
                 """;
 
-        assertEquals(0, run("hunt", storm, "--runs", "40", "--to", "{}/found.yaml"), transcript.err());
+        assertEquals(2, run("hunt", storm, "--runs", "40", "--to", "{}/found.yaml"), transcript.err());
 
         assertTrue(transcript.err().contains(" of 40 runs did not finish"), transcript.err());
+        assertTrue(transcript.err().contains(" of 40 runs had no verdict"), transcript.err());
     }
 
     /** Whoever wants to know whether a run of the table is true gives its seed and its settings to {@code omerta run}. */
