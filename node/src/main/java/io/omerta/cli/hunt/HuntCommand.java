@@ -1,6 +1,5 @@
 package io.omerta.cli.hunt;
 
-import java.util.Locale;
 import io.omerta.cli.options.ScenarioOptions;
 import io.omerta.cli.process.BuildInfo;
 import io.omerta.cli.process.Interruption;
@@ -32,6 +31,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Locale;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -216,7 +216,8 @@ public final class HuntCommand implements Callable<Integer> {
     private String tooShort(Scenario scenario, Hunt.Result result, long made, long nanos) {
         boolean hasFaults = Hunt.injectsFaults(scenario, faults(scenario));
         String lack = !result.untried().isEmpty()
-                ? (result.unjudged() > 0 ? " had no result with " : " did not try ") + String.join(", ", result.untried())
+                ? (result.unjudged() > 0 ? " had no result with " : " did not try ")
+                        + String.join(", ", result.untried())
                 : hasFaults && made < Math.max(2, Math.min(runs, RUNS_MIN)) ? " cannot have tried the faults" : "";
         return lack.isEmpty()
                 ? ""

@@ -33,7 +33,8 @@ final class HuntWarnings {
                 continue;
             }
             if (notice.id() == WarningId.LOGGED_ERROR) {
-                sentences.put(notice.subject(), notice.sentence() + "; see it with: " + RunCommandLine.of("view", save(run)));
+                sentences.put(
+                        notice.subject(), notice.sentence() + "; see it with: " + RunCommandLine.of("view", save(run)));
             } else if (notice.id() == WarningId.MODEL && !notice.unanimous()) {
                 sentences.put(notice.subject(), notice.sentence());
             }

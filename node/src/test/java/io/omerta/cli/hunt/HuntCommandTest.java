@@ -120,7 +120,8 @@ class HuntCommandTest {
         assertEquals(0, run("hunt", unfailing, "--runs", "30", "--to", "{}/found.yaml"), transcript.err());
 
         assertTrue(
-                transcript.out().startsWith("small: nothing was violated in 30 runs, which covered "), transcript.out());
+                transcript.out().startsWith("small: nothing was violated in 30 runs, which covered "),
+                transcript.out());
         assertFalse(Files.exists(folder.resolve("found.yaml")));
     }
 
@@ -151,7 +152,10 @@ class HuntCommandTest {
     @Test
     void everyRunIsARowThatCanBeRunAgain() throws IOException {
         String unfailing = SmallScenario.expecting("- {metric: gossip.t90, over: every, at_most: 999999999}");
-        assertEquals(0, run("hunt", unfailing, "--runs", "6", "--faults", "crash", "--to", "{}/found.yaml"), transcript.err());
+        assertEquals(
+                0,
+                run("hunt", unfailing, "--runs", "6", "--faults", "crash", "--to", "{}/found.yaml"),
+                transcript.err());
 
         List<String> rows = tries();
         assertEquals(1 + 6, rows.size());

@@ -192,7 +192,8 @@ class MaelstromIT {
                 async def cas(body): return {'type': 'error', 'code': 22}
                 node.run()
                 """);
-        assertSays(user.omerta(2, "run ~/s.yaml", "workload.test=lin-kv", "workload.availability=0"), "no cas succeeded");
+        assertSays(
+                user.omerta(2, "run ~/s.yaml", "workload.test=lin-kv", "workload.availability=0"), "no cas succeeded");
     }
 
     @Test

@@ -96,9 +96,7 @@ class ServiceChecksIT {
         "counter, disagrees, 1, node_2 decides 0"
     })
     void aServiceMustWorkAgainAndAgree(String type, String flaw, int status, String verdict) {
-        assertSays(
-                user.omerta(status, "run ~/s.yaml", RESTART, "workload.flaw=" + flaw, clients(type)),
-                verdict);
+        assertSays(user.omerta(status, "run ~/s.yaml", RESTART, "workload.flaw=" + flaw, clients(type)), verdict);
     }
 
     @ParameterizedTest

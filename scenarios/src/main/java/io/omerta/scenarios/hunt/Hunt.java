@@ -156,7 +156,9 @@ public final class Hunt implements Experiment {
     /** The same, and whether a model allows any. */
     public static boolean injectsFaults(Scenario scenario, FaultModel faults) {
         return injectsFaults(scenario)
-                && !(aimsFaults(scenario) ? faults.widened() : faults).after(List.of()).isEmpty();
+                && !(aimsFaults(scenario) ? faults.widened() : faults)
+                        .after(List.of())
+                        .isEmpty();
     }
 
     /** Hunts with the faults that a model allows. */
@@ -231,7 +233,12 @@ public final class Hunt implements Experiment {
                     hunt,
                     new RandomStreams(scenario.seed()).stream("hunt.search"));
         }
-        return new Result(hunt.found, hunt.covered(), hunt.anyway, hunt.unjudged, hunt.swarm == null ? List.of() : hunt.swarm.untried());
+        return new Result(
+                hunt.found,
+                hunt.covered(),
+                hunt.anyway,
+                hunt.unjudged,
+                hunt.swarm == null ? List.of() : hunt.swarm.untried());
     }
 
     @Override

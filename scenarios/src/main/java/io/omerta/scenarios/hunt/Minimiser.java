@@ -235,7 +235,9 @@ public final class Minimiser {
                 || (isProgram && place.startsWith("workload"))
                 || (hasClients && isWithin(place, OF_CLIENTS))
                 // With too few servers or a slower network, a correct service makes no progress either.
-                || (hasClients && least.violation().id().equals(Clients.PROGRESS) && isWithin(place, List.of("network")))
+                || (hasClients
+                        && least.violation().id().equals(Clients.PROGRESS)
+                        && isWithin(place, List.of("network")))
                 || keepsWork && WORK.matcher(place).matches();
     }
 

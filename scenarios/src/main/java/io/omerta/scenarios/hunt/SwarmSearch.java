@@ -1,6 +1,5 @@
 package io.omerta.scenarios.hunt;
 
-import java.util.EnumSet;
 import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.run.ScenarioReplication;
@@ -9,6 +8,7 @@ import io.omerta.sim.network.Network;
 import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
+import java.util.EnumSet;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.load;
 
-import java.util.TreeMap;
 import io.omerta.protocol.crypto.RecentlyUsed;
 import io.omerta.scenarios.load.plugin.HiddenClasses;
 import io.omerta.scenarios.load.plugin.PluginClasses;
@@ -28,6 +27,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Stream;
 
 /** The jars, folders of classes, and Java sources that a scenario brings along. */

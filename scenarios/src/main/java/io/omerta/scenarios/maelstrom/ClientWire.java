@@ -1,6 +1,5 @@
 package io.omerta.scenarios.maelstrom;
 
-import java.util.TreeMap;
 import io.omerta.scenarios.program.Dialect;
 import io.omerta.scenarios.program.Excerpt;
 import io.omerta.sim.history.Call;
@@ -17,6 +16,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 

@@ -125,8 +125,9 @@ public enum MaelstromWorkload implements Service {
 
     /** An error that says "no such key" counts as a read, so a node that only sends errors would hold. */
     private static Judgement register(List<Operation> history, long steps) {
-        boolean isWritten =
-                history.stream().anyMatch(each -> each.isOk() && !each.isProbe() && (!each.call().is(Call.READ) || each.result() != null));
+        boolean isWritten = history.stream()
+                .anyMatch(each ->
+                        each.isOk() && !each.isProbe() && (!each.call().is(Call.READ) || each.result() != null));
         return isWritten ? Checkers.LINEARIZABLE.rule().judge(history, steps) : Judgement.idle("no write succeeded");
     }
 

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.program;
 
-import java.util.ArrayList;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.history.Call;
 import io.omerta.sim.history.History;
@@ -11,6 +10,7 @@ import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.stats.Observation;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.ReplicationFindings.Check;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;

@@ -1,6 +1,5 @@
 package io.omerta.scenarios.program;
 
-import io.omerta.sim.network.workload.Agreement;
 import com.fasterxml.jackson.core.io.JsonStringEncoder;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.history.JudgedHistory;
@@ -10,6 +9,7 @@ import io.omerta.sim.network.NodeLifecycle;
 import io.omerta.sim.network.client.Request;
 import io.omerta.sim.network.lie.Liars;
 import io.omerta.sim.network.overlay.Overlay;
+import io.omerta.sim.network.workload.Agreement;
 import io.omerta.sim.network.workload.Invariant;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.record.Highlights;

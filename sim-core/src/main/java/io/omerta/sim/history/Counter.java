@@ -69,7 +69,9 @@ final class Counter {
         if (!hasFinal) {
             return Judgement.idle("no final read succeeded");
         }
-        return additions.stream().anyMatch(each -> each.isOk() && !each.isProbe()) ? Judgement.HOLDS : Judgement.idle("no addition succeeded");
+        return additions.stream().anyMatch(each -> each.isOk() && !each.isProbe())
+                ? Judgement.HOLDS
+                : Judgement.idle("no addition succeeded");
     }
 
     private Judgement finalRead(Operation read) {

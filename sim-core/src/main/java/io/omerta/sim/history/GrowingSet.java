@@ -60,7 +60,9 @@ final class GrowingSet {
         if (isBroadcast && history.stream().anyMatch(read -> read.isFinal() && !finallyRead.contains(read.server()))) {
             return Judgement.idle("a server answered no final read");
         }
-        return known.values().stream().allMatch(Operation::isProbe) ? Judgement.idle("no " + verb() + " succeeded") : Judgement.HOLDS;
+        return known.values().stream().allMatch(Operation::isProbe)
+                ? Judgement.idle("no " + verb() + " succeeded")
+                : Judgement.HOLDS;
     }
 
     private Judgement read(Operation read) {

@@ -1,7 +1,5 @@
 package io.omerta.scenarios.load.plugin;
 
-import java.util.stream.Collectors;
-import java.util.ArrayList;
 import io.omerta.scenarios.model.InvalidInputException;
 import io.omerta.sim.agents.decision.MindKinds;
 import io.omerta.sim.economics.nodes.api.SupplyKinds;
@@ -21,8 +19,10 @@ import java.net.URLClassLoader;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import javax.tools.Diagnostic;
 import javax.tools.DiagnosticCollector;
@@ -112,8 +112,8 @@ public final class PluginSources {
             return files.map(file -> classes.relativize(file).toString())
                     .filter(file -> file.endsWith(".class"))
                     .sorted()
-                    .map(file ->
-                            file.substring(0, file.length() - ".class".length()).replace(classes.getFileSystem().getSeparator(), "."))
+                    .map(file -> file.substring(0, file.length() - ".class".length())
+                            .replace(classes.getFileSystem().getSeparator(), "."))
                     .toList();
         }
     }
@@ -126,7 +126,8 @@ public final class PluginSources {
         for (Path library : libraries) {
             urls.add(library.toUri().toURL());
         }
-        try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new), PluginSources.class.getClassLoader())) {
+        try (URLClassLoader loader =
+                new URLClassLoader(urls.toArray(URL[]::new), PluginSources.class.getClassLoader())) {
             for (Class<?> point : POINTS) {
                 StringBuilder found = new StringBuilder();
                 for (String name : names) {

@@ -1,8 +1,7 @@
 package io.omerta.scenarios.run.model;
 
-import io.omerta.scenarios.program.Supervision;
-import java.util.stream.Stream;
 import io.omerta.scenarios.model.Subject;
+import io.omerta.scenarios.program.Supervision;
 import io.omerta.scenarios.run.MeshNetwork;
 import io.omerta.scenarios.workload.Capabilities;
 import io.omerta.sim.kernel.EventKernel;
@@ -27,6 +26,7 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Nodes on a network with their workload and faults, and what is seen of both. */

@@ -71,7 +71,9 @@ public final class PluginLog {
                                     "%s logged an error at %.6f s%s: %s",
                                     source,
                                     network.kernel().now() / 1e9,
-                                    node < 0 ? "" : " on " + network.population().id(node),
+                                    node < 0
+                                            ? ""
+                                            : " on " + network.population().id(node),
                                     Excerpt.of(line.replaceAll("\\s+", " "), 300))));
         }
     }
@@ -79,7 +81,10 @@ public final class PluginLog {
     /** Messages hold terms and indices, so an exception is known by its class and place. */
     private static String origin(Throwable thrown) {
         return thrown.getClass().getName()
-                + Stream.of(thrown.getStackTrace()).findFirst().map(frame -> " " + frame).orElse("");
+                + Stream.of(thrown.getStackTrace())
+                        .findFirst()
+                        .map(frame -> " " + frame)
+                        .orElse("");
     }
 
     private static String frames(Throwable thrown) {

@@ -1,7 +1,5 @@
 package io.omerta.scenarios.run.model;
 
-import io.omerta.sim.network.client.ServiceModel;
-import io.omerta.sim.network.workload.Agreement;
 import io.omerta.scenarios.load.ScenarioText;
 import io.omerta.scenarios.model.Attack;
 import io.omerta.scenarios.model.Attack.Claim;
@@ -13,6 +11,8 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.model.Variant;
 import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.sim.kernel.PrimitiveKernel;
+import io.omerta.sim.network.client.ServiceModel;
+import io.omerta.sim.network.workload.Agreement;
 import io.omerta.sim.schema.text.NearestMatch;
 import io.omerta.sim.stats.Observation;
 import java.util.Collection;

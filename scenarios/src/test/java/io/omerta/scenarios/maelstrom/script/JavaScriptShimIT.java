@@ -157,7 +157,8 @@ class JavaScriptShimIT {
     @Test
     void aTimeOrderedUuidFollowsTheVirtualClockAndTheSeed() throws Exception {
         Assumptions.assumeTrue(
-                scripts.run(IMPORTS + "log('randomUUIDv7' in require('crypto'))").equals(List.of("0 true")),
+                scripts.run(IMPORTS + "log('randomUUIDv7' in require('crypto'))")
+                        .equals(List.of("0 true")),
                 "this needs a Node.js with crypto.randomUUIDv7");
         String source = IMPORTS + "log(require('crypto').randomUUIDv7())";
         scripts.assertFollowsSeed(source);

@@ -1,6 +1,5 @@
 package io.omerta.sim.network;
 
-import java.util.function.Consumer;
 import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.network.fault.ChosenFault.Step;
 import io.omerta.sim.network.fault.Conditions;
@@ -10,6 +9,7 @@ import java.util.BitSet;
 import java.util.Deque;
 import java.util.List;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Which nodes are up, paused or clogged, their timers, and what waits at those that cannot take it now. */

@@ -96,7 +96,8 @@ final class DisksTest {
             TestNetwork test = crashing(1, Unflushed.LOSE, crashNanos);
             Network network = test.network();
             List<Long> timers = new ArrayList<>();
-            NodeTimer timer = network.timer("next", node -> timers.add(network.kernel().now()));
+            NodeTimer timer =
+                    network.timer("next", node -> timers.add(network.kernel().now()));
             test.at(1, () -> {
                 timer.start(0, 1);
                 network.disks().write(0, "before", "x", 0);
@@ -105,7 +106,9 @@ final class DisksTest {
             });
             test.run();
 
-            assertEquals(crashNanos < FLUSH ? List.of() : List.of("before"), network.disks().keys(0));
+            assertEquals(
+                    crashNanos < FLUSH ? List.of() : List.of("before"),
+                    network.disks().keys(0));
             assertEquals(crashNanos < FLUSH ? List.of() : List.of(1 + FLUSH), timers);
         }
     }

@@ -1,8 +1,5 @@
 package io.omerta.sim.network.client;
 
-import java.util.Objects;
-import java.util.Optional;
-import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.history.Call;
 import io.omerta.sim.history.History;
 import io.omerta.sim.history.Operation;
@@ -16,6 +13,7 @@ import io.omerta.sim.random.RandomStream;
 import io.omerta.sim.random.RandomStreams;
 import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
+import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -23,6 +21,8 @@ import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import org.apiguardian.api.API;
@@ -243,8 +243,10 @@ public final class Clients {
                 progress.ended(ended);
             }
         }
-        boolean isLacking =
-                isLastPhase && !isProbing && outcome != Outcome.OK && spec.service().isEventuallyConsistent();
+        boolean isLacking = isLastPhase
+                && !isProbing
+                && outcome != Outcome.OK
+                && spec.service().isEventuallyConsistent();
         if (isLacking && ++client.tries < FINAL_READ_TRIES) {
             client.queue.addFirst(finalRead(client, request.server(), request.call(), spec.intervalNanos()));
         } else {

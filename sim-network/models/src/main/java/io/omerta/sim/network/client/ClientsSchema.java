@@ -71,7 +71,10 @@ public final class ClientsSchema {
     /** The key {@code final_reads}, which the minimiser writes. */
     @API(status = API.Status.INTERNAL)
     public static final Key<Boolean> FINAL_READS = Key.withDefault(
-            "final_reads", new BooleanSchema(), "true", "Whether the run has a last phase: a read of each key at each server, and the check of progress.");
+            "final_reads",
+            new BooleanSchema(),
+            "true",
+            "Whether the run has a last phase: a read of each key at each server, and the check of progress.");
 
     public static final SchemaNode<ClientsSpec> SCHEMA = ObjectSchema.of(
             "clients",

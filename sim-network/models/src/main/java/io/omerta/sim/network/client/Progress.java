@@ -108,13 +108,21 @@ final class Progress {
                     .map(each -> each.call().op())
                     .distinct()
                     .toList();
-            return new Check(Clients.PROGRESS, statement, true, String.join(" and ", succeeded) + " succeeded in the last phase");
+            return new Check(
+                    Clients.PROGRESS,
+                    statement,
+                    true,
+                    String.join(" and ", succeeded) + " succeeded in the last phase");
         }
         if (hasEndlessFault) {
             return held.idle("a fault never ends, so the service need not answer; give the fault a duration");
         }
         return isOver
-                ? new Check(Clients.PROGRESS, statement, false, violation(attempts(needs.element()).toList()))
+                ? new Check(
+                        Clients.PROGRESS,
+                        statement,
+                        false,
+                        violation(attempts(needs.element()).toList()))
                 : held.undecided("the run ended before the clients' last phase did; remove or raise its duration");
     }
 

@@ -1,12 +1,11 @@
 package io.omerta.sim.network.client;
 
-import java.util.ArrayList;
-import io.omerta.sim.network.workload.Agreement;
 import io.omerta.sim.history.JudgedHistory;
 import io.omerta.sim.history.Operation.Outcome;
 import io.omerta.sim.history.Values;
 import io.omerta.sim.network.Network;
 import io.omerta.sim.network.NodeLifecycle;
+import io.omerta.sim.network.workload.Agreement;
 import io.omerta.sim.network.workload.ModelledWorkload;
 import io.omerta.sim.network.workload.WorkloadContext;
 import io.omerta.sim.record.Highlights;
@@ -16,6 +15,7 @@ import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.Records;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import io.omerta.sim.study.ReplicationModel;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BiFunction;

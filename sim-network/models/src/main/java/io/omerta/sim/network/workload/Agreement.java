@@ -41,20 +41,20 @@ public final class Agreement {
     public void decide(int node, @Nullable Object key, @Nullable Object value) {
         Object ownKey = Values.copyOf(key);
         Object ownValue = Values.copyOf(value);
-        network.afterWork(node, () -> record(ownKey, new Decision(node, network.kernel().now(), ownValue)));
+        network.afterWork(
+                node, () -> record(ownKey, new Decision(node, network.kernel().now(), ownValue)));
     }
 
     private void record(@Nullable Object key, Decision decision) {
         Decision first = decisions.computeIfAbsent(key, none -> decision);
         if (decisions.size() > KEYS_MAX) {
-            throw new BeyondLimit("nodes decided more than 1,000,000 keys, the limit; use more and shorter replications");
+            throw new BeyondLimit(
+                    "nodes decided more than 1,000,000 keys, the limit; use more and shorter replications");
         }
-        invariant.require(Objects.equals(first.value(), decision.value()), () -> String.format(
-                Locale.ROOT,
-                "two decisions for %s%s%s",
-                Values.excerpt(key),
-                line(first),
-                line(decision)));
+        invariant.require(
+                Objects.equals(first.value(), decision.value()),
+                () -> String.format(
+                        Locale.ROOT, "two decisions for %s%s%s", Values.excerpt(key), line(first), line(decision)));
     }
 
     private String line(Decision decision) {
