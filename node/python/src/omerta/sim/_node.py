@@ -193,7 +193,7 @@ class Node:
         self._sim.effects.append(f'{{"do":"check","id":{encode_name(id)},"ok":{outcome}}}')
 
     def decide(self, key: Any, value: Any) -> None:
-        """States its final decision for a key. Another value for that key, at any node and time, violates `agreement`."""
+        """States its final decision for a key. Another value for it, at any node and time, violates `agreement`."""
         self._sim_act(f'{{"do":"decide","key":{encode(key)},"value":{encode(value)}}}')
 
     def _sim_flush(self, callback: Callable[..., object], arguments: tuple[Any, ...]) -> None:
