@@ -3,6 +3,7 @@ package io.omerta.cli.maelstrom;
 import static io.omerta.cli.scenario.Workspace.assertSays;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
+import static org.junit.jupiter.api.Assertions.assertNull;
 
 import io.omerta.cli.scenario.Workspace;
 import io.omerta.scenarios.hunt.Budget;
@@ -40,7 +41,10 @@ abstract class ExampleNodes {
                 user.omerta(0, "run ~/scenario.yaml"),
                 "held          " + workload.checker().statement(),
                 "held          the program is deterministic");
-        user.omerta(0, "hunt ~/scenario.yaml --to ~/none.yaml --budget 1h --runs " + RUNS);
+        // Not the command, which calls a search of a few runs inconclusive.
+        Hunt.Result result = hunt(folder, RUNS);
+        assertNull(result.failing());
+        assertEquals(0, result.unjudged());
     }
 
     @ParameterizedTest
@@ -48,18 +52,21 @@ abstract class ExampleNodes {
     void theBugIsFoundAndReplays(MaelstromWorkload workload, @TempDir Path folder) throws Exception {
         Workspace user = scenario(workload, folder, " --bug");
         // Without the minimiser, which takes most of the command's time; MaelstromIT has it.
-        Failing found = Hunt.run(
-                        ScenarioLoader.load(folder.resolve("scenario.yaml"), List.of()),
-                        Set.of(),
-                        new Trials(new Budget(60, Long.MAX_VALUE, () -> 0, new CancellationToken())),
-                        (draft, trial, covered) -> {})
-                .failing();
+        Failing found = hunt(folder, 60).failing();
         assertNotNull(found, "60 runs did not find the bug");
         assertEquals(workload.checker().id(), found.violation().id());
         FoundScenario.write(found, "found", folder.resolve("found.yaml"));
         assertSays(
                 user.omerta(1, "run ~/found.yaml"), found.violation().measured().replaceFirst("(?s)\n.*", ""));
         user.omerta(0, "replay ~/out/latest");
+    }
+
+    private static Hunt.Result hunt(Path folder, int runs) {
+        return Hunt.run(
+                ScenarioLoader.load(folder.resolve("scenario.yaml"), List.of()),
+                Set.of(),
+                new Trials(new Budget(runs, Long.MAX_VALUE, () -> 0, new CancellationToken())),
+                (draft, trial, covered) -> {});
     }
 
     private Workspace scenario(MaelstromWorkload workload, Path folder, String bug) throws Exception {

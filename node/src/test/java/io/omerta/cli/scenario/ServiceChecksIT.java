@@ -112,6 +112,14 @@ class ServiceChecksIT {
     }
 
     @Test
+    void aServiceThatAnswersAfterTheTimeoutStillMakesProgress() {
+        assertSays(
+                user.omerta(2, "run ~/s.yaml", "workload.clients.timeout=10 ms"),
+                "held          " + PROGRESS,
+                "no operation succeeded");
+    }
+
+    @Test
     void aHuntMinimisesALackOfProgressToOneRestartWithoutOperations() throws IOException {
         assertSays(
                 user.omerta(

@@ -133,7 +133,7 @@ public final class Clients {
         return isFinished;
     }
 
-    /** A reply has reached a client. One that comes twice or after the timeout is ignored. */
+    /** A reply has reached a client. The history ignores one that comes twice or after the timeout. */
     public void onReply(int client, int from, long id, Outcome outcome, @Nullable Object result) {
         Operation operation = history.find(id);
         if (operation == null || operation.client() != client) {
@@ -146,6 +146,9 @@ public final class Clients {
                                         + ", which that client has not called; it was ignored. Reply to a request's client, with its id"));
             }
             return;
+        }
+        if (operation.isFinal() && outcome == Outcome.OK) {
+            progress.succeeded(operation.call());
         }
         Client waiting = client(client);
         if (waiting.current != null && waiting.current.id() == id) {

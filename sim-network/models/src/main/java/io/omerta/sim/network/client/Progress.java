@@ -44,6 +44,7 @@ final class Progress {
     private final int firstClient;
     private final Deque<Need> needs = new ArrayDeque<>(List.of(Need.values()));
     private final List<Operation> lastPhase = new ArrayList<>();
+    private final List<Call> succeeded = new ArrayList<>();
     private int tries;
     private boolean isOver;
 
@@ -60,11 +61,16 @@ final class Progress {
         lastPhase.add(operation);
     }
 
+    /** A call of the last phase was answered with success. After the timeout that counts too: the service is slow, not stuck. */
+    void succeeded(Call call) {
+        succeeded.add(call);
+    }
+
     /** The next try, not before a time; null once the property is decided. */
     @Nullable
     Planned next(long id, long fromNanos) {
         for (; !needs.isEmpty(); needs.remove(), tries = 0) {
-            Call call = attempts(needs.element()).anyMatch(Operation::isOk) ? null : draw(needs.element(), id);
+            Call call = succeeded.stream().anyMatch(needs.element()::isMetBy) ? null : draw(needs.element(), id);
             if (call == null) {
                 continue;
             }
@@ -103,16 +109,12 @@ final class Progress {
         String statement = "the service works again after the faults";
         Check held = new Check(Clients.PROGRESS, statement, true, "");
         if (isOver && needs.isEmpty()) {
-            List<String> succeeded = lastPhase.stream()
-                    .filter(Operation::isOk)
-                    .map(each -> each.call().op())
-                    .distinct()
-                    .toList();
+            String kinds = succeeded.stream().map(Call::op).distinct().collect(Collectors.joining(" and "));
             return new Check(
                     Clients.PROGRESS,
                     statement,
                     true,
-                    String.join(" and ", succeeded) + " succeeded in the last phase");
+                    kinds + " succeeded in the last phase");
         }
         if (hasEndlessFault) {
             return held.idle("a fault never ends, so the service need not answer; give the fault a duration");
