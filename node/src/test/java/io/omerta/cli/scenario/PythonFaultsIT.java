@@ -143,7 +143,8 @@ class PythonFaultsIT {
                 """);
         for (String flushTime : List.of("500 ms", "4 s")) {
             String disk = "{type: disk, at: 0 s, nodes: all, unflushed: lose, flush_time: " + flushTime + "}";
-            String output = user.omerta(0, "run ~/s.yaml", "faults=[" + disk + ", " + CRASH.replace("node_1", "node_0") + "]");
+            String output =
+                    user.omerta(0, "run ~/s.yaml", "faults=[" + disk + ", " + CRASH.replace("node_1", "node_0") + "]");
             assertSays(output, "held          all nodes decide the same");
             assertEquals(flushTime.equals("500 ms"), Files.exists(user.folder().resolve("out/latest/log.csv.gz")));
         }

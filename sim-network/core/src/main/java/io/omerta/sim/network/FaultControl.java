@@ -27,6 +27,11 @@ final class FaultControl implements NodeControl {
     }
 
     @Override
+    public void crashAfterSending(int node, boolean durableStateLost) {
+        states.crash(node, durableStateLost);
+    }
+
+    @Override
     public void crashDroppingInFlight(BitSet nodes, boolean durableStateLost) {
         nodes.stream().forEach(node -> states.crash(node, durableStateLost));
         dropCrashedInFlight(nodes);

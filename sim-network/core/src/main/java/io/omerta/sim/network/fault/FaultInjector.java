@@ -136,7 +136,14 @@ public final class FaultInjector {
                 fault.nodes(),
                 fault.loseDurableState(),
                 fault.inFlight());
-        kernel.scheduleControl(crash.at(), "Crash begins", () -> crash.begin(where, conditions, control));
+        kernel.scheduleControl(crash.at(), "Crash begins", () -> {
+            if (fault.inFlight() == Fault.InFlight.DROP) {
+                crash.begin(where, conditions, control);
+            } else {
+                // An emptied uplink would take back the very step that the crash follows.
+                control.crashAfterSending(node, fault.loseDurableState());
+            }
+        });
         scheduleUnlessNever(endOf(crash), "Crash ends", () -> crash.end(where, conditions, control));
     }
 

@@ -45,7 +45,7 @@ public final class FaultSchema implements FaultKinds {
             "in_flight",
             ChoiceSchema.of(InFlight.class),
             "deliver",
-            "What happens to messages in flight when it begins. With queues, deliver covers only those that have left their sender.");
+            "What happens to messages in flight when it begins. With queues, deliver covers only those that have left their sender, except in crash-after.");
     private static final Key<Double> PROBABILITY =
             Key.required("probability", ProbabilitySchema.probability(), "Probability that a message is affected.");
 

@@ -9,6 +9,12 @@ public interface NodeControl {
     /** The node goes down, once more if it is down already. */
     void crash(int node, boolean durableStateLost);
 
+    /** The same, but what it has sent still leaves its uplink. */
+    @API(status = API.Status.INTERNAL)
+    default void crashAfterSending(int node, boolean durableStateLost) {
+        crash(node, durableStateLost);
+    }
+
     /** The nodes go down, and every message on its way from or to them is lost. */
     default void crashDroppingInFlight(BitSet nodes, boolean durableStateLost) {
         nodes.stream().forEach(node -> crash(node, durableStateLost));

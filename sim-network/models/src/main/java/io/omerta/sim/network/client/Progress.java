@@ -110,11 +110,7 @@ final class Progress {
         Check held = new Check(Clients.PROGRESS, statement, true, "");
         if (isOver && needs.isEmpty()) {
             String kinds = succeeded.stream().map(Call::op).distinct().collect(Collectors.joining(" and "));
-            return new Check(
-                    Clients.PROGRESS,
-                    statement,
-                    true,
-                    kinds + " succeeded in the last phase");
+            return new Check(Clients.PROGRESS, statement, true, kinds + " succeeded in the last phase");
         }
         if (hasEndlessFault) {
             return held.idle("a fault never ends, so the service need not answer; give the fault a duration");
