@@ -82,6 +82,21 @@ variants:
                 SEND(consumer, MACHINE_STATE { lock lock_hash })
             ) else -> RUNNING
             RUNNING -> CHECKING on timeout(LONG_CHECK)
+  - name: pause-with-totals    # the consumer must not take it for the report of a running VM
+    set:
+      network.nodes: 7
+      workload.metered.away: {meters: [node_2, node_3, node_4, node_5, node_6], after: 5 s, limit: 0.12 cr}
+      attack.resisted: [{id: the-pause-is-not-paid, metric: money.paid, over: every, at_most: 0.21}]
+      workload.faulty[0].changes:
+        - transaction: "01@2"
+          replace: *serving
+          with: |
+            state STALLED idle
+            STALLED -> ENDING on STOP ( reason = DONE )
+            SERVING -> STALLED auto when count > 100 * SHORT_CHECK (
+                SEND(consumer, MACHINE_STATE { lock lock_hash, running false })
+            )
+            SERVING -> RUNNING auto when left > LONG_CHECK and IS_TOLD(total, lock, ahead, count)
   - name: false-answers-to-meters    # while the consumer is gone; only its own receipts may be paid
     set:
       network.nodes: 7
