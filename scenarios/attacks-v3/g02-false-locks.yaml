@@ -76,6 +76,7 @@ variants:
     set:
       <<: *rivals
       network.delay_law: {law: constant}
+      network.contention: none
       workload.locks: [*same, *same, *same]
       attack.resisted: [{id: one-vm, metric: sessions.served, over: every, at_most: 1}]
   - name: no-grace-period    # a lock that is declined is closed at once, and not watched for hours
