@@ -76,6 +76,15 @@ final class ReportPagesIT {
               - {name: more, set: {workload.file: ../flawed.omt, workload.calls: ["Client.ask(Bank, 900)"]}}
             """;
 
+    private static final String CAUSES_OF_FLUSH =
+            """
+            (async () => {
+              while (!document.body.dataset.ready) await new Promise(requestAnimationFrame);
+              Object.assign(document.getElementById("search"), {value: "flushed"}).dispatchEvent(new Event("change"));
+              document.querySelector("#detail button").click();
+              return [...document.querySelector("#detail .list").children].map((cause) => cause.textContent).join();
+            })()""";
+
     @TempDir
     static Path folder;
 
@@ -306,5 +315,16 @@ final class ReportPagesIT {
         omerta("view", latest().toString());
 
         assertUsed(read(latest().resolve("view-0.html")), "conflict", "story", "printed line");
+
+        omerta(
+                "view",
+                file("kept.yaml", Files.readString(Path.of(scenario)).replace("flushes: false", "flushes: true")),
+                "--out",
+                folder.resolve("kept").toString());
+        JsonNode causes;
+        try (Stream<Path> pages = Files.list(folder.resolve("kept"))) {
+            causes = browser.visit(pages.findFirst().orElseThrow().toUri(), CAUSES_OF_FLUSH);
+        }
+        assertTrue(causes.asText().matches(".* node_0: .*,.* node_2: .*"), causes.toString());
     }
 }

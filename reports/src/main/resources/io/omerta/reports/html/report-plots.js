@@ -220,7 +220,9 @@ var plots = {
     if (floor !== null) live.append(tools.element("p", "Intervals that reach " + zero + " end at the edge.", "remark"));
     plot.over.addEventListener("mousemove", () => (plots.pointed = part), true);
     plot.over.append(part.hint);
-    if (data.end !== null && !look.whole) plot.setScale("x", { min: data.time && !data.x.log ? 0 : xs[0], max: data.end });
+    const fromZero = data.time && !data.x.log;
+    const cut = data.end !== null && !look.whole;
+    if (cut || fromZero) plot.setScale("x", { min: fromZero ? 0 : xs[0], max: cut ? data.end : xs[xs.length - 1] });
     return plot;
   },
 

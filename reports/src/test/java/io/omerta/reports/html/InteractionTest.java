@@ -355,6 +355,26 @@ final class InteractionTest {
     }
 
     @Test
+    void aChartOverTimeBeginsWithTheRunEvenIfItsLinesBeginLater(@TempDir Path folder) throws Exception {
+        double[] at = {3, 4};
+        Chart chart = new Chart.Lines(
+                "reached",
+                "Late",
+                "",
+                TIME,
+                Chart.Axis.linear("ledgers", ""),
+                List.of(Chart.Series.line("a", at, at)),
+                false);
+
+        assertEquals(
+                List.of("0 4"),
+                said(
+                        with(List.of(chart)),
+                        pressed("log") + "say(plot.scales.x.min + ' ' + plot.scales.x.max);",
+                        folder));
+    }
+
+    @Test
     void theLineOfAnInstantStrikesThroughNoName(@TempDir Path folder) throws Exception {
         assertEquals(
                 List.of("2 names, 0 struck"),

@@ -51,12 +51,12 @@ final class ViewPageTest {
                 "document.getElementById('search').value = 'news';"
                         + "document.getElementById('search').dispatchEvent(new Event('change'));"
                         + "const found = [...document.querySelectorAll('#detail button')];"
-                        + "say(found.length); found[1].click();"
+                        + "say(found.length); found[2].click();"
                         + "[...document.querySelectorAll('#detail .list')][0].querySelectorAll('button').forEach("
                         + "hop => say(hop.textContent + ' ' + hop.className));",
                 folder);
 
-        assertEquals(List.of("2", "news b → c, took 60.0 ms slow", "news a → b, took 20.0 ms "), Browser.said(seen));
+        assertEquals(List.of("3", "news b → c, took 60.0 ms slow", "news a → b, took 20.0 ms "), Browser.said(seen));
     }
 
     @Test

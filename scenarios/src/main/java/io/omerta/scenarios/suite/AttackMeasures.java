@@ -104,8 +104,8 @@ final class AttackMeasures {
         return new Chart.Bars(
                 id(Measure.RETURN, unit),
                 "Attacker's return",
-                "Mean return of the attacker over replications with its confidence interval; below zero the attack does not"
-                        + " pay.",
+                "Mean return of the attacker over replications, with its confidence interval if there are several; below zero"
+                        + " the attack does not pay.",
                 "attack",
                 Axis.linear("return", unit),
                 measures.stream().map(Named::label).toList(),

@@ -173,7 +173,7 @@ public final class NetworkFindings {
         return new CountPanel(
                 "drops",
                 "Messages dropped, by reason",
-                "Mean over replications, with a confidence interval.",
+                "Mean over replications, with a confidence interval if there are several.",
                 "reason",
                 Chart.Axis.linear("messages", ""),
                 reasons,

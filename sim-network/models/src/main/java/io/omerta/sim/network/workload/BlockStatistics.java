@@ -94,7 +94,8 @@ final class BlockStatistics {
                         "propagation",
                         "Block propagation",
                         "Fraction of nodes that have a block, by the time since it was found; mean over the blocks"
-                                + " of a replication, then over replications, with a pointwise confidence band. Metrics of the"
+                                + " of a replication, then over replications, with a pointwise confidence band if there are several."
+                                + " Metrics of the"
                                 + " time to a share of the nodes exclude blocks that never reached it.",
                         "nodes with the block",
                         "all blocks",

@@ -88,7 +88,8 @@ final class GossipStatistics {
                         "propagation",
                         "Rumour propagation",
                         "Fraction of nodes that have received a rumour, by the time since it began; mean over the rumours of a"
-                                + " replication, then over replications, with a pointwise confidence band. Metrics of the time to a share"
+                                + " replication, then over replications, with a pointwise confidence band if there are several."
+                                + " Metrics of the time to a share"
                                 + " of the nodes leave out rumours that never got so far.",
                         "nodes reached",
                         "fanout " + fanout,
