@@ -322,7 +322,8 @@ final class ReportPagesIT {
                 "--out",
                 folder.resolve("kept").toString());
         JsonNode causes;
-        try (Stream<Path> pages = Files.list(folder.resolve("kept"))) {
+        try (Stream<Path> pages = Files.walk(folder.resolve("kept"))
+                .filter(page -> page.toString().endsWith(".html"))) {
             causes = browser.visit(pages.findFirst().orElseThrow().toUri(), CAUSES_OF_FLUSH);
         }
         assertTrue(causes.asText().matches(".* node_0: .*,.* node_2: .*"), causes.toString());

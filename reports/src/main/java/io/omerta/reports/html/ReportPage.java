@@ -188,22 +188,30 @@ public final class ReportPage {
                 .element("strong", by + ":")
                 .text(" " + String.join("; ", clauses))
                 .closeLine());
-        losses();
+        // One loss is the news. Several, or those of variants, are details of the answer.
+        boolean isNews =
+                result.highlights().losses().size() == 1 && answer.compared().isEmpty();
+        if (isNews) {
+            losses("answer loss");
+        }
         if (!answer.sentence().isEmpty()) {
             html.element("p", answer.sentence(), "class", "answer").raw("\n");
+        }
+        if (!isNews) {
+            losses("changes");
         }
         outcome();
         warnings();
         html.closeLine();
     }
 
-    private void losses() {
+    private void losses(String style) {
         List<String> losses = result.highlights().losses();
-        losses.stream().limit(LOSSES_AHEAD_MAX).forEach(loss -> html.element("p", loss, "class", "answer loss")
+        losses.stream().limit(LOSSES_AHEAD_MAX).forEach(loss -> html.element("p", loss, "class", style)
                 .raw("\n"));
         if (losses.size() > LOSSES_AHEAD_MAX) {
             html.open("details").element("summary", losses.size() - LOSSES_AHEAD_MAX + " more");
-            losses.stream().skip(LOSSES_AHEAD_MAX).forEach(loss -> html.element("p", loss));
+            losses.stream().skip(LOSSES_AHEAD_MAX).forEach(loss -> html.element("p", loss, "class", style));
             html.closeLine();
         }
     }

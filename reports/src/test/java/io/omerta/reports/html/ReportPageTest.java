@@ -10,6 +10,7 @@ import io.omerta.reports.chart.ChartContext;
 import io.omerta.reports.chart.ChartData;
 import io.omerta.sim.record.Chart;
 import io.omerta.sim.record.Estimate;
+import io.omerta.sim.record.Highlights;
 import io.omerta.sim.record.Metric;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.RunResult;
@@ -375,5 +376,29 @@ final class ReportPageTest {
     @ValueSource(strings = {"", "Europe", "node 3", "3 nodes", "v1.2", "-", "2026-03-01T10:15"})
     void wordsAreNotNumeric(String cell) {
         assertFalse(Tables.isNumeric(cell));
+    }
+
+    @Test
+    void theHeaderSaysWhoLostWhatToWhom() {
+        RunResult sample = SampleRun.result();
+        Highlights loss = new Highlights("", List.of(), List.of(), List.of("a lost 1 cr to b."));
+        String page = ReportPage.html(
+                new RunResult(
+                        sample.scenario(),
+                        sample.title(),
+                        "",
+                        sample.completion(),
+                        sample.manifest(),
+                        "",
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        List.of(),
+                        loss),
+                List.of());
+
+        assertTrue(page.substring(page.indexOf("<header>"), page.indexOf("</header>"))
+                .contains(">a lost 1 cr to b.</p>"));
     }
 }

@@ -94,4 +94,17 @@ class HeadlinesTest {
                 ModelHighlights.added(Highlights.NONE, findings, metrics, List.of(violated))
                         .answer());
     }
+
+    @Test
+    void ofEachVariantTheFirstReplicationWithALossNamesIt() {
+        Highlights loss = new Highlights("", List.of(), List.of(), List.of("a lost 1 cr to b"));
+        Map<String, List<ReplicationFindings>> findings = Map.of(
+                "safe", List.of(replication(1, Highlights.NONE)),
+                "split", List.of(replication(1, loss), replication(1, Highlights.NONE)));
+
+        assertEquals(
+                List.of("In split, replication 0 (1 of 2 have a loss): a lost 1 cr to b."),
+                ModelHighlights.added(new Highlights(List.of("gossip.t50"), List.of()), findings, List.of(), List.of())
+                        .losses());
+    }
 }

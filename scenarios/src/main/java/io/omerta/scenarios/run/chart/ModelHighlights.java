@@ -66,15 +66,15 @@ public final class ModelHighlights {
             if (losing.isEmpty()) {
                 return;
             }
-            StringJoiner where = new StringJoiner(", ", " (", ")").setEmptyValue("");
+            StringJoiner where = new StringJoiner(", ", "In ", ": ").setEmptyValue("");
             if (!variant.isEmpty()) {
                 where.add(variant);
             }
             if (all.size() > 1) {
-                where.add("replication " + losing.get(0).trace().index() + "; " + losing.size() + " of " + all.size()
-                        + " have a loss");
+                where.add("replication " + losing.get(0).trace().index() + " (" + losing.size() + " of " + all.size()
+                        + " have a loss)");
             }
-            losing.get(0).highlights().losses().forEach(loss -> losses.add(loss + where + "."));
+            losing.get(0).highlights().losses().forEach(loss -> losses.add(where + loss + "."));
         });
         return losses;
     }

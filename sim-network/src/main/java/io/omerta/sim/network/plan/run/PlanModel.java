@@ -204,12 +204,12 @@ final class PlanModel implements ReplicationModel, WatchedSessions {
         String accounts = challenge.means().accounts().stream()
                 .map(Challenge.Account::name)
                 .collect(Collectors.joining(", "));
-        String attacker = accounts.isEmpty() ? "Against the attacker: " : "Against the attacker (" + accounts + "): ";
+        String attacker = accounts.isEmpty() ? "" : "; the attacker is " + accounts;
         return new Highlights(
                 "",
                 List.of(),
                 List.of(),
-                loss().filter(loss -> loss.micros() > 0).map(loss -> attacker + loss.text()).stream()
+                loss().filter(loss -> loss.micros() > 0).map(loss -> loss.text() + attacker).stream()
                         .toList());
     }
 
