@@ -45,7 +45,7 @@ public final class FaultSchema implements FaultKinds {
             "in_flight",
             ChoiceSchema.of(InFlight.class),
             "deliver",
-            "What happens to messages in flight when it begins. With queues, deliver covers only those that have left their sender, except in crash-after.");
+            "What happens to messages in flight when it begins. With queues, deliver covers only those that have left their sender.");
     private static final Key<Double> PROBABILITY =
             Key.required("probability", ProbabilitySchema.probability(), "Probability that a message is affected.");
 
@@ -157,7 +157,7 @@ public final class FaultSchema implements FaultKinds {
                             fields.find(BURST))),
             kind(
                     "duplicate",
-                    "Messages from or to nodes arrive twice, except the requests of ready-made clients.",
+                    "Messages from or to nodes arrive twice.",
                     List.of(PROBABILITY),
                     fields -> new Fault.Duplicate(
                             fields.get(AT), fields.get(DURATION), fields.get(NODES), fields.get(PROBABILITY))),
