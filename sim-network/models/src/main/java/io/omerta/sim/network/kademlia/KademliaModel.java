@@ -45,6 +45,7 @@ final class KademliaModel implements ReplicationModel, NodeLifecycle {
     KademliaModel(KademliaSpec spec, Network network, RandomStreams streams) {
         this.spec = spec;
         this.network = network;
+        network.promiseNoOwnFaults();
         this.draws = streams.stream("kademlia.lookup");
         this.contacts = new Contacts(
                 network.nodes(), spec.bucket(), streams.stream("kademlia.id"), streams.stream("kademlia.contact"));

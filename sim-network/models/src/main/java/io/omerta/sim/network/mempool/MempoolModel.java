@@ -49,6 +49,7 @@ final class MempoolModel implements ReplicationModel, NodeLifecycle {
     MempoolModel(MempoolSpec spec, Network network, Overlay overlay, RandomStreams streams) {
         this.spec = spec;
         this.network = network;
+        network.promiseNoOwnFaults();
         this.overlay = overlay;
         this.arrivals = streams.stream("mempool.arrival");
         this.fees = streams.stream("mempool.fee");

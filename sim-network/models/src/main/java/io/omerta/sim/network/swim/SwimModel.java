@@ -53,6 +53,7 @@ final class SwimModel implements ReplicationModel, NodeLifecycle {
         int nodes = network.nodes();
         this.spec = spec;
         this.network = network;
+        network.promiseNoOwnFaults();
         this.streams = streams.streams("swim", nodes);
         this.views = new View[nodes];
         Arrays.setAll(views, node -> new View(nodes));
