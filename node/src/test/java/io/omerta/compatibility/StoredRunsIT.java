@@ -91,7 +91,8 @@ class StoredRunsIT {
     void aNewRunKeepsTheTestNamesOfItsJUnitFile(String release, String name) throws Exception {
         Path run = copyOf(release).resolve(name);
 
-        omerta(0, "run", run + "/scenario.resolved.yaml", "--no-pictures", "--out", folder + "/out");
+        // The duration of the stored rumours cuts off their messages.
+        omerta(name.equals("rumour") ? 2 : 0, "run", run + "/scenario.resolved.yaml", "--no-pictures", "--out", folder + "/out");
 
         String today = Files.readString(folder.resolve("out/latest/junit.xml"));
         List<String> names = Pattern.compile("<testcase classname=\"[^\"]*\" name=\"[^\"]*\"")
