@@ -92,7 +92,13 @@ class StoredRunsIT {
         Path run = copyOf(release).resolve(name);
 
         // The duration of the stored rumours cuts off their messages.
-        omerta(name.equals("rumour") ? 2 : 0, "run", run + "/scenario.resolved.yaml", "--no-pictures", "--out", folder + "/out");
+        omerta(
+                name.equals("rumour") ? 2 : 0,
+                "run",
+                run + "/scenario.resolved.yaml",
+                "--no-pictures",
+                "--out",
+                folder + "/out");
 
         String today = Files.readString(folder.resolve("out/latest/junit.xml"));
         List<String> names = Pattern.compile("<testcase classname=\"[^\"]*\" name=\"[^\"]*\"")

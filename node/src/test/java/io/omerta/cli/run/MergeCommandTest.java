@@ -33,6 +33,7 @@ class MergeCommandTest {
               metrics: [gossip.t50]
             """;
 
+    /** Its factors do not stand out from sampling noise, so it is inconclusive. */
     private static final String DESIGN = SmallScenario.GOSSIP
             + """
             sweep:
@@ -78,7 +79,7 @@ class MergeCommandTest {
         }
     }
 
-    private void assertMergedIsWhole(String command, String text) throws IOException {
+    private void assertMergedIsWhole(int status, String command, String text) throws IOException {
         Path scenario = scenario(text);
         omerta(command, scenario, "whole");
         for (int part = 1; part <= 3; part++) {
@@ -89,7 +90,7 @@ class MergeCommandTest {
                 parts("parts").toString(),
                 "--out",
                 folder.resolve("parts").toString());
-        assertEquals(0, exit, transcript.err());
+        assertEquals(status, exit, transcript.err());
         for (String file : List.of("metrics.csv", "trace.sha256", "summary.json")) {
             assertEquals(
                     Files.readString(folder.resolve("whole/latest").resolve(file)),
@@ -100,17 +101,17 @@ class MergeCommandTest {
 
     @Test
     void thePartsOfASweepGiveWhatOneMachineGives() throws IOException {
-        assertMergedIsWhole("sweep", GRID);
+        assertMergedIsWhole(0, "sweep", GRID);
     }
 
     @Test
     void thePartsOfADesignGiveWhatOneMachineGives() throws IOException {
-        assertMergedIsWhole("sweep", DESIGN);
+        assertMergedIsWhole(2, "sweep", DESIGN);
     }
 
     @Test
     void thePartsOfARunWithVariantsGiveWhatOneMachineGives() throws IOException {
-        assertMergedIsWhole("run", SmallScenario.GOSSIP + SmallScenario.VARIANTS);
+        assertMergedIsWhole(0, "run", SmallScenario.GOSSIP + SmallScenario.VARIANTS);
     }
 
     @Test
@@ -228,7 +229,7 @@ class MergeCommandTest {
         assertEquals(0, omerta("sweep", scenario, "parts", "--shard", "1/1"), transcript.err());
         Files.delete(scenario);
         assertEquals(
-                0,
+                2,
                 omerta(
                         "merge",
                         parts("parts").toString(),
