@@ -324,10 +324,7 @@ public final class Minimiser {
         try {
             trial = trials.run(whole, mostEvents, watch);
         } catch (InvalidInputException invalid) {
-            if (isProgram) {
-                return null; // it may need the nodes that were removed
-            }
-            throw invalid;
+            return null; // a program may need the nodes that were removed, and an expectation the source of its metric
         }
         Trial.Violation violation = trial == null ? null : trial.of(property);
         if (trial == null
