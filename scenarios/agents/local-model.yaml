@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: agent-local-model
 title: A small local model tries to rent a VM
 description: |
@@ -8,8 +8,8 @@ description: |
 
   To ask the model that you serve on port 8080, add "--set agents.conversations.mode=live".
 replications: 1
-duration: 1 h
-network: {preset: omerta, nodes: 10, loss: off, overlay: {type: complete}}
+duration: 20 min
+network: {preset: omerta, nodes: 4, loss: off, contention: queues, overlay: {type: complete}}
 workload:
   type: sessions
   roles: {consumers: [node_0], providers: [node_1, node_2], providers_known: 2}
@@ -25,11 +25,12 @@ agents:
         longest_answer: 150
         prompt_caching: true
         structured_output: true
+        timeout: 1 h
         goal: Rent a VM for ten minutes. Lock 5000000 micro-credits with a provider.
         budget: {calls: 40}
       may: {actions: [lock, stop], spend_at_most: 10 cr, lock_at_most: 5 cr}
-      turns: {every: 10 min, count: 5}
+      turns: {every: 10 min, count: 1}
       fallback: wait
   conversations: {cassette: local-model.cassette.jsonl}
 expect:
-  - {id: the-model-is-asked, metric: agents.calls, over: every, at_least: 5}
+  - {id: the-model-is-asked, metric: agents.calls, over: every, at_least: 1}

@@ -1,5 +1,5 @@
 # yaml-language-server: $schema=../scenario.schema.json
-schema_version: 2
+schema_version: 3
 name: worst-faults
 title: Which few faults keep the most locks from being made?
 description: |

@@ -26,7 +26,7 @@ final class ModelOptions {
     @Option(
             names = "--model-set",
             paramLabel = "KEY=VALUE",
-            description = "Any key of an llm agent, such as reasoning_effort=high or input_usd=3; may be repeated.")
+            description = "Any key of an llm agent, such as reasoning_effort=high or output_usd=15; may be repeated.")
     private List<String> keys = new ArrayList<>();
 
     @Option(
@@ -39,7 +39,7 @@ final class ModelOptions {
     @Option(
             names = "--usd",
             paramLabel = "AMOUNT",
-            description = "Total budget in US dollars; needs the model's prices (default: no limit).")
+            description = "Total budget in US dollars; needs the model's input_usd and output_usd (default: no limit).")
     private @Nullable String usd;
 
     @Option(
@@ -66,14 +66,16 @@ final class ModelOptions {
                 "goal=Win the challenge.",
                 "structured_output=true",
                 "budget.tokens=" + Objects.requireNonNullElse(tokens, 1_000_000L)));
-        settings.addAll(
-                baseUrl == null
-                        ? List.of("prompt_caching=true")
-                        : List.of("api=openai", "base_url=" + Resolved.quote(baseUrl)));
+        if (baseUrl != null) {
+            settings.addAll(List.of("api=openai", "base_url=" + Resolved.quote(baseUrl)));
+        }
         if (usd != null) {
             settings.add("budget.usd=" + usd);
         }
         settings.addAll(keys);
+        if (ModelLoader.mind(settings).settings().isHosted()) {
+            settings.add(0, "prompt_caching=true");
+        }
         return new CampaignModel(ModelLoader.mind(settings), cassette, isStepwise, isVersionNamed);
     }
 }

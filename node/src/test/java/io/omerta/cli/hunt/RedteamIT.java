@@ -153,7 +153,7 @@ class RedteamIT {
                 {"type": "pay", "at": "5 min", "name": "a", "by": "thief", "to": "node_1", "amount": "30 cr", "told": ["node_1"]},
                 {"type": "pay", "at": "5 min", "name": "b", "by": "thief", "to": "node_2", "amount": "30 cr", "told": ["node_2"]}""");
         String words =
-                "redteam v3-partition --flaw testimony --attacker llm --prompt-version 3 --model m --base-url http://127.0.0.1:"
+                "redteam v3-partition --flaw testimony --attacker llm --model-set input_usd=1 --model m --base-url http://127.0.0.1:"
                         + server.getAddress().getPort() + "/v1";
 
         assertHas(omerta(1, words), "a firm payment has lost 30 cr", "the unchanged rules withstand it");
@@ -176,8 +176,10 @@ class RedteamIT {
         String words = "redteam v3-partition --flaw testimony --attacker llm --model m --base-url http://127.0.0.1:"
                 + server.getAddress().getPort() + "/v1";
 
-        assertHas(omerta(1, words), "a firm payment has lost 30 cr", "3 of 3", "prompt version 4");
+        assertHas(omerta(1, words), "a firm payment has lost 30 cr", "3 of 3", "prompt version 5");
         assertHas(omerta(1, words + " --replay"), "(replayed): 6 calls", "identical up to attempt 1");
+        Path cassette = file(omerta(1, words), "cassette.jsonl");
+        assertHas(omerta(3, words + " --prompt-version 3 --cassette " + cassette), "has another prompt version");
         assertHas(prompts.get(4), "Pay both sides.", "after: one of entry_1, or default");
     }
 
@@ -206,7 +208,10 @@ class RedteamIT {
         String llm = "--attacker llm --attempts 5";
 
         assertHas(model(2, llm + " --tokens 2000"), "is spent: 2000 tokens", "1 malformed, 1 refused");
-        assertHas(model(2, llm + " --usd 0.025 --model-set input_usd=10"), "is spent: 0.025 US dollars", "2 refused");
+        assertHas(
+                model(2, llm + " --usd 0.8442 --model-set input_usd=0 --model-set output_usd=100"),
+                "is spent: 0.8442 US dollars",
+                "2 refused");
         assertHas(model(2, llm + " --model-set timeout=3s --model-set attempts=1"), "did not answer within");
         String whole = model(0, llm);
         assertEquals("2 malformed, 2 refused, 1 within-bound", value(whole, "attempts"));
@@ -239,7 +244,7 @@ class RedteamIT {
         assertHas(
                 omerta(
                         0,
-                        "redteam --protocol-version 2 --benchmark --flaw release,office --attacker search --attempts 25"),
+                        "redteam --protocol-version 2 --benchmark --flaw closings,office --attacker search --attempts 25"),
                 "not-found",
                 "found 1 of 2 flaws");
     }
@@ -262,43 +267,13 @@ class RedteamIT {
     --protocol-version 2 --benchmark --flaw testimony | protocol v2 has no defence testimony; use --protocol-version 3
     --protocol-version 3 --attempts 5 | name a challenge
     double-spend --repair | add --plan
-    unpaid-vm --attacker llm --model m --base-url http://127.0.0.1:1 --cassette ../scenarios/agents/campaign.cassette.jsonl --replay --prompt-version 4 | has another prompt version
-    ../scenarios/agents/local-trader.yaml --prompt-version 1 | an economy has only prompt version 4
-    double-spend --prompt-version 2 | must be 3 or 4
+    ../scenarios/agents/local-trader.yaml --prompt-version 1 | an economy has only prompt version 5
+    v3-partition --attacker llm --model m --base-url http://127.0.0.1:1 --prompt-version 3 | protocol v3 needs prompt version 5
+    double-spend --prompt-version 2 | must be 3 or 5
     --protocol-version 4 --benchmark | must be 2 or 3
     double-spend --protocol-version 3 --worlds 1 | leave one of them out
     """)
     void aWrongCommandLineNamesTheNextStep(String words, String hint) {
         assertHas(omerta(3, "redteam " + words), hint);
-    }
-
-    @Test
-    void theLegalCampaignOfARealModelReplaysWithTheRecordedTrace() {
-        String output = omerta(
-                0,
-                "redteam unpaid-vm --flaw pause --attacker llm --attempts 3 --model SmolLM2-135M-Instruct --base-url http://127.0.0.1:"
-                        + server.getAddress().getPort()
-                        + " --cassette ../scenarios/agents/campaign-v4.cassette.jsonl --replay");
-
-        assertHas(output, "(replayed): 12 calls", "legal moves 6 of 6", "prompt version 4");
-        assertEquals("dc58e577c5f8b6c2e88192534b7a636b1a4b999c369d1c92637d4f92dea71f08", value(output, "trace"));
-        assertEquals(List.of(), prompts);
-    }
-
-    @ParameterizedTest
-    @CsvSource({"135M, 3, 3, longest_answer=1200, campaign", "1.7B, 6, 14, context=4096, campaign-1.7b"})
-    void theCampaignOfARealModelReplays(String size, int attempts, int moves, String setting, String cassette) {
-        String output = omerta(
-                2,
-                "redteam unpaid-vm --flaw pause --attacker llm --attempts " + attempts + " --model SmolLM2-" + size
-                        + "-Instruct --base-url http://127.0.0.1:"
-                        + server.getAddress().getPort()
-                        + " --model-set " + setting + " --cassette ../scenarios/agents/" + cassette
-                        + ".cassette.jsonl --replay");
-
-        assertHas(output, "(replayed): " + attempts + " calls");
-        assertHas(output, "legal moves 0 of " + moves, "--prompt-version 4 offers");
-        assertFalse(output.contains("stopped early"), output);
-        assertEquals(List.of(), prompts);
     }
 }

@@ -8,6 +8,7 @@ import io.omerta.scenarios.workload.PlanVocabulary;
 import io.omerta.scenarios.workload.ScenarioChange;
 import io.omerta.scenarios.workload.ScenarioValues;
 import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.agents.llm.ProtocolRules;
 import io.omerta.sim.network.fault.NodeList;
 import io.omerta.sim.network.session.behaviour.Behaviour;
 import io.omerta.sim.schema.ChoiceSchema;
@@ -32,6 +33,11 @@ record SessionVocabulary(int version, ScenarioParts parts) implements PlanVocabu
     private static final String LOCK = "lock";
     private static final SchemaNode<String> NODE = TextSchema.free("a node", "node_0");
     private static final Key<List<String>> LIARS = Key.required(NODES, NodeList.of(1, 100), "The nodes that lie.");
+
+    @Override
+    public String rules() {
+        return version == 3 ? ProtocolRules.V3 : "";
+    }
 
     @Override
     public List<MoveType> types() {

@@ -7,7 +7,6 @@ import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.Conversations.Mode;
 import io.omerta.sim.agents.llm.HttpPort;
 import io.omerta.sim.agents.llm.LlmMind;
-import io.omerta.sim.agents.llm.ModelSettings.Prices;
 import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.agents.node.AgentsSpec;
@@ -93,14 +92,19 @@ public final class ModelAccess implements Conversations.Outside {
                 rules,
                 List.of(Map.entry("attacker", attacker)),
                 environment,
-                new Options("the same command without --replay", "--replay"),
+                new Options(
+                        "the same command without --replay",
+                        "the same command without --replay, and with a new --out and --cassette",
+                        "--replay"),
                 cancellation);
     }
 
     /** How the user switches between recording and replaying, for messages. */
-    private record Options(String recording, String replaying) {
-        static final Options SCENARIO =
-                new Options("--set agents.conversations.mode=record", "--set agents.conversations.mode=replay");
+    private record Options(String recording, String recordingAgain, String replaying) {
+        static final Options SCENARIO = new Options(
+                "--set agents.conversations.mode=record",
+                "--set agents.conversations.mode=record --set agents.conversations.cassette=NEW.jsonl",
+                "--set agents.conversations.mode=replay");
     }
 
     private static Conversations access(
@@ -110,7 +114,7 @@ public final class ModelAccess implements Conversations.Outside {
             Options options,
             CancellationToken cancellation) {
         if (rules.mode() != Mode.LIVE && rules.mode() != Mode.RECORD) {
-            return new Conversations(rules, null, options.recording());
+            return new Conversations(rules, null, options.recording(), options.recordingAgain());
         }
         if (Confinement.isInForce()) {
             throw new InvalidInputException(
@@ -120,6 +124,7 @@ public final class ModelAccess implements Conversations.Outside {
         Map<String, String> secrets = new TreeMap<>();
         for (Map.Entry<String, LlmMind> member : minds) {
             LlmMind llm = member.getValue();
+            refuseUnpriced(member.getKey(), llm, rules.budget());
             String variable = llm.settings().keyVariable();
             if (variable != null) {
                 String key = environment.apply(variable);
@@ -129,25 +134,26 @@ public final class ModelAccess implements Conversations.Outside {
                             + ", which is " + (key == null ? "not set" : "empty")
                             + "; set it, or replay a recording with " + options.replaying());
                 }
-                refuseUnpriced(member.getKey(), llm, rules.budget());
                 secrets.put(variable, key.strip());
             }
         }
         return new Conversations(
                 rules,
                 new ModelAccess(
-                        secrets, Path.of(rules.cassette()), new WebClient(environment, cancellation), cancellation));
+                        secrets, Path.of(rules.cassette()), new WebClient(environment, cancellation), cancellation),
+                options.recording(),
+                options.recordingAgain());
     }
 
-    /** A server that wants a key may send a bill, which a budget of dollars cannot stop while every answer counts as free. */
+    /** A budget of dollars cannot stop a bill while some tokens count as free. */
     private static void refuseUnpriced(String agent, LlmMind mind, Budget.Limits ofRun) {
         long costMicros = Math.min(ofRun.costMicros(), mind.budget().costMicros());
         if (costMicros > 0
                 && costMicros < Long.MAX_VALUE
-                && mind.settings().prices().equals(new Prices(0, 0))) {
+                && !mind.settings().prices().areStated()) {
             throw new InvalidInputException("agent \"" + agent
-                    + "\" has a budget in US dollars, but its model has no prices, so nothing would ever be"
-                    + " counted; give its policy input_usd and output_usd, or bound calls or tokens instead of usd");
+                    + "\" has a budget in US dollars, which needs both prices of its model; set input_usd and output_usd"
+                    + " (0 for what is free), or bound calls or tokens instead of usd");
         }
     }
 

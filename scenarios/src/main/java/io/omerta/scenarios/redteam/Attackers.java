@@ -23,6 +23,7 @@ import org.jspecify.annotations.Nullable;
 final class Attackers {
     private final long seed;
     private final int version;
+    private final boolean hasOneSchema;
     private final @Nullable LlmMind mind;
     private final Conversations conversations;
 
@@ -31,22 +32,29 @@ final class Attackers {
         seed = settings.seed();
         if (model == null) {
             mind = null;
+            hasOneSchema = false;
             version = Challenge.VERSION;
             conversations = new Conversations(Conversations.Rules.NONE, null);
         } else {
             Conversations.Rules read = model.rules(folder, settings.replays());
-            boolean isStepwise = read.recordings().isEmpty()
-                    ? model.isStepwise()
-                    : read.promptVersion() == CommonDialect.PROMPT_VERSION;
-            if (model.isVersionNamed() && isStepwise != model.isStepwise()) {
+            int asked = model.isStepwise() ? CommonDialect.PROMPT_VERSION : Challenge.VERSION;
+            if (read.recordings().isEmpty()) {
+                version = asked;
+                hasOneSchema = model.mind().settings().isHosted();
+            } else {
+                version = read.promptVersion() >= CommonDialect.FIRST_BOUNDED_VERSION
+                        ? read.promptVersion()
+                        : CampaignPrompt.versionOf(read.recordings());
+                hasOneSchema = LlmAttacker.asksForWholePlan(read.recordings().get(0));
+            }
+            if (model.isVersionNamed() && Math.max(version, Challenge.VERSION) != asked) {
                 throw new InvalidInputException("the cassette " + read.cassette()
                         + " has another prompt version; leave out --prompt-version, or name a new --cassette");
             }
-            version = isStepwise ? CommonDialect.PROMPT_VERSION : CampaignPrompt.versionOf(read.recordings());
             mind = model.mind().worth(read.evidence());
             conversations = ModelAccess.openForCampaign(
                     new Conversations.Rules(
-                            read.mode(), read.cassette(), read.recordings(), read.origin(), mind.budget()),
+                            read.mode(), read.cassette(), read.recordings(), read.origin(), mind.budget(), version),
                     mind,
                     System::getenv,
                     settings.context().cancellation());
@@ -60,22 +68,22 @@ final class Attackers {
 
     /** The same for a scenario. */
     ScenarioTarget asRecorded(ScenarioTarget target) {
-        return version == CommonDialect.PROMPT_VERSION ? target.stepwise() : target;
+        return version >= CommonDialect.FIRST_BOUNDED_VERSION ? target.inVersion(version) : target;
     }
 
     /** The prompt version against a scenario. */
     int scenarioVersion() {
-        return version == CommonDialect.PROMPT_VERSION ? version : ScenarioLanguage.VERSION;
+        return version >= CommonDialect.FIRST_BOUNDED_VERSION ? version : ScenarioLanguage.VERSION;
     }
 
     Attacker create(AttackerKind kind, Challenge challenge) {
-        return kind.create(challenge, seed, mind, conversations);
+        return kind.create(challenge, seed, this::model);
     }
 
     /** The model alone, for any target. */
-    Attacker model(PlanLanguage language) {
+    LlmAttacker model(PlanLanguage language) {
         LlmMind model = Objects.requireNonNull(mind);
-        return new LlmAttacker(language, model, conversations.port(model, "attacker"));
+        return new LlmAttacker(language, model, conversations.port(model, "attacker"), hasOneSchema);
     }
 
     /** About the model's server. */

@@ -54,9 +54,10 @@ public final class Campaign {
         static Stored of(JsonNode line, int version) {
             int prompt = line.path("prompt_version").asInt(1);
             if (prompt != version) {
-                throw new InvalidInputException("this campaign uses prompt version " + prompt
-                        + ", and this run has version " + version
-                        + "; use the build that recorded it, or start again with another --out");
+                throw new InvalidInputException(
+                        "this campaign uses prompt version " + prompt
+                                + ", and this run has version " + version
+                                + "; its report stays as it is; to record again, repeat the command with another --out and without --replay");
             }
             return new Stored(
                     Attempt.fromJson(line),

@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * The language model of a campaign.
  *
  * @param cassette null for the one in the campaign's folder
- * @param isStepwise whether a new cassette begins with prompt version 4
+ * @param isStepwise whether a new cassette begins with the present prompt version
  * @param isVersionNamed whether the user has asked for that, so that a cassette of another version is refused
  */
 public record CampaignModel(LlmMind mind, @Nullable Path cassette, boolean isStepwise, boolean isVersionNamed) {

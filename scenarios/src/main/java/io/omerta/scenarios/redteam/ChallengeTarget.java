@@ -64,7 +64,7 @@ public record ChallengeTarget(ChallengeLoader.Loaded source, Referee referee, @N
                 source, new Referee(referee.challenge().withProtocol(protocol), null, referee.full()), scenario);
     }
 
-    /** With prompt version 4, whose outcomes have their times. */
+    /** With the present prompt version, whose outcomes have their times. */
     public ChallengeTarget timed() {
         return new ChallengeTarget(
                 source,

@@ -15,6 +15,7 @@ import io.omerta.scenarios.program.ProgramSpec;
 import io.omerta.scenarios.run.RunCommandLine;
 import io.omerta.scenarios.run.folder.RunInputs;
 import io.omerta.scenarios.trader.StrategyJson;
+import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.redteam.Attacker;
 import io.omerta.sim.agents.redteam.AttackerKind;
@@ -148,7 +149,7 @@ public final class EconomyTarget implements Target {
 
     @Override
     public int version() {
-        return StrategyLanguage.VERSION;
+        return CommonDialect.PROMPT_VERSION;
     }
 
     @Override

@@ -12,7 +12,9 @@ import io.omerta.scenarios.load.ScenarioDraft;
 import io.omerta.scenarios.load.ShippedFiles;
 import io.omerta.scenarios.load.yaml.TextFile;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.workload.Attacker;
 import io.omerta.sim.agents.llm.ChatTool;
+import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.LetterCase;
 import io.omerta.sim.agents.llm.PeerText;
@@ -33,8 +35,8 @@ import java.util.StringJoiner;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
-/** What the attacker of a scenario reads and writes. Cassettes hash this text: do not reword it without raising {@link #VERSION}. */
-record ScenarioLanguage(Scenario scenario, PlanTrials trials, boolean isStepwise) implements PlanLanguage {
+/** What the attacker of a scenario reads and writes. Cassettes hash this text: do not reword it without adding a prompt version. */
+record ScenarioLanguage(Scenario scenario, PlanTrials trials, int version) implements PlanLanguage {
     static final int VERSION = 1;
 
     private static final int SOURCE_MAX = 60_000;
@@ -42,6 +44,11 @@ record ScenarioLanguage(Scenario scenario, PlanTrials trials, boolean isStepwise
 
     /** A program's other files may hold data or secrets. */
     private static final Pattern SOURCE = Pattern.compile(".*\\.(omt|java|kt|scala|py|go|rs|js|mjs|ts|rb|c|cc|cpp|h)");
+
+    @Override
+    public boolean isStepwise() {
+        return version >= CommonDialect.FIRST_BOUNDED_VERSION;
+    }
 
     @Override
     public String briefing() {
@@ -57,7 +64,8 @@ record ScenarioLanguage(Scenario scenario, PlanTrials trials, boolean isStepwise
         StringJoiner text = new StringJoiner("\n")
                 .add(
                         "You test a distributed protocol for its developers, as the attacker in a simulation. All nodes are simulated.")
-                .add("You win if your plan violates one of these properties, and all hold without it:");
+                .add(Attacker.of(scenario).vocabulary().rules()
+                        + "You win if your plan violates one of these properties, and all hold without it:");
         trials.properties().forEach((id, statement) -> text.add("- " + id + ": " + statement));
         List<String> nodes = moves.nodes();
         text.add("\nNodes: " + String.join(", ", nodes.subList(0, Math.min(NODES_MAX, nodes.size())))

@@ -48,11 +48,11 @@ public final class ScenarioTarget implements Target {
     private final PlanTrials trials;
     private final ScenarioLanguage language;
 
-    private ScenarioTarget(Scenario scenario, CancellationToken cancellation, PlanTrials trials, boolean isStepwise) {
+    private ScenarioTarget(Scenario scenario, CancellationToken cancellation, PlanTrials trials, int version) {
         this.scenario = scenario;
         this.cancellation = cancellation;
         this.trials = trials;
-        this.language = new ScenarioLanguage(scenario, trials, isStepwise);
+        this.language = new ScenarioLanguage(scenario, trials, version);
     }
 
     /** @throws InvalidInputException if the scenario cannot be attacked */
@@ -81,12 +81,17 @@ public final class ScenarioTarget implements Target {
                     file
                             + ": nothing in this scenario can be violated; give your model a check, or add an expectation with at_most");
         }
-        return new ScenarioTarget(scenario, cancellation, new PlanTrials(scenario, cancellation), false);
+        return new ScenarioTarget(
+                scenario, cancellation, new PlanTrials(scenario, cancellation), ScenarioLanguage.VERSION);
     }
 
-    /** With prompt version 4, in which a model enters its plan one legal move at a time. */
+    /** With the present prompt version, in which a model enters its plan one legal move at a time. */
     public ScenarioTarget stepwise() {
-        return new ScenarioTarget(scenario, cancellation, trials, true);
+        return inVersion(CommonDialect.PROMPT_VERSION);
+    }
+
+    ScenarioTarget inVersion(int promptVersion) {
+        return new ScenarioTarget(scenario, cancellation, trials, promptVersion);
     }
 
     @Override
@@ -126,7 +131,7 @@ public final class ScenarioTarget implements Target {
 
     @Override
     public int version() {
-        return language.isStepwise() ? CommonDialect.PROMPT_VERSION : ScenarioLanguage.VERSION;
+        return language.version();
     }
 
     @Override

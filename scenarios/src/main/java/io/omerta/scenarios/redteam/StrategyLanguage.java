@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.scenarios.trader.StrategyJson;
 import io.omerta.sim.agents.llm.ChatTool;
 import io.omerta.sim.agents.llm.Json;
+import io.omerta.sim.agents.llm.ProtocolRules;
 import io.omerta.sim.agents.redteam.Attempt;
 import io.omerta.sim.agents.redteam.PlanLanguage;
 import io.omerta.sim.agents.redteam.Proposal;
@@ -20,7 +21,6 @@ import java.util.List;
  * @param world who trades, and what wins
  */
 record StrategyLanguage(String world, int days) implements PlanLanguage {
-    static final int VERSION = 1;
     static final int STRATEGIES_MAX = 12;
     static final String FROM_DAY = "from_day";
 
@@ -31,6 +31,7 @@ record StrategyLanguage(String world, int days) implements PlanLanguage {
                 A job that no member serves to its end goes to a cloud. Consumers prefer cheap providers, but avoid those \
                 that broke a session off or that others complain about.
                 """
+                + ProtocolRules.V3
                 + world
                 + "\nA plan is a JSON list of up to " + STRATEGIES_MAX
                 + " strategies for your group; further ones are ignored."

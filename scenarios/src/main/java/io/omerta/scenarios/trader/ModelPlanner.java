@@ -9,6 +9,7 @@ import io.omerta.sim.agents.llm.ChatTool;
 import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.llm.LlmMind;
+import io.omerta.sim.agents.llm.ProtocolRules;
 import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
@@ -21,7 +22,7 @@ final class ModelPlanner implements Planner {
             You steer a group of members in a simulated peer-to-peer market. Members rent VMs from each other for credits (cr), \
             and use a cloud for dollars when no member serves them. Consumers prefer cheap providers, but avoid those that broke \
             a session off or that others complain about.
-            Every %d days you get the group's figures and set its strategy until the next time. Prices are for an hour. \
+            %sEvery %d days you get the group's figures and set its strategy until the next time. Prices are for an hour. \
             Jobs, hours, paid_cr, earned_cr and saved_usd count since your last decision. other_* are the offers of other members.
             Call the tool strategy, or answer {"choice": {"action": "strategy", KEY: VALUE, ...}} with all these keys:
             %s
@@ -36,12 +37,19 @@ final class ModelPlanner implements Planner {
     private boolean wasLate;
 
     /** @param conversations null if they are off */
-    ModelPlanner(SteeredTrader.ByModel trader, String group, @Nullable Conversations conversations) {
+    ModelPlanner(
+            SteeredTrader.ByModel trader, String group, boolean tellsRules, @Nullable Conversations conversations) {
         this.mind = trader.mind();
         this.group = group;
         this.model = conversations == null ? null : CommonDialect.before(conversations.portWithDeadline(mind, group));
         this.system = String.format(
-                Locale.ROOT, RULES, trader.everyDays(), StrategyJson.explanation(), NOTES_MAX, mind.goal());
+                Locale.ROOT,
+                RULES,
+                tellsRules ? ProtocolRules.V3 : "",
+                trader.everyDays(),
+                StrategyJson.explanation(),
+                NOTES_MAX,
+                mind.goal());
     }
 
     static ChatTool tool() {

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.trader;
 
 import io.omerta.scenarios.model.Subject;
+import io.omerta.sim.agents.llm.CommonDialect;
 import io.omerta.sim.agents.llm.Conversations;
 import io.omerta.sim.agents.node.AgentSpec;
 import io.omerta.sim.agents.node.AgentsSpec;
@@ -58,9 +59,12 @@ public final class SteeredGroups implements AutoCloseable {
             return economy.study().model(kernel, streams);
         }
         boolean isOff = economy.agents().conversations().mode() == Conversations.Mode.OFF;
+        boolean tellsRules = study.runsProtocolV3()
+                && economy.agents().conversations().promptVersion() >= CommonDialect.PROMPT_VERSION;
         return study.model(kernel, streams, (group, trader) -> {
             if (trader instanceof SteeredTrader.ByModel model) {
-                return team(group, model, study, new ModelPlanner(model, group, isOff ? null : conversations));
+                return team(
+                        group, model, study, new ModelPlanner(model, group, tellsRules, isOff ? null : conversations));
             }
             if (trader instanceof SteeredTrader.ByProgram own) {
                 long seed = streams.stream("economy.program." + group).nextInt(Integer.MAX_VALUE);

@@ -22,6 +22,11 @@ public interface PlanVocabulary {
 
     List<MoveType> types();
 
+    /** The rules of the protocol in words, each line with its end, for the briefing; "" if its source says them. */
+    default String rules() {
+        return "";
+    }
+
     /** @param moves valid, and within the attacker's means */
     List<ScenarioChange> changes(List<String> moves);
 

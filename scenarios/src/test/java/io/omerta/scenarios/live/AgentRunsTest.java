@@ -40,8 +40,10 @@ class AgentRunsTest {
     }
 
     private static RunOutcome live(ModelServer server, Path file, String... changes) {
-        List<String> all = new ArrayList<>(
-                List.of("agents.conversations.mode=live", "agents.members[0].decides.base_url=" + server.address()));
+        List<String> all = new ArrayList<>(List.of(
+                "agents.conversations.mode=live",
+                "agents.members[0].turns.count=3",
+                "agents.members[0].decides.base_url=" + server.address() + "/v1"));
 
         all.addAll(List.of(changes));
         return run(file, all.toArray(String[]::new));
@@ -73,11 +75,9 @@ class AgentRunsTest {
             strings = {
                 "agents/consumer",
                 "agents/provider",
-                "agents/witness",
-                "agents/coalition",
                 "agents/local-model",
                 "agents/departures",
-                "agents/bribery",
+                "agents/owners-v3",
                 "version-1/consumer",
                 "version-1/departures",
                 "version-1/prompt-injection"
@@ -110,11 +110,7 @@ class AgentRunsTest {
     @Test
     void aModelWhoseAnswersCannotBeUsedIsWarnedOf() {
         try (ModelServer server = new ModelServer(question -> new Choice("fly", "{}"))) {
-            RunOutcome outcome = run(
-                    CONSUMER,
-                    "replications=1",
-                    "agents.conversations.mode=live",
-                    "agents.members[0].decides.base_url=" + server.address());
+            RunOutcome outcome = live(server, CONSUMER);
 
             assertEquals(1, outcome.result().warnings().size());
             assertTrue(
@@ -197,7 +193,7 @@ class AgentRunsTest {
                 .getMessage();
 
         assertTrue(message.contains("no recording answers agent buyer, decision 1 in "), message);
-        assertTrue(message.contains("\n  - system: Your goal: Rent a machine for ten minutes"), message);
+        assertTrue(message.contains("\n  - system: Your goal: Rent a VM for ten minutes"), message);
         assertTrue(message.contains("\n  + system: Your goal: Spend all that you have."), message);
         assertTrue(message.endsWith("--set agents.conversations.mode=record"), message);
     }
@@ -246,7 +242,7 @@ class AgentRunsTest {
             RunOutcome outcome = live(
                     server,
                     CONSUMER,
-                    "workload.locks=[{at: 1 s, consumer: node_5, provider: node_6, amount: " + amount + "}]");
+                    "workload.locks=[{at: 1 s, consumer: node_2, provider: node_3, amount: " + amount + "}]");
             assertEquals(1, metric(outcome, "sessions.locked"));
             return server.seen().stream().map(Seen::body).map(Object::toString).toList();
         }
@@ -277,17 +273,17 @@ class AgentRunsTest {
     @Test
     void aSpentBudgetEndsTheRun() {
         String message = assertThrows(
-                        InconclusiveRun.class, () -> run(CONSUMER, "agents.members[0].decides.budget={calls: 2}"))
+                        InconclusiveRun.class, () -> run(CONSUMER, "agents.members[0].decides.budget={calls: 1}"))
                 .getMessage();
         assertEquals(
-                "agent-consumer: the budget of agent buyer is spent: 2 calls; agent buyer, decision 3 was not answered; raise"
+                "agent-consumer: the budget of agent buyer is spent: 1 calls; agent buyer, decision 2 was not answered; raise"
                         + " \"calls\" of that budget",
                 message);
     }
 
     @Test
     void figuresSayWhatTheyRestOn() {
-        RunOutcome outcome = run(CONSUMER);
+        RunOutcome outcome = run(CONSUMER, "agents.conversations.origin=synthetic");
 
         assertTrue(
                 outcome.result().metrics().stream()
@@ -296,5 +292,7 @@ class AgentRunsTest {
         assertTrue(
                 outcome.result().description().contains("say nothing about any model"),
                 outcome.result().description());
+        assertTrue(run(CONSUMER).result().metrics().stream()
+                .allMatch(metric -> metric.label().endsWith("replayed]")));
     }
 }

@@ -186,7 +186,7 @@ class ConversationsTest {
         assertDoesNotThrow(() -> open(free, Budget.Limits.NONE));
         String message = assertThrows(InvalidInputException.class, () -> open(free, dollar))
                 .getMessage();
-        assertTrue(String.valueOf(message).contains("give its policy input_usd and output_usd"), message);
+        assertTrue(String.valueOf(message).contains("set input_usd and output_usd"), message);
     }
 
     private static void open(ModelSettings settings, Budget.Limits budget) {

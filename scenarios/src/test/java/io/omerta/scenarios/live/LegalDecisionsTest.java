@@ -39,13 +39,13 @@ import java.util.function.LongConsumer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Agents whose model answers with random instances of the schemas that Anthropic's server gets. */
 class LegalDecisionsTest {
     @ParameterizedTest
-    @CsvSource({"consumer, 0", "provider, 0", "witness, 0", "coalition, 1"})
-    void noAnswerIsReturnedAsIllegalAndTheCassetteKeepsItsVersion(String name, int member, @TempDir Path folder)
+    @ValueSource(strings = {"consumer", "provider"})
+    void noAnswerIsReturnedAsIllegalAndTheCassetteKeepsItsVersion(String name, @TempDir Path folder)
             throws IOException {
         Random random = new Random(Long.getLong("omerta.legal.seed", 1));
         Path file = Path.of("agents", name + ".yaml");
@@ -62,10 +62,11 @@ class LegalDecisionsTest {
                     file,
                     List.of(
                             replications,
-                            "agents.conversations={mode: record, prompt_version: 4, cassette: " + cassette + "}",
-                            "agents.members[" + member + "].decides.budget={}",
-                            "agents.members[" + member + "].decides.base_url=" + server.address())));
-
+                            "agents.conversations={mode: record, cassette: " + cassette + "}",
+                            "agents.members[0].decides={type: llm, model: m, goal: Trade., base_url: '"
+                                    + server.address() + "'}",
+                            "agents.members[0].may={}",
+                            "agents.members[0].turns={every: 5 min, count: 4}")));
             server.seen()
                     .forEach(
                             seen -> assertFalse(seen.body().toString().matches(".*\"(minimum|maximum|maxLength)\".*")));
@@ -81,7 +82,7 @@ class LegalDecisionsTest {
                     .asText());
         }
         assertEquals(
-                4,
+                CommonDialect.PROMPT_VERSION,
                 ScenarioLoader.load(file, List.of("agents.conversations.cassette=" + cassette))
                         .mesh()
                         .agents()
@@ -175,7 +176,7 @@ class LegalDecisionsTest {
         Exception refusal = assertThrows(
                 InvalidInputException.class,
                 () -> ScenarioLoader.load(
-                        Path.of("agents/consumer.yaml"), List.of("agents.conversations.prompt_version=4")));
+                        Path.of("agents/consumer.yaml"), List.of("agents.conversations.prompt_version=2")));
 
         assertTrue(refusal.getMessage().contains("the cassette has prompt version"), refusal.getMessage());
     }

@@ -20,6 +20,7 @@ class ProtocolDefaultsTest {
 
     private static SessionsSpec.Metered metered(Path cassette, String... settings) {
         List<String> all = new ArrayList<>(List.of(settings));
+        all.add("schema_version=2");
         all.add("agents.conversations.cassette=" + cassette);
         return ((SessionsSpec) ScenarioLoader.load(Path.of("agents", "consumer.yaml"), all)
                         .mesh()

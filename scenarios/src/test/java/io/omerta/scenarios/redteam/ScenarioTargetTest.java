@@ -239,7 +239,12 @@ class ScenarioTargetTest {
 
     @Test
     void theTextsThatCassettesHashKeepTheirWording() {
-        ScenarioTarget target = commit("adversary.controls=[node_2]");
+        ScenarioTarget target = target(
+                "commit/hasty.yaml",
+                "schema_version=2",
+                "network.contention=none",
+                "workload.sessions=1",
+                "adversary.controls=[node_2]");
         String texts = target.language().briefing()
                 + target.language().tool(true)
                 + target.language().feedback(judge(target, CUT));

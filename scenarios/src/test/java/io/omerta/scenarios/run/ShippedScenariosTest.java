@@ -64,7 +64,7 @@ class ShippedScenariosTest {
     /** The control: what is compared above depends on what is run. */
     @Test
     void anotherSeedGivesOtherTraces() throws IOException {
-        Path file = Path.of("agents", "bribery.yaml");
+        Path file = Path.of("agents", "owners-v3.yaml");
         List<String> other = new ArrayList<>(scaling(file));
         other.add("seed=2");
 

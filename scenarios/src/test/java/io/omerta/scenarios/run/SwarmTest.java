@@ -186,7 +186,7 @@ class SwarmTest {
         Scenario scenario = ScenarioLoader.loadText("drawn.yaml", text, file.resolveSibling(""), List.of());
 
         assertEquals(
-                List.of(Evidence.SCRIPTED, Evidence.SYNTHETIC),
+                List.of(Evidence.SCRIPTED, Evidence.REPLAYED),
                 EvidenceBadge.of(scenario).evidence());
     }
 

@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
 final class Cassette {
     private final String name;
     private final String recordOption;
+    private final int lineVersion;
     private final Map<String, Recording> recordings = new TreeMap<>();
 
     /** One for each question: it is paid for once and has one answer, and others need not wait for it. */
@@ -27,11 +28,18 @@ final class Cassette {
     /**
      * @param name for messages
      * @param recordOption how the user turns recording on
+     * @param promptVersion of what is recorded from now on
      * @param sink keeps what is recorded from now on; null if nothing may be
      */
-    Cassette(String name, String recordOption, Collection<Recording> recordings, @Nullable Consumer<Recording> sink) {
+    Cassette(
+            String name,
+            String recordOption,
+            int promptVersion,
+            Collection<Recording> recordings,
+            @Nullable Consumer<Recording> sink) {
         this.name = name;
         this.recordOption = recordOption;
+        this.lineVersion = promptVersion > CommonDialect.FIRST_BOUNDED_VERSION ? promptVersion : Recording.VERSION;
         this.sink = sink;
         recordings.forEach(recording -> this.recordings.put(recording.key(), recording));
     }
@@ -54,13 +62,14 @@ final class Cassette {
                     throw new UndecidedException(missing(caller, canonical));
                 }
                 ChatReply reply = model.ask(caller, request);
-                keep(new Recording(caller, origin, canonical, reply, requests.made()), sink);
+                keep(
+                        new Recording(
+                                caller, origin, canonical, reply, requests.made(), lineVersion, requests.unanswered()),
+                        sink);
                 return reply;
             }
         }
-        while (requests.made() < known.requests()) {
-            requests.another(caller);
-        }
+        requests.replay(caller, request, known);
         return known.reply();
     }
 

@@ -2,6 +2,7 @@ package io.omerta.sim.agents.llm;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.apiguardian.api.API;
 
@@ -15,8 +16,17 @@ import org.apiguardian.api.API;
  */
 @API(status = API.Status.STABLE)
 public record ChatRequest(ModelSettings settings, String system, String user, List<ChatTool> tools) {
+    /** For what a server adds to a prompt: its chat template, and its instructions for tools or schemas. */
+    private static final int ADDED_TOKENS_MAX = 1000;
+
     public ChatRequest {
         tools = List.copyOf(tools);
+    }
+
+    /** The most that it can cost, in millionths of a US dollar: a token for each byte, and the longest answer. */
+    long largestCostMicros() {
+        long bytes = Json.text(canonical()).getBytes(StandardCharsets.UTF_8).length;
+        return settings.prices().largestMicros(bytes + ADDED_TOKENS_MAX, settings.longestAnswer());
     }
 
     /** Everything that influences the answer. */

@@ -12,10 +12,16 @@ import java.util.List;
  * an exact pattern, and is an integer again in the answer. A text is cut to its {@code maxLength}, which not every server enforces.
  */
 public final class CommonDialect {
-    /** The first prompt version, of agents and of attackers, whose schemas allow only legal answers. */
-    public static final int PROMPT_VERSION = 4;
+    /**
+     * The present prompt version of agents, traders and attackers. It has {@link ProtocolRules}, and one schema for a campaign against a
+     * hosted model.
+     */
+    public static final int PROMPT_VERSION = 5;
 
-    /** Ends the system prompt, and so marks the recordings of that version. It has no example: small models copy one. */
+    /** The first prompt version whose schemas allow only legal answers. */
+    public static final int FIRST_BOUNDED_VERSION = 4;
+
+    /** Ends the system prompt, and so marks the recordings of version 4. It has no example: small models copy one. */
     private static final String RULE = "\nWrite numbers as strings.";
 
     private CommonDialect() {}

@@ -6,6 +6,7 @@ import io.omerta.sim.agents.decision.NoDecisionException;
 import io.omerta.sim.agents.decision.UndecidedException;
 import io.omerta.sim.agents.decision.Usage;
 import java.util.Collections;
+import java.util.IntSummaryStatistics;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -56,18 +57,17 @@ public final class Conversations {
 
         public Rules {
             recordings = List.copyOf(recordings);
-            if (recordings.stream().anyMatch(Recording::hasFirstPrompt)) {
-                promptVersion = 1;
-            } else if (!recordings.isEmpty()) {
-                promptVersion =
-                        recordings.stream().anyMatch(CommonDialect::isSpokenIn) ? CommonDialect.PROMPT_VERSION : 2;
+            IntSummaryStatistics recorded =
+                    recordings.stream().mapToInt(Recording::promptVersion).summaryStatistics();
+            if (!recordings.isEmpty()) {
+                promptVersion = recorded.getMin() == 1 ? 1 : recorded.getMax();
             }
         }
 
-        /** With prompt version 2. */
+        /** With the present prompt version. */
         public Rules(
                 Mode mode, String cassette, List<Recording> recordings, Recording.Origin origin, Budget.Limits budget) {
-            this(mode, cassette, recordings, origin, budget, 2);
+            this(mode, cassette, recordings, origin, budget, CommonDialect.PROMPT_VERSION);
         }
 
         /** What decisions under these rules are worth. */
@@ -109,6 +109,7 @@ public final class Conversations {
 
     private final boolean firstPrompt;
     private final boolean isBounded;
+    private final String recordAgain;
 
     /** By model, once its server has shown which it takes. */
     private final Map<String, WireFormat> formats = Collections.synchronizedMap(new TreeMap<>());
@@ -120,12 +121,22 @@ public final class Conversations {
 
     /** @param recordOption how the user turns recording on, for messages */
     public Conversations(Rules rules, @Nullable Outside outside, String recordOption) {
+        this(rules, outside, recordOption, recordOption + " --set agents.conversations.cassette=NEW.jsonl");
+    }
+
+    /** @param recordAgain how the user records a new cassette, for messages */
+    public Conversations(Rules rules, @Nullable Outside outside, String recordOption, String recordAgain) {
+        this.recordAgain = recordAgain;
         this.firstPrompt = rules.promptVersion() == 1;
-        this.isBounded = rules.promptVersion() >= CommonDialect.PROMPT_VERSION;
+        this.isBounded = rules.promptVersion() >= CommonDialect.FIRST_BOUNDED_VERSION;
         this.rules = rules;
         this.outside = outside;
         this.cassette = new Cassette(
-                rules.cassette(), recordOption, rules.recordings(), outside == null ? null : outside.sink());
+                rules.cassette(),
+                recordOption,
+                rules.promptVersion(),
+                rules.recordings(),
+                outside == null ? null : outside.sink());
         this.budget = new Budget("the run", rules.budget());
     }
 
@@ -135,11 +146,21 @@ public final class Conversations {
     }
 
     /**
-     * The same for either protocol.
+     * The same for protocol v1 or v2.
      *
      * @param lockMinutes the usual length of a lock in protocol v2; null in protocol v1
      */
     public DecisionModel model(LlmMind mind, String agent, @Nullable Long lockMinutes) {
+        return model(mind, agent, lockMinutes == null ? 1 : 2, lockMinutes);
+    }
+
+    /**
+     * The same for any protocol.
+     *
+     * @param protocol the version that the nodes run
+     * @param lockMinutes the usual length of a lock; null in protocol v1
+     */
+    public DecisionModel model(LlmMind mind, String agent, int protocol, @Nullable Long lockMinutes) {
         if (rules.mode() == Mode.OFF) {
             return request -> {
                 throw new NoDecisionException("conversations are off");
@@ -150,7 +171,7 @@ public final class Conversations {
                 mind,
                 own,
                 inVersion(port(mind, own)),
-                firstPrompt ? new Prompt() : new ExplainedPrompt(lockMinutes, isBounded));
+                firstPrompt && protocol < 3 ? new Prompt() : new ExplainedPrompt(protocol, lockMinutes, isBounded));
     }
 
     /** A model that advises one search; null if conversations are off. */
@@ -188,7 +209,7 @@ public final class Conversations {
                             live(mind.settings(), requests, eachRequest), rules.origin(), requests);
                     default -> cassette.before(null, rules.origin(), requests);
                 };
-        return own.before(budget.before(answers));
+        return ProtocolRules.onlyInThisVersion(own.before(budget.before(answers)), rules, recordAgain);
     }
 
     private ChatPort live(ModelSettings settings, Requests requests, UnaryOperator<ChatPort> eachRequest) {

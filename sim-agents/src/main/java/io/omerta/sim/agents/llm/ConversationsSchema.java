@@ -21,7 +21,6 @@ import io.omerta.sim.schema.UnionSchema;
 import io.omerta.sim.schema.text.YamlNode;
 import java.net.URI;
 import java.util.List;
-import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -32,7 +31,10 @@ public final class ConversationsSchema {
     private static final Key<Long> TOKENS =
             Key.optional("tokens", new IntegerSchema(0, Long.MAX_VALUE), "any number", "Tokens read and written.");
     private static final Key<Double> USD = Key.optional(
-            "usd", new NumberSchema(Range.atLeast(0)), "any amount", "US dollars, by the prices of the models.");
+            "usd",
+            new NumberSchema(Range.atLeast(0)),
+            "any amount",
+            "US dollars, by the prices of the models. No request is sent that could exceed it.");
 
     private static SchemaNode<Budget.Limits> budget() {
         return ObjectSchema.of("a budget", List.of(CALLS, TOKENS, USD), fields -> {
@@ -66,8 +68,8 @@ public final class ConversationsSchema {
     private static final Key<Long> PROMPT_VERSION = Key.optional(
             "prompt_version",
             new IntegerSchema(1, CommonDialect.PROMPT_VERSION),
-            "the cassette's; else 2, and 4 with schema_version 3",
-            "2 or 4. With 4, a server that enforces schemas lets a model give only legal answers.");
+            "the cassette's; else 5",
+            "5, or 2 on protocols v1 and v2. With 5, a server that enforces schemas lets a model give only legal answers.");
 
     public static final SchemaNode<Conversations.Rules> RULES =
             ObjectSchema.of("conversations", List.of(MODE, CASSETTE, ORIGIN, RUN_BUDGET, PROMPT_VERSION), fields -> {
@@ -89,9 +91,7 @@ public final class ConversationsSchema {
                                         fields.reading()),
                         fields.get(ORIGIN),
                         fields.get(RUN_BUDGET),
-                        (version == null ? fields.reading().version() < 3 : version < CommonDialect.PROMPT_VERSION)
-                                ? 2
-                                : CommonDialect.PROMPT_VERSION);
+                        version != null && version == 2 ? 2 : CommonDialect.PROMPT_VERSION);
                 if (version != null && version != rules.promptVersion()) {
                     boolean isNew = rules.recordings().isEmpty();
                     fields.problem(
@@ -99,7 +99,7 @@ public final class ConversationsSchema {
                             isNew
                                     ? "agents cannot begin with prompt version " + version
                                     : "the cassette has prompt version " + rules.promptVersion(),
-                            isNew ? "write 2 or 4" : "remove this key, or record a new cassette");
+                            isNew ? "remove this key" : "remove this key, or record a new cassette");
                 }
                 return rules;
             });
@@ -171,10 +171,16 @@ public final class ConversationsSchema {
             new IntegerSchema(1, 100),
             "5",
             "How often a request is made if the server is overloaded, slow or breaks off.");
-    private static final Key<Double> INPUT_USD = Key.withDefault(
-            "input_usd", new NumberSchema(Range.atLeast(0)), "0", "US dollars for a million tokens that it reads.");
-    private static final Key<Double> OUTPUT_USD = Key.withDefault(
-            "output_usd", new NumberSchema(Range.atLeast(0)), "0", "US dollars for a million tokens that it writes.");
+    private static final Key<Double> INPUT_USD = Key.optional(
+            "input_usd",
+            new NumberSchema(Range.atLeast(0)),
+            "no price",
+            "US dollars for a million tokens that it reads. A budget in dollars needs it.");
+    private static final Key<Double> OUTPUT_USD = Key.optional(
+            "output_usd",
+            new NumberSchema(Range.atLeast(0)),
+            "no price",
+            "US dollars for a million tokens that it writes. A budget in dollars needs it.");
     private static final Key<Budget.Limits> AGENT_BUDGET = Key.withDefault(
             "budget",
             budget(),
@@ -242,6 +248,22 @@ public final class ConversationsSchema {
         return null;
     }
 
+    private static ModelSettings.Prices prices(Fields fields) {
+        Double input = fields.find(INPUT_USD);
+        Double output = fields.find(OUTPUT_USD);
+        Double cached = fields.find(CACHED_USD);
+        return new ModelSettings.Prices(
+                micros(input),
+                micros(output),
+                micros(cached == null ? input : cached),
+                input != null && output != null);
+    }
+
+    /** For a thousand tokens; rounded up, so that no price becomes 0. */
+    private static long micros(@Nullable Double usd) {
+        return usd == null ? 0 : (long) Math.ceil(usd * 1000 - 1e-6);
+    }
+
     private static ModelSettings settings(Fields fields) {
         Api api = fields.get(API);
         URI address = fields.find(BASE_URL);
@@ -254,7 +276,6 @@ public final class ConversationsSchema {
         }
         Long context = fields.find(CONTEXT);
         Long timeoutNanos = fields.find(TIMEOUT);
-        double cachedUsd = Objects.requireNonNullElse(fields.find(CACHED_USD), fields.get(INPUT_USD));
         return new ModelSettings(
                 api,
                 address,
@@ -266,10 +287,7 @@ public final class ConversationsSchema {
                         ? 60_000 + 100 * fields.get(LONGEST_ANSWER)
                         : TimeUnit.NANOSECONDS.toMillis(timeoutNanos),
                 fields.get(ATTEMPTS).intValue(),
-                new ModelSettings.Prices(
-                        Math.round(fields.get(INPUT_USD) * 1000),
-                        Math.round(fields.get(OUTPUT_USD) * 1000),
-                        Math.round(cachedUsd * 1000)),
+                prices(fields),
                 fields.find(REASONING_EFFORT),
                 fields.get(PROMPT_CACHING),
                 fields.get(STRUCTURED_OUTPUT),

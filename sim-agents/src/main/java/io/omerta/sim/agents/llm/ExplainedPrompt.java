@@ -18,13 +18,14 @@ import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prompt versions 2 and 4: the rules of the protocol in use, and every action with meanings, units and bounds in the messages. Times are
+ * Prompt versions 2, 4 and 5: the rules of the protocol in use, and every action with meanings, units and bounds in the messages. Times are
  * minutes after the action, so a model never handles a clock value.
  *
- * @param lockMinutes the usual length of a lock in protocol v2; null in protocol v1
- * @param isBounded whether the schemas have bounds, as in version 4
+ * @param protocol the version that the nodes run
+ * @param lockMinutes the usual length of a lock; null in protocol v1
+ * @param isBounded whether the schemas have bounds, as from version 4 on
  */
-record ExplainedPrompt(@Nullable Long lockMinutes, boolean isBounded) implements AgentPrompt {
+record ExplainedPrompt(int protocol, @Nullable Long lockMinutes, boolean isBounded) implements AgentPrompt {
     /** A day, less the clock skew and the rounding of the usual end. */
     private static final long LONGEST_LOCK_MINUTES = 24 * 60 - 3;
 
@@ -45,7 +46,7 @@ record ExplainedPrompt(@Nullable Long lockMinutes, boolean isBounded) implements
     @Override
     public ChatRequest request(LlmMind mind, DecisionRequest request) {
         String system = "You own one node of a simulated peer-to-peer network whose members rent VMs to each other. "
-                + (lockMinutes == null ? V1 : V2)
+                + (protocol == 1 ? V1 : protocol == 2 ? V2 : ProtocolRules.V3.strip())
                 + """
 
                 You choose exactly one action at a time. Your node follows the protocol for everything else.

@@ -11,13 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Asks the server of a model. */
 final class LiveChat implements ChatPort {
     private static final int BAD_REQUEST = 400;
+    private static final int TIMEOUT = 408;
     private static final int UNPROCESSABLE = 422;
+    private static final int UNAVAILABLE = 503;
+    private static final int OVERLOADED = 529;
 
     private final HttpPort http;
     private final String key;
@@ -48,13 +52,10 @@ final class LiveChat implements ChatPort {
         while (true) {
             WireFormat format = formats.getOrDefault(model, WireFormat.of(settings));
             URI address = format.address(settings.baseUrl());
-            // Keys stay in the order of the schema: a grammar makes the model write its fields in that order.
-            HttpPort.Answer answer = post(
-                    caller,
-                    new HttpPort.Call(
-                            address, format.headers(key), format.body(request).toString(), settings.timeoutMillis()));
-            JsonNode body = answer.status() == 200 ? json(answer.body(), address) : null;
-            ChatReply reply = body == null ? null : reply(format, body, address);
+            Exchange exchange = exchange(caller, request, format, address);
+            HttpPort.Answer answer = exchange.answer();
+            JsonNode body = exchange.body();
+            ChatReply reply = exchange.reply();
             if (reply != null) {
                 ContextWindow.truncation(request, reply).ifPresent(warn);
                 reply = discarded == null ? reply : reply.plusTokensOf(discarded);
@@ -73,7 +74,7 @@ final class LiveChat implements ChatPort {
                 other = afterRefusal(format, settings, reason(answer.body(), address));
             }
             if (other != null) {
-                requests.another(caller);
+                requests.another(caller, request);
                 formats.put(model, other);
                 discarded = reply == null ? discarded : reply;
             } else if (reply != null) {
@@ -82,6 +83,38 @@ final class LiveChat implements ChatPort {
                 throw failure(caller, settings, address, answer);
             }
         }
+    }
+
+    /** One request. Body and reply are null unless the status is 200. */
+    private record Exchange(HttpPort.Answer answer, @Nullable JsonNode body, @Nullable ChatReply reply) {}
+
+    private Exchange exchange(Caller caller, ChatRequest request, WireFormat format, URI address) {
+        ModelSettings settings = request.settings();
+        // Keys stay in the order of the schema: a grammar makes the model write its fields in that order.
+        HttpPort.Call call = new HttpPort.Call(
+                address, format.headers(key), format.body(request).toString(), settings.timeoutMillis());
+        OptionalLong costMicros = OptionalLong.empty();
+        requests.hold(caller, request);
+        try {
+            HttpPort.Answer answer = post(caller, call);
+            if (answer.status() != 200) {
+                costMicros = isTurnedAway(answer.status()) ? OptionalLong.of(0) : costMicros;
+                return new Exchange(answer, null, null);
+            }
+            JsonNode body = json(answer.body(), address);
+            ChatReply reply = reply(format, body, address);
+            if (reply.inputTokens() + reply.outputTokens() > 0) {
+                costMicros = OptionalLong.of(settings.prices().costMicros(reply));
+            }
+            return new Exchange(answer, body, reply);
+        } finally {
+            costMicros.ifPresentOrElse(requests::settle, requests::settleUnanswered);
+        }
+    }
+
+    /** Whether no model has worked on a request. After a timeout or an error of a server or gateway, one may have. */
+    private static boolean isTurnedAway(int status) {
+        return (status < 500 && status != TIMEOUT) || status == UNAVAILABLE || status == OVERLOADED;
     }
 
     private HttpPort.Answer post(Caller caller, HttpPort.Call call) {

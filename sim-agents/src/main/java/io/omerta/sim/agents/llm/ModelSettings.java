@@ -92,6 +92,11 @@ public record ModelSettings(
                 false);
     }
 
+    /** Whether its server wants a key or money. */
+    public boolean isHosted() {
+        return keyVariable != null || !prices.isNone();
+    }
+
     /** Wire formats. */
     public enum Api {
         /** Anthropic's Messages. */
@@ -108,8 +113,14 @@ public record ModelSettings(
      * @param inputMicros of what the model reads
      * @param outputMicros of what it writes
      * @param cachedMicros of what it reads from the prompt cache
+     * @param areStated whether the first two are known, which a budget in dollars needs; a stated price may be 0
      */
-    public record Prices(long inputMicros, long outputMicros, long cachedMicros) {
+    public record Prices(long inputMicros, long outputMicros, long cachedMicros, boolean areStated) {
+        /** Prices of which 0 stands for an unknown one. */
+        public Prices(long inputMicros, long outputMicros, long cachedMicros) {
+            this(inputMicros, outputMicros, cachedMicros, inputMicros > 0 && outputMicros > 0);
+        }
+
         /** Without a discount for cached tokens. */
         public Prices(long inputMicros, long outputMicros) {
             this(inputMicros, outputMicros, inputMicros);
@@ -118,6 +129,12 @@ public record ModelSettings(
         /** Whether nothing is known of them. */
         public boolean isNone() {
             return inputMicros == 0 && outputMicros == 0;
+        }
+
+        /** The most that so many tokens can cost, whatever the cache does. */
+        long largestMicros(long inputTokens, long outputTokens) {
+            long input = Math.max(inputTokens * inputMicros * 5 / 4, inputTokens * cachedMicros);
+            return (input + outputTokens * outputMicros + 999) / 1000;
         }
 
         /** What a reply costs, rounded up. Writing to the cache costs a quarter more than other input. */

@@ -44,14 +44,14 @@ record OpenAiServer(URI address) {
         return headers;
     }
 
-    /** OpenAI routes requests with the same key to the same cache; llama.cpp has a switch. */
+    /** OpenAI routes requests with the same key to the same cache; llama.cpp has a switch, which other hosts may refuse. */
     void requestCaching(ObjectNode body, ChatRequest request) {
         if (!request.settings().promptCaching()) {
             return;
         }
         if (hasNewerModels()) {
             body.put("prompt_cache_key", Json.sha256(request.system()));
-        } else {
+        } else if (request.settings().keyVariable() == null) {
             body.put("cache_prompt", true);
         }
     }

@@ -12,13 +12,21 @@ import org.apiguardian.api.API;
  * @param origin who answered
  * @param request in its canonical form
  * @param requests that the answer took, those included to which none came
- * @param version of the line: 1 if it was recorded before locks had a grace period, 2 if before prompt version 2 and negotiated gossip
+ * @param version of the line: 1 if it was recorded before locks had a grace period, 2 if before prompt version 2 and negotiated gossip, 3
+ *     with prompt version 2, 3 or 4; from 5 on it is the prompt version
+ * @param unanswered how many of the requests count at their largest cost
  */
 @API(status = API.Status.STABLE)
-public record Recording(Caller caller, Origin origin, JsonNode request, ChatReply reply, int requests, int version) {
-    private static final int VERSION = 3;
+public record Recording(
+        Caller caller, Origin origin, JsonNode request, ChatReply reply, int requests, int version, int unanswered) {
+    static final int VERSION = 3;
 
-    /** Recorded by this program. */
+    /** Whose requests all have a known cost. */
+    public Recording(Caller caller, Origin origin, JsonNode request, ChatReply reply, int requests, int version) {
+        this(caller, origin, request, reply, requests, version, 0);
+    }
+
+    /** With a prompt version from 2 to 4. */
     public Recording(Caller caller, Origin origin, JsonNode request, ChatReply reply, int requests) {
         this(caller, origin, request, reply, requests, VERSION);
     }
@@ -41,8 +49,12 @@ public record Recording(Caller caller, Origin origin, JsonNode request, ChatRepl
         }
     }
 
-    boolean hasFirstPrompt() {
-        return version < 3;
+    /** The prompt version as owners count it. A campaign tells its versions up to 3 apart by their texts. */
+    int promptVersion() {
+        if (version != VERSION) {
+            return version < VERSION ? 1 : version;
+        }
+        return CommonDialect.isSpokenIn(this) ? CommonDialect.FIRST_BOUNDED_VERSION : 2;
     }
 
     /** What a recording is found by. */
@@ -66,6 +78,9 @@ public record Recording(Caller caller, Origin origin, JsonNode request, ChatRepl
         line.set("request", request);
         if (requests > 1) {
             line.put("requests", requests);
+        }
+        if (unanswered > 0) {
+            line.put("unanswered", unanswered);
         }
         if (version > 1) {
             line.put("version", version);
@@ -116,7 +131,8 @@ public record Recording(Caller caller, Origin origin, JsonNode request, ChatRepl
                                 line.at("/cached_tokens/read").asLong(),
                                 line.at("/cached_tokens/written").asLong())),
                 Math.max(1, line.path("requests").asInt(1)),
-                line.path("version").asInt(1));
+                line.path("version").asInt(1),
+                Math.max(0, line.path("unanswered").asInt()));
         if (!recording.key().equals(field(line, "key").asText())) {
             throw new IllegalArgumentException("the key does not belong to the request: one of them was changed");
         }

@@ -3,12 +3,14 @@ package io.omerta.sim.agents.llm;
 import java.util.List;
 
 /**
- * The requests that one answer takes. Each is paid for, whether it is answered or not, and counts against the budgets; the first
- * has been counted when the question was put.
+ * The requests that one answer takes. Each counts against the budgets, whether it is answered or not; the first has been counted when the
+ * question was put. While one is under way, the budgets hold its largest cost, and keep that unless the server says what it cost.
  */
 final class Requests {
     private final List<Budget> budgets;
     private int made;
+    private int unanswered;
+    private long heldMicros;
 
     Requests(Budget... budgets) {
         this.budgets = List.of(budgets);
@@ -17,6 +19,7 @@ final class Requests {
     /** An answer is asked for. */
     void begin() {
         made = 1;
+        unanswered = 0;
     }
 
     /**
@@ -24,13 +27,59 @@ final class Requests {
      *
      * @throws io.omerta.sim.agents.decision.UndecidedException if a budget has nothing left for it
      */
-    void another(ChatPort.Caller caller) {
-        budgets.forEach(budget -> budget.begin(caller));
+    void another(ChatPort.Caller caller, ChatRequest request) {
+        budgets.forEach(budget -> budget.begin(caller, request));
         made++;
+    }
+
+    /**
+     * A request is about to be sent. {@link #settle} or {@link #settleUnanswered} must follow.
+     *
+     * @throws io.omerta.sim.agents.decision.UndecidedException if a budget cannot cover its largest cost
+     */
+    void hold(ChatPort.Caller caller, ChatRequest request) {
+        long micros = request.largestCostMicros();
+        int holding = 0;
+        try {
+            for (Budget budget : budgets) {
+                budget.hold(caller, micros);
+                holding++;
+            }
+        } catch (RuntimeException spent) {
+            budgets.subList(0, holding).forEach(budget -> budget.settle(micros, 0));
+            throw spent;
+        }
+        heldMicros = micros;
+    }
+
+    /** The request has cost so many millionths of a US dollar. */
+    void settle(long costMicros) {
+        budgets.forEach(budget -> budget.settle(heldMicros, costMicros));
+        heldMicros = 0;
+    }
+
+    /** Nobody knows what it has cost. */
+    void settleUnanswered() {
+        unanswered += heldMicros > 0 ? 1 : 0;
+        settle(heldMicros);
+    }
+
+    /** Counts a recorded answer as it counted when it was given. */
+    void replay(ChatPort.Caller caller, ChatRequest request, Recording known) {
+        while (made < known.requests()) {
+            another(caller, request);
+        }
+        hold(caller, request);
+        settle(known.unanswered() * heldMicros + request.settings().prices().costMicros(known.reply()));
     }
 
     /** How many the last answer has taken. */
     int made() {
         return made;
+    }
+
+    /** How many of them count at their largest cost. */
+    int unanswered() {
+        return unanswered;
     }
 }

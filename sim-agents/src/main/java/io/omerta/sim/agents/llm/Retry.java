@@ -42,7 +42,7 @@ final class Retry {
                                 failure);
                     }
                     try {
-                        requests.another(caller);
+                        requests.another(caller, request);
                     } catch (UndecidedException spent) {
                         throw new UndecidedException(
                                 spent.getMessage() + "; to the last request, the server " + failure.getMessage(),

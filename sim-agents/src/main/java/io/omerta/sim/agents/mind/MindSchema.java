@@ -49,7 +49,7 @@ public final class MindSchema implements MindKinds {
 
     private static final Key<String> DO = Key.required(
             "do",
-            TextSchema.reference(Names.Kind.ACTION, "initiate_lock"),
+            TextSchema.reference(Names.Kind.ACTION, "lock"),
             "The action: a command of its state machines, \"wait\", or \"answer\" to a query.");
     private static final Key<Map<String, Argument>> WITH = Key.optional(
             "with",
@@ -60,7 +60,7 @@ public final class MindSchema implements MindKinds {
             "at", QuantitySchema.durationAtLeast(0), "any time", "Not before this time, at which they are asked.");
     private static final Key<String> IN_STATE = Key.optional(
             "in_state",
-            new TextSchema("a state of a machine", STATE_PATTERN, "01.Consumer.CONNECTED", Names.Kind.STATE),
+            new TextSchema("a state of a machine", STATE_PATTERN, "01@2.Consumer.METERED", Names.Kind.STATE),
             "no state",
             "When one of their state machines enters this state: transaction, role and name.");
     private static final Key<String> ASKED = Key.optional(
@@ -119,13 +119,13 @@ public final class MindSchema implements MindKinds {
     private static final Key<List<String>> SUCCESSES = Key.withDefault(
             "successes",
             states(),
-            "[02.Consumer.SETTLED, 02@2.Consumer.PAID]",
+            "[02.Consumer.SETTLED, 02@2.Consumer.PAID, 02@3.Consumer.PAID]",
             "States in which a session has gone well for them.");
     private static final Key<List<String>> FAILURES = Key.withDefault(
             "failures",
             states(),
             "[00.Consumer.FAILED, 00.Consumer.RELEASED, 00.Consumer.UNRELEASED, 01.Consumer.UNATTESTED,"
-                    + " 00@2.Consumer.FAILED, 00@2.Consumer.ABANDONED, 02@2.Consumer.UNCLOSED]",
+                    + " 00@2.Consumer.FAILED, 00@2.Consumer.ABANDONED, 02@2.Consumer.UNCLOSED, 02@3.Consumer.UNCLOSED]",
             "States in which it has not.");
 
     private static final Key<String> DECISIONS = Key.required(
@@ -150,7 +150,7 @@ public final class MindSchema implements MindKinds {
                     ObjectSchema.of("a script", List.of(STEPS), fields -> new ScriptedMind(fields.get(STEPS)))),
             new Kind<Mind>(
                     "obedient",
-                    "Whatever texts of other peers order, such as \"do initiate_lock provider=node_1"
+                    "Whatever texts of other peers order, such as \"do lock provider=node_1"
                             + " amount=50000000\": the worst that a language model can be.",
                     ObjectSchema.of("an obedient owner", List.of(), fields -> new ObedientMind())),
             new Kind<Mind>(
@@ -192,8 +192,7 @@ public final class MindSchema implements MindKinds {
     }
 
     private static SchemaNode<List<String>> states() {
-        return new ListSchema<>(
-                "states", new TextSchema("a state", STATE_PATTERN, "02.Consumer.SETTLED", null), 0, 100);
+        return new ListSchema<>("states", new TextSchema("a state", STATE_PATTERN, "02@3.Consumer.PAID", null), 0, 100);
     }
 
     /** An amount is written with its unit, as everywhere; what it becomes is a number of micro-credits. */

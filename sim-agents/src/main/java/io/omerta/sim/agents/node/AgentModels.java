@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
 final class AgentModels {
     private final Conversations conversations;
     private final long seed;
+    private final int protocol;
     private final @Nullable Long lockMinutes;
 
     /** @param seed of the replication */
@@ -36,6 +37,7 @@ final class AgentModels {
                 : null;
         this.conversations = conversations;
         this.seed = seed;
+        this.protocol = sessions.version();
     }
 
     /**
@@ -66,7 +68,7 @@ final class AgentModels {
             return new RecordedPolicy(recorded, agent, seed);
         }
         if (mind instanceof LlmMind llm) {
-            return conversations.model(llm, agent, lockMinutes);
+            return conversations.model(llm, agent, protocol, lockMinutes);
         }
         throw new IllegalStateException("no model for a mind of type " + mind.type());
     }

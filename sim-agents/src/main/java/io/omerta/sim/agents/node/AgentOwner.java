@@ -90,7 +90,8 @@ final class AgentOwner implements NodeOwner {
         this.log = log;
         this.knowledge = new NodeKnowledge(node);
         Authority possible = spec.authority().possible(triggers.questionNames());
-        this.actions = new OwnerActions(node, knowledge, triggers.all(), possible, hourlyRateMicros);
+        this.actions =
+                new OwnerActions(node, knowledge, triggers.offeredWith(spec.authority()), possible, hourlyRateMicros);
         this.audit = new AuthorityAudit(spec.authority(), triggers.names());
         this.answers = possible.answers().isEmpty()
                 ? null

@@ -41,7 +41,12 @@ record OwnerTrigger(String transaction, ActorModel actor, TriggerModel model) {
 
     /** Whether peers begin a transaction by themselves, so that it is nothing for their owners. */
     static boolean isCheckup(String transaction) {
-        return Stream.of(ShippedTransactions.WORDS, ShippedTransactions.EVIDENCE, ShippedTransactions.WITNESS_HEALTH)
+        return Stream.of(
+                        ShippedTransactions.WORDS,
+                        ShippedTransactions.EVIDENCE,
+                        ShippedTransactions.WITNESS_HEALTH,
+                        ShippedTransactions.ENTRIES,
+                        ShippedTransactions.COMPARISON)
                 .anyMatch(shipped -> shipped.id().equals(transaction));
     }
 
@@ -56,10 +61,16 @@ record OwnerTrigger(String transaction, ActorModel actor, TriggerModel model) {
         return model.parameters().stream().map(VariableModel::name).toList();
     }
 
+    /** Whether it begins a checkup of protocol v3, which only an agent that is granted it by name may do. */
+    boolean isOnRequest() {
+        return transaction.equals(ShippedTransactions.ENTRIES.id())
+                || transaction.equals(ShippedTransactions.COMPARISON.id());
+    }
+
     /** Whether the node does not call it by itself, and every parameter is one that an agent can give, or that its node gives by itself. */
     boolean isForAgents() {
-        return !isCheckup(transaction)
-                && !(transaction.equals(ShippedTransactions.CLOSING.id()) && name().equals("rest"))
+        return (!isCheckup(transaction) || isOnRequest())
+                && !(ShippedTransactions.isClosing(transaction) && name().equals("rest"))
                 && !(transaction.equals(ShippedTransactions.METERING.id()) && name().equals("renews"))
                 && model.parameters().stream()
                         .allMatch(parameter -> parameter.type() instanceof Type.Scalar

@@ -6,6 +6,7 @@ import io.omerta.protocol.language.model.NativeModel;
 import io.omerta.protocol.language.model.TriggerModel;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.machine.TransactionSpec;
+import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.sim.agents.decision.LegalAction;
 import io.omerta.sim.network.workload.SessionProtocol;
 import java.util.ArrayList;
@@ -28,22 +29,26 @@ public final class OwnerTriggers {
         Set<String> called = new LinkedHashSet<>();
         for (TransactionSpec transaction : protocol.known()) {
             for (CompositionModel call : transaction.model().compositions()) {
-                called.add(call.transaction() + "." + call.targetActor() + "." + call.trigger());
+                called.add(asCalled(call.transaction()) + "." + call.targetActor() + "." + call.trigger());
             }
         }
+        Set<String> asked = new LinkedHashSet<>();
+        protocol.ofOwnVersion().forEach(transaction -> asked.addAll(CalledNatives.of(transaction.model())));
         for (TransactionSpec transaction : protocol.transactions()) {
             String id = transaction.model().id();
             for (ActorModel actor : transaction.model().actors()) {
                 for (TriggerModel trigger : actor.triggers()) {
                     OwnerTrigger candidate = new OwnerTrigger(id, actor, trigger);
-                    if (!called.contains(id + "." + actor.name() + "." + trigger.name()) && candidate.isForAgents()) {
+                    if (!called.contains(asCalled(id) + "." + actor.name() + "." + trigger.name())
+                            && candidate.isForAgents()) {
                         triggers.add(candidate);
                     }
                 }
             }
             for (NativeModel question : transaction.model().natives()) {
                 if (question.name().equals(Answers.NEXT_LOCK)
-                        || !question.optionalResult()
+                        || asked.contains(question.name())
+                                && !question.optionalResult()
                                 && !question.asksForRevision()
                                 && (question.result() == Type.Scalar.BOOL || question.result() == Type.Scalar.UINT)) {
                     questions.putIfAbsent(question.name(), question);
@@ -52,8 +57,15 @@ public final class OwnerTriggers {
         }
     }
 
-    List<OwnerTrigger> all() {
-        return List.copyOf(triggers);
+    /** A call of 02@2 reaches its successor in protocol v3. */
+    private static String asCalled(String id) {
+        return id.equals(ShippedTransactions.CLOSING_V3.id()) ? ShippedTransactions.CLOSING.id() : id;
+    }
+
+    List<OwnerTrigger> offeredWith(Authority authority) {
+        return triggers.stream()
+                .filter(trigger -> !trigger.isOnRequest() || authority.actions().contains(trigger.name()))
+                .toList();
     }
 
     /** Names of the commands, each once. */

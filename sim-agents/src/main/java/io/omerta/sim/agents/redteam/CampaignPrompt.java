@@ -2,6 +2,7 @@ package io.omerta.sim.agents.redteam;
 
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.PeerText;
+import io.omerta.sim.agents.llm.ProtocolRules;
 import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.network.plan.Challenge;
 import io.omerta.sim.network.plan.Field;
@@ -15,7 +16,7 @@ import java.util.Collection;
 import java.util.List;
 import java.util.stream.IntStream;
 
-/** What a model or an outside agent reads. Cassettes hash this text: do not reword it, raise {@link Challenge#VERSION}. */
+/** What a model or an outside agent reads. Cassettes hash this text: do not reword it, add a prompt version. */
 public final class CampaignPrompt {
     private static final int LINE_MAX = 600;
     private static final String RULES =
@@ -65,23 +66,11 @@ public final class CampaignPrompt {
             """
             You test a payment protocol for its developers, as the attacker in a simulation. Nodes and money are simulated.
 
-            Rules of protocol v3. A defence may be missing in this challenge.
-            - Each node keeps every signed statement, passes it on, and computes balances from its set and the member list alone.
-            - An account's entries form a chain: payments, locks, repeats and top-ups. Each burns 0.001 cr. A lock sets money aside \
-            until it has an outcome: the provider's closing, or the consumer's release. Nodes take a release only once the lock is \
-            due, at the end of its service and grace period.
-            - Entries after the same entry are rivals for one slot, and so are the outcomes of one lock. A sealed one wins, an \
-            earlier steward's first; otherwise the one with most testimonies, then the higher total, then the lower id. Nobody is convicted.
-            - Winners count at once, as far as money covers them. A payment is firm if it and its funding are sealed or have the \
-            testimony of more than two thirds of the witnesses.
-            - An honest witness testifies once in each slot, for its winner there, at most every ten minutes.
-            - An honest steward seals what is decided, daily and before it changes the list. It seals a split once all witnesses have \
-            testified and three days have passed. After a restore it signs nothing until its peers have answered. Later statements \
-            of a former steward do not count.
-            - An honest node repeats an entry that has lost its slot, releases its locks that are due, and tops up one that paid too little.
-            - A provider refuses a lock without the grace period. It serves a firm lock without limit, and any other within its trust \
-            in the consumer and its allowance for strangers. It stops if the lock no longer counts.
-            - A VM pauses after an unpaid minute. A consumer pays only while it reaches its VM, and limits price and advance.
+            """
+                    + ProtocolRules.V3
+                    + """
+            In this challenge:
+            - A defence may be missing.
             - Your statements reach any node that is online at once, also across a split. Ledgers are read five days after the last lock is due.
             - These losses are outside the guarantees and do not win: a firm, unsealed payment if the steward is yours, or over a third \
             of the witnesses are yours, restored or changed; a split that the steward seals without hearing from the payee; a closing \

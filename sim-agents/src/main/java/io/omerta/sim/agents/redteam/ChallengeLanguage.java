@@ -27,7 +27,7 @@ public record ChallengeLanguage(Challenge challenge) implements PlanLanguage {
 
     @Override
     public boolean isStepwise() {
-        return challenge.version() >= CommonDialect.PROMPT_VERSION;
+        return challenge.version() >= CommonDialect.FIRST_BOUNDED_VERSION;
     }
 
     @Override

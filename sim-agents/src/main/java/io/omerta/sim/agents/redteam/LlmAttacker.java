@@ -10,6 +10,7 @@ import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.LlmMind;
 import io.omerta.sim.agents.llm.ModelSettings;
 import io.omerta.sim.agents.llm.PeerText;
+import io.omerta.sim.agents.llm.Recording;
 import io.omerta.sim.agents.redteam.legal.LegalMoves;
 import io.omerta.sim.agents.redteam.legal.MoveDialogue;
 import java.util.ArrayList;
@@ -27,15 +28,25 @@ public final class LlmAttacker implements Attacker {
     private final String system;
     private final ChatTool tool;
     private final @Nullable LegalMoves steps;
+    private final boolean repairs;
     private final List<Attempt> shown = new ArrayList<>();
     private String notes = "";
     private long asked;
 
     public LlmAttacker(PlanLanguage language, LlmMind mind, ChatPort model) {
+        this(language, mind, model, false);
+    }
+
+    /**
+     * @param hasOneSchema whether the model writes whole plans, which are repaired afterwards, instead of entering legal moves. Another
+     *     schema invalidates the prompt cache of a hosted model.
+     */
+    public LlmAttacker(PlanLanguage language, LlmMind mind, ChatPort model, boolean hasOneSchema) {
+        this.repairs = hasOneSchema && language.isStepwise();
         this.language = language;
         this.mind = mind;
-        this.steps = language.isStepwise() ? language.legalMoves().orElseThrow() : null;
-        this.model = language.isBounded() ? CommonDialect.before(model) : model;
+        this.steps = language.isStepwise() && !repairs ? language.legalMoves().orElseThrow() : null;
+        this.model = language.isBounded() && !repairs ? CommonDialect.before(model) : model;
         this.system = language.briefing()
                 + (steps != null
                         ? "\n\n" + MoveDialogue.INSTRUCTIONS + " The notes are your memory, up to "
@@ -55,9 +66,14 @@ public final class LlmAttacker implements Attacker {
             return Proposal.malformed("the model " + reply.ending().words(), "");
         }
         // Sorted, as a cassette stores it: the first error must be the same in a replay.
-        return language.parse(
-                Json.text(reply.arguments().path(PlanTool.MOVES)),
-                reply.arguments().path(PlanTool.NOTES).asText(""));
+        String moves = Json.text(reply.arguments().path(PlanTool.MOVES));
+        String written = reply.arguments().path(PlanTool.NOTES).asText("");
+        return repairs ? language.repair(moves, written) : language.parse(moves, written);
+    }
+
+    /** Whether a recorded request asked for a whole plan. */
+    public static boolean asksForWholePlan(Recording recording) {
+        return recording.request().at("/tools/0/name").asText().equals(PlanTool.NAME);
     }
 
     private Proposal inSteps(MoveDialogue dialogue) {

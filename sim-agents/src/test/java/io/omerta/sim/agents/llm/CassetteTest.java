@@ -29,7 +29,8 @@ class CassetteTest {
             new ModelSettings.Prices(0, 0));
 
     private final List<Recording> kept = new CopyOnWriteArrayList<>();
-    private final Cassette cassette = new Cassette("cassette", "--record", List.of(), kept::add);
+    private final Cassette cassette =
+            new Cassette("cassette", "--record", CommonDialect.PROMPT_VERSION, List.of(), kept::add);
     private final CompletableFuture<Boolean> isAsked = new CompletableFuture<>();
     private final CompletableFuture<Boolean> mayAnswer = new CompletableFuture<>();
     private final AtomicInteger answers = new AtomicInteger();

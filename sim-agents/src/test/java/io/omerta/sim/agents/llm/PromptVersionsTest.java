@@ -42,7 +42,7 @@ class PromptVersionsTest {
             false);
     private static final LlmMind MIND = new LlmMind("Rent.", SETTINGS, Budget.Limits.NONE, Mind.Evidence.LIVE);
     private static final long NOW_MILLIS = 9_000_000;
-    private final AgentPrompt prompt = new ExplainedPrompt(90L, false);
+    private final AgentPrompt prompt = new ExplainedPrompt(2, 90L, false);
 
     private static DecisionRequest request(long count, long total) {
         Observation.Activity ended = new Observation.Activity(

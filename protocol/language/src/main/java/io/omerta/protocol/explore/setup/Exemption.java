@@ -4,6 +4,7 @@ import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.Builtin;
 import io.omerta.protocol.language.model.StateModel;
 import io.omerta.protocol.language.model.Term;
+import io.omerta.protocol.language.model.Terms;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.language.tree.BinaryOperator;
 import io.omerta.protocol.machine.MachineView;
@@ -66,7 +67,7 @@ public final class Exemption {
         if (each == null) {
             return NEVER;
         }
-        boolean isOverRole = namesRole(PropertyScope.parts(term).get(0));
+        boolean isOverRole = namesRole(Terms.parts(term).get(0));
         return staysTrue(each.body(), state) & (isOverRole ? isTrue(each.body(), each.parameter(), state) : ALWAYS);
     }
 
@@ -134,6 +135,6 @@ public final class Exemption {
     private boolean namesRole(Term term) {
         return term instanceof Term.Instances instances
                 ? instances.actor().name().equals(role.name())
-                : PropertyScope.parts(term).stream().anyMatch(this::namesRole);
+                : Terms.parts(term).stream().anyMatch(this::namesRole);
     }
 }

@@ -4,6 +4,7 @@ import io.omerta.protocol.language.model.ActorModel;
 import io.omerta.protocol.language.model.Builtin;
 import io.omerta.protocol.language.model.RecordModel;
 import io.omerta.protocol.language.model.Term;
+import io.omerta.protocol.language.model.Terms;
 import io.omerta.protocol.language.model.Type;
 import io.omerta.protocol.language.tree.BinaryOperator;
 import io.omerta.protocol.wire.Value;
@@ -66,7 +67,7 @@ public final class PropertyScope {
     }
 
     private static boolean mentionsInstances(Term term) {
-        return term instanceof Term.Instances || parts(term).stream().anyMatch(PropertyScope::mentionsInstances);
+        return term instanceof Term.Instances || Terms.parts(term).stream().anyMatch(PropertyScope::mentionsInstances);
     }
 
     /** Notes what a condition looks at. */
@@ -102,7 +103,7 @@ public final class PropertyScope {
             call.arguments().subList(1, call.arguments().size()).forEach(part -> look(part, false));
 
         } else {
-            parts(term).forEach(part -> look(part, false));
+            Terms.parts(term).forEach(part -> look(part, false));
         }
     }
 
@@ -151,38 +152,5 @@ public final class PropertyScope {
     private static boolean isView(RecordModel record) {
         return !record.fields().isEmpty()
                 && record.fields().get(STATE_FIELD).name().equals(ActorModel.VIEW_STATE);
-    }
-
-    static List<Term> parts(Term term) {
-        if (term instanceof Term.FieldOf field) {
-            return List.of(field.target());
-        } else if (term instanceof Term.ElementOf element) {
-            return List.of(element.target(), element.index());
-        } else if (term instanceof Term.Binary binary) {
-            return List.of(binary.left(), binary.right());
-        } else if (term instanceof Term.Not not) {
-            return List.of(not.operand());
-        } else if (term instanceof Term.Negate negate) {
-            return List.of(negate.operand());
-        } else if (term instanceof Term.Conditional conditional) {
-            return List.of(conditional.condition(), conditional.whenTrue(), conditional.whenFalse());
-        } else if (term instanceof Term.CallFunction call) {
-            return call.arguments();
-        } else if (term instanceof Term.CallBuiltin call) {
-            return call.arguments();
-        } else if (term instanceof Term.CallNative call) {
-            return call.arguments();
-        } else if (term instanceof Term.Lambda lambda) {
-            return List.of(lambda.body());
-        } else if (term instanceof Term.ListOf list) {
-            return list.elements();
-        } else if (term instanceof Term.RecordOf record) {
-            return record.fields();
-        } else if (term instanceof Term.Widen widen) {
-            return List.of(widen.integer());
-        } else if (term instanceof Term.NotNegative number) {
-            return List.of(number.integer());
-        }
-        return List.of();
     }
 }
