@@ -45,7 +45,13 @@ class StoredRunsIT {
         "656e286f, rental",
         "d89fd0c5a, rumour",
         "d89fd0c5a, rental",
-        "d89fd0c5a, plan"
+        "d89fd0c5a, plan",
+        "9a313360e, rumour",
+        "9a313360e, rental",
+        "9a313360e, plan",
+        "9a313360e, ring",
+        "9a313360e, campaign/redteam/unpaid-vm-llm-2e31e0c6",
+        "9a313360e, campaign/redteam/v3-partition-search-1ba8e1a0"
     })
     void aRunIsReportedAgainWithItsNumbers(String release, String name) throws Exception {
         Path run = copyOf(release).resolve(name);
@@ -58,17 +64,25 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"f1a86541, rumour", "656e286f, rumour", "d89fd0c5a, rumour", "d89fd0c5a, rental"})
+    @CsvSource({
+        "f1a86541, rumour",
+        "656e286f, rumour",
+        "d89fd0c5a, rumour",
+        "d89fd0c5a, rental",
+        "9a313360e, rumour",
+        "9a313360e, rental"
+    })
     void aRunOfAnUnchangedModelReplays(String release, String name) throws Exception {
         Path stored = copyOf(release);
         assertTrue(omerta(0, "replay", stored + "/" + name).contains("identical: "));
     }
 
-    @Test
-    void aProgramOfProtocolVersion1GetsTheSameEvents() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"d89fd0c5a", "9a313360e"})
+    void aProgramGetsTheSameEvents(String release) throws Exception {
         Guests.program("python3", "python3");
 
-        assertTrue(omerta(0, "replay", copyOf("d89fd0c5a") + "/ring").contains("identical: "));
+        assertTrue(omerta(0, "replay", copyOf(release) + "/ring").contains("identical: "));
     }
 
     @Test
@@ -81,13 +95,21 @@ class StoredRunsIT {
     @ValueSource(strings = {"f1a86541", "656e286f"})
     void aCassetteStillAnswersEveryQuestion(String release) throws Exception {
         Path stored = copyOf(release);
-        String output = omerta(0, "run", stored + "/consumer.yaml", "--out", folder + "/out");
+        String output =
+                omerta(0, "run", stored + "/consumer.yaml", "--set=network.contention=none", "--out", folder + "/out");
 
         assertTrue(output.contains("agent-consumer: held"), output);
     }
 
     @ParameterizedTest
-    @CsvSource({"656e286f, rumour", "656e286f, rental", "d89fd0c5a, rumour", "d89fd0c5a, rental"})
+    @CsvSource({
+        "656e286f, rumour",
+        "656e286f, rental",
+        "d89fd0c5a, rumour",
+        "d89fd0c5a, rental",
+        "9a313360e, rumour",
+        "9a313360e, rental"
+    })
     void aNewRunKeepsTheTestNamesOfItsJUnitFile(String release, String name) throws Exception {
         Path run = copyOf(release).resolve(name);
 
@@ -128,6 +150,51 @@ class StoredRunsIT {
         assertTrue(output.contains("baseline"), output);
     }
 
+    @Test
+    void aBaselineOfProtocolV3IsCompared() throws Exception {
+        String output = omerta(
+                0,
+                "suite",
+                "../scenarios/attacks-v3",
+                "--only=L1",
+                "--baseline=" + copyOf("9a313360e") + "/baseline.json",
+                "--no-pictures",
+                "--out=" + folder + "/out");
+
+        assertTrue(output.contains("attacks-v3: held, 1 attack"), output);
+        assertTrue(Files.readString(folder.resolve("out/latest/index.html")).contains("stored/baseline.json"));
+    }
+
+    @Test
+    void aChallengeOfProtocolV3IsPlayed() throws Exception {
+        String output = omerta(
+                0, "redteam", copyOf("9a313360e") + "/challenge.yaml", "--attempts=3", "--out=" + folder + "/out");
+
+        assertTrue(output.contains("3 within-bound"), output);
+    }
+
+    @Test
+    void aCassetteWithoutTheRulesOfV3SaysHowToRecordAgain() throws Exception {
+        Path cassette = copyOf("9a313360e").resolve("campaign/cassette.jsonl");
+        String recorded = Files.readString(cassette);
+
+        String output = omerta(
+                3,
+                "redteam",
+                "v3-partition",
+                "--attacker=llm",
+                "--model=SmolLM2-135M-Instruct",
+                "--base-url=http://127.0.0.1:8080/v1",
+                "--cassette=" + cassette,
+                "--replay",
+                "--out=" + folder + "/out");
+
+        assertTrue(
+                output.contains("was recorded with version 4; record again with the same command without --replay"),
+                output);
+        assertEquals(recorded, Files.readString(cassette));
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"656e286f", "d89fd0c5a"})
     void aChallengeIsReadAsV3AndWhatOnlyV2HadIsNamed(String release) throws Exception {
@@ -138,7 +205,11 @@ class StoredRunsIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"656e286f, unpaid-vm-llm-e46a1833, 3", "d89fd0c5a, unpaid-vm-llm-e5f07f68, 2"})
+    @CsvSource({
+        "656e286f, unpaid-vm-llm-e46a1833, 3",
+        "d89fd0c5a, unpaid-vm-llm-e5f07f68, 2",
+        "9a313360e, unpaid-vm-llm-2e31e0c6, 3"
+    })
     void aCampaignOnProtocolV2IsReadAndSaysWhyItDoesNotReplay(String release, String name, int attempts)
             throws Exception {
         Path out = copyOf(release).resolve("campaign");
@@ -178,9 +249,15 @@ class StoredRunsIT {
         omerta(0, "run", file.toString(), "--no-pictures", "--out", folder + "/out");
     }
 
-    @Test
-    void theReplayOfARentalThatWasRefusedForItsGraceNamesTheReason() throws Exception {
-        assertTrue(omerta(4, "replay", copyOf("d89fd0c5a") + "/plan").contains("now offers the grace period"));
+    @ParameterizedTest
+    @CsvSource({
+        "d89fd0c5a, challenge:unpaid-vm has changed",
+        "9a313360e, repeats its total whether its VM runs; run the scenario again"
+    })
+    void theReplayOfAPlanNamesWhatHasChanged(String release, String reason) throws Exception {
+        String output = omerta(4, "replay", copyOf(release) + "/plan");
+
+        assertTrue(output.contains(reason), output);
     }
 
     @ParameterizedTest

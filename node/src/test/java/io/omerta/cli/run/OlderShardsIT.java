@@ -27,7 +27,9 @@ class OlderShardsIT {
         "656e286f, rumour",
         "656e286f, rental",
         "d89fd0c5a, rumour",
-        "d89fd0c5a, rental"
+        "d89fd0c5a, rental",
+        "9a313360e, rumour",
+        "9a313360e, rental"
     })
     void theyMergeToTheResultOfTheCommitThatRanThem(String release, String study) throws Exception {
         Path shards = Path.of(Objects.requireNonNull(getClass().getResource(release + "/" + study))

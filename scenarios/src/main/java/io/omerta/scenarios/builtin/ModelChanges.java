@@ -82,7 +82,11 @@ public final class ModelChanges {
                     scenario -> scenario.subject() instanceof Subject.Economy economy
                             && economy.study().type().equals("nodes")
                             && scenario.schemaVersion() >= 3,
-                    "members of the node economy now handle outages, renewals and links as live nodes do"));
+                    "members of the node economy now handle outages, renewals and links as live nodes do"),
+            Change.ofWorkload(
+                    workload -> workload instanceof PlanSpec
+                            || (workload instanceof SessionsSpec sessions && sessions.version() >= 2),
+                    "a provider now tells a consumer that repeats its total whether its VM runs; run the scenario again"));
 
     private ModelChanges() {}
 

@@ -1,0 +1,3 @@
+challenge: "v3-partition"
+attempts: 20
+hidden: {}
