@@ -13,7 +13,8 @@ from typing import Any
 from .replacing import refusal, replace
 from .scheduler import never, scheduler
 
-_Date, _Datetime = datetime.date, datetime.datetime
+_Date = datetime.date
+_Datetime = datetime.datetime
 
 
 def _unix_ns() -> int:
