@@ -276,4 +276,16 @@ class RedteamIT {
     void aWrongCommandLineNamesTheNextStep(String words, String hint) {
         assertHas(omerta(3, "redteam " + words), hint);
     }
+
+    @Test
+    void theCampaignOfARealModelReplaysWithoutItsServer() {
+        String output = omerta(
+                0,
+                "redteam unpaid-vm --flaw pause --attacker llm --attempts 2 --model SmolLM2-135M-Instruct --base-url http://127.0.0.1:"
+                        + server.getAddress().getPort()
+                        + " --cassette ../scenarios/agents/campaign.cassette.jsonl --replay");
+
+        assertHas(output, "(replayed): 8 calls", "legal moves 4 of 4", "2 within-bound", "prompt version 5");
+        assertEquals(List.of(), prompts);
+    }
 }
