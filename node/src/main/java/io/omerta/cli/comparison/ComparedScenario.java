@@ -93,11 +93,12 @@ public final class ComparedScenario {
         } else if (durationNanos == null) {
             throw new InvalidInputException(file + ": live nodes run until stopped; give the scenario a duration");
         }
+        SimulatedWay.requireNetworkFaults(scenario.mesh().faults());
         ComparedScenario compared = new ComparedScenario(scenario, sessions, durationNanos);
         SimulatedSessions first = compared.simulated(0);
         if (first.ledgers().members() == null) {
             throw new InvalidInputException(
-                    file + ": no node runs at the end, so there is no ledger to compare; leave out the crashes");
+                    file + ": no node runs at the end, so there is no ledger to compare; keep one online");
         } else if (first.locks().isEmpty()) {
             throw new InvalidInputException(file
                     + ": no session begins within the duration, so there is nothing to compare; let it last longer");
@@ -109,16 +110,11 @@ public final class ComparedScenario {
         return Objects.requireNonNull(sessions.ledger());
     }
 
-    /** Nanoseconds that it takes at most on live nodes. */
-    public long durationNanos() {
-        return durationNanos;
-    }
-
     /**
      * Runs it twice.
      *
      * @param folder for the folders of the nodes; exists
-     * @param log takes the warnings of the nodes
+     * @param log takes the progress, and the warnings of the nodes
      */
     public SessionComparison run(Path folder, PrintStream log) throws IOException, InterruptedException {
         if (!scenario.variants().isEmpty() || scenario.swarm() != null) {
@@ -130,12 +126,15 @@ public final class ComparedScenario {
             log.println(Warnings.note("live nodes do not have " + String.join(", ", onlySimulated)
                     + ": that alone can make them differ; leave it out to compare like with like"));
         }
+        log.println("simulating " + RUNS + " runs");
         List<SimulatedSessions> simulated = new ArrayList<>();
         for (int luck = 0; luck < RUNS; luck++) {
             simulated.add(simulated(luck));
         }
         Founding founding = founding(simulated.get(0));
         List<PeerId> peers = founding.members();
+        log.println("starting " + peers.size() + " live nodes, which then run for "
+                + TimeUnit.NANOSECONDS.toSeconds(durationNanos) + " s");
         Devnet devnet = Devnet.found(folder, founding, machines());
         ScenarioClock clock = new ScenarioClock(TimeUnit.MILLISECONDS.toNanos(founding.timeMillis()));
         SimulatedWay way = new SimulatedWay(scenario.mesh(), seed);

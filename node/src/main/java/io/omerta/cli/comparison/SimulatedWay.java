@@ -8,11 +8,12 @@ import io.omerta.sim.kernel.EventKernel;
 import io.omerta.sim.kernel.PrimitiveKernel;
 import io.omerta.sim.kernel.QueueKind;
 import io.omerta.sim.network.Network;
+import io.omerta.sim.network.disk.DiskFault;
+import io.omerta.sim.network.fault.ChosenFault;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.random.RandomStreams;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -77,16 +78,28 @@ public final class SimulatedWay implements Way {
      * @throws InvalidInputException if there is a fault that a network cannot do
      */
     public SimulatedWay(Subject.Mesh mesh, long seed) {
-        for (Fault fault : mesh.faults()) {
-            if (fault instanceof Fault.Crash || fault instanceof Fault.Pause || fault instanceof Fault.Clock) {
-                throw new InvalidInputException("a fault of type "
-                        + fault.getClass().getSimpleName().toLowerCase(Locale.ROOT)
-                        + " affects a node itself; live nodes support only network faults");
-            }
-        }
+        requireNetworkFaults(mesh.faults());
         this.mesh = mesh;
         this.seed = seed;
         this.before = new Stretch(0, List.of());
+    }
+
+    /** @throws InvalidInputException if a fault needs more than a network that carries sealed datagrams */
+    static void requireNetworkFaults(List<Fault> faults) {
+        for (int i = 0; i < faults.size(); i++) {
+            Fault fault = faults.get(i);
+            if (fault.mayCrash()
+                    || fault instanceof ChosenFault.CrashAfter
+                    || fault instanceof Fault.Pause
+                    || fault instanceof Fault.Clock
+                    || fault instanceof DiskFault) {
+                throw new InvalidInputException("faults[" + i
+                        + "] affects a node itself, and live nodes support only network faults; leave it out, or cut the node off with a partition");
+            } else if (fault instanceof ChosenFault chosen && !chosen.names().isEmpty()) {
+                throw new InvalidInputException("faults[" + i
+                        + "] chooses messages by their type, which encrypted datagrams do not show; leave out its key \"messages\"");
+            }
+        }
     }
 
     /**

@@ -48,9 +48,6 @@ final class DevnetCompareCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         ComparedScenario scenario = ComparedScenario.load(file, changes.toArray(String[]::new));
-        terminal.err()
-                .println("this takes up to " + (scenario.durationNanos() / 1_000_000_000 + 60)
-                        + " s: live nodes run in real time");
         return DevnetFolder.use(terminal, null, folder -> {
             SessionComparison comparison = scenario.run(folder, terminal.err().stream());
             print(comparison);

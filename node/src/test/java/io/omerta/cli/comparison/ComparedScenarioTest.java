@@ -52,8 +52,9 @@ class ComparedScenarioTest {
     @Test
     void changesAreMadeBeforeTheScenarioIsJudged() throws IOException {
         assertEquals(
-                9_000_000_000L,
-                ComparedScenario.load(file(ONE_RENTAL), "duration=9 s").durationNanos());
+                List.of("workload.openings_give_way"),
+                ComparedScenario.load(file(ONE_RENTAL), "workload.openings_give_way=false")
+                        .onlySimulated());
         assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file(ONE_RENTAL), "network.nodes=17"));
     }
 
@@ -137,6 +138,14 @@ class ComparedScenarioTest {
         String message = assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file))
                 .getMessage();
         assertTrue(String.valueOf(message).contains("nothing to compare"), message);
+    }
+
+    @Test
+    void aFaultOfANodeIsRefusedBeforeAnythingRuns() throws IOException {
+        Path file = file(ONE_RENTAL + "faults: [{type: crash, at: 8 s, duration: 1 s, nodes: [node_0]}]\n");
+        String message = assertThrows(InvalidInputException.class, () -> ComparedScenario.load(file))
+                .getMessage();
+        assertTrue(String.valueOf(message).startsWith("faults[0] affects a node itself"), message);
     }
 
     @Test

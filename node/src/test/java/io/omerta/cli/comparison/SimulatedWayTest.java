@@ -11,6 +11,8 @@ import io.omerta.scenarios.model.Subject;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 class SimulatedWayTest {
     private static final long MILLI = 1_000_000;
@@ -58,11 +60,23 @@ class SimulatedWayTest {
         assertEquals(List.of(SENT), way.arrived(4_900 * MILLI));
     }
 
-    @Test
-    void whatHappensToANodeItselfIsRefused() {
-        Subject.Mesh mesh = mesh("{type: crash, at: 1 s, duration: 1 s, nodes: all}");
+    @ParameterizedTest
+    @CsvSource(
+            delimiter = '|',
+            textBlock =
+                    """
+            {type: crash, at: 1 s, duration: 1 s, nodes: all}                | affects a node itself
+            {type: pause, at: 1 s, duration: 1 s, nodes: all}                | affects a node itself
+            {type: clock, at: 1 s, nodes: all, offset: 1 s}                  | affects a node itself
+            {type: churn, at: 1 s, nodes: all, session: 5 s, absence: 1 s}   | affects a node itself
+            {type: crash-after, nodes: all, step: receive, nth: 1}           | affects a node itself
+            {type: disk, at: 1 s, nodes: all, flush_time: 1 s}               | affects a node itself
+            {type: drop-message, messages: [ping], nth: 1}                   | chooses messages by their type
+            """)
+    void whatANetworkCannotDoToLiveNodesIsRefused(String fault, String reason) {
+        Subject.Mesh mesh = mesh(ALL_LOST + ", " + fault);
         String message = assertThrows(InvalidInputException.class, () -> new SimulatedWay(mesh, 1))
                 .getMessage();
-        assertTrue(message.startsWith("a fault of type crash affects a node itself"), message);
+        assertTrue(message.startsWith("faults[1] " + reason), message);
     }
 }
