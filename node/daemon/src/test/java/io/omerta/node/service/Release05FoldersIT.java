@@ -20,12 +20,15 @@ import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Opens what release 0.5 wrote in the middle of a rental. The expected values are those that it showed itself. */
@@ -53,19 +56,15 @@ class Release05FoldersIT {
         StoredFolders.unpack("release-0.5", stored);
     }
 
+    static Stream<Arguments> members() {
+        return Stream.concat(
+                Stream.of(Arguments.of("v3", "dan")),
+                Stream.of("v3", "v2", "migrated")
+                        .flatMap(network -> Stream.of("ann", "bob", "cat").map(name -> Arguments.of(network, name))));
+    }
+
     @ParameterizedTest
-    @CsvSource({
-        "v3, ann",
-        "v3, bob",
-        "v3, cat",
-        "v3, dan",
-        "v2, ann",
-        "v2, bob",
-        "v2, cat",
-        "migrated, ann",
-        "migrated, bob",
-        "migrated, cat"
-    })
+    @MethodSource("members")
     void aFolderKeepsItsMoneyLimitsPaymentsAndMembers(String network, String name) throws IOException {
         NodeFolder folder = folder(network, name);
         try (RunningNode node = resume(network, folder)) {
@@ -75,15 +74,50 @@ class Release05FoldersIT {
     }
 
     @ParameterizedTest
-    @CsvSource({"v3, ann", "v3, cat", "v3, dan", "v2, ann", "v2, bob", "migrated, ann", "migrated, cat"})
+    @MethodSource("members")
     void soDoesABackup(String network, String name) throws Exception {
-        NodeFolder folder = folder(network, "restored");
-        NodeBackup.restore(stored.resolve(network).resolve(name + ".backup"), folder, List.of(), null, null, null);
-        Files.deleteIfExists(folder.peers());
-        Files.deleteIfExists(folder.bootstrap());
-        try (RunningNode node = resume(network, folder)) {
+        try (RunningNode node = resume(network, restore(network, name))) {
             assertIsAsShown(node, network, name);
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "v3, ann, ann-early",
+        "v3, dan, dan-early",
+        "v2, ann, ann-early",
+        "v2, cat, cat-early",
+        "migrated, cat, cat-v2"
+    })
+    void anOlderBackupStartsAsItsMember(String network, String name, String backup) throws Exception {
+        try (RunningNode node = resume(network, restore(network, backup))) {
+            assertEquals(folder(network, name).peerId(null), node.peerId());
+            assertTrue(node.look(node.invariants()::check));
+        }
+    }
+
+    @Test
+    void anOlderBackupGetsItsLaterMoneyFromAStoredMember() throws Exception {
+        NodeFolder folder = restore("v3", "dan-early");
+        try (RunningNode cat = resume("v3", folder("v3", "cat"))) {
+            folder.introduce(List.of(TestNodes.address(cat)));
+            try (RunningNode dan = resume("v3", folder)) {
+                JsonNode shown = shown("v3", "dan", "wallet");
+
+                TestNodes.await(() -> {
+                    JsonNode wallet = new NodeAdmin(dan).answer(command("wallet"));
+                    return AMOUNTS.stream().allMatch(amount -> shown.path(amount).equals(wallet.path(amount)));
+                });
+            }
+        }
+    }
+
+    private NodeFolder restore(String network, String backup) throws Exception {
+        NodeFolder folder = folder(network, "restored");
+        NodeBackup.restore(stored.resolve(network).resolve(backup + ".backup"), folder, List.of(), null, null, null);
+        Files.deleteIfExists(folder.peers());
+        Files.deleteIfExists(folder.bootstrap());
+        return folder;
     }
 
     @ParameterizedTest
@@ -161,6 +195,11 @@ class Release05FoldersIT {
         JsonNode members = new NodeAdmin(node).answer(command("members"));
         for (String field : List.of("steward", "member_list")) {
             assertEquals(shown(network, name, "members").required(field), members.path(field));
+        }
+        if (!network.equals("v2")) {
+            assertEquals(
+                    shown(network, name, "witnesses").required("witnesses").findValuesAsText("peer"),
+                    new NodeAdmin(node).answer(command("witnesses")).findValuesAsText("peer"));
         }
     }
 
