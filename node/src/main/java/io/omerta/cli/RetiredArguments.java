@@ -2,6 +2,7 @@ package io.omerta.cli;
 
 import java.util.Collections;
 import java.util.List;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Stream;
 
@@ -33,7 +34,7 @@ final class RetiredArguments {
     /** The refusal of the first retired argument of a command, written with a space or with "=". */
     static Optional<String> refusal(String command, String[] arguments) {
         List<String> given = Stream.of(arguments)
-                .flatMap(argument -> Stream.of(argument.split("=", 2)))
+                .flatMap(argument -> Stream.of(argument.toLowerCase(Locale.ROOT).split("=", 2)))
                 .toList();
         return TABLE.stream()
                 .filter(row -> row.command().equals(command)

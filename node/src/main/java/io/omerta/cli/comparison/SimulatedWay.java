@@ -93,11 +93,13 @@ public final class SimulatedWay implements Way {
                     || fault instanceof Fault.Pause
                     || fault instanceof Fault.Clock
                     || fault instanceof DiskFault) {
-                throw new InvalidInputException("faults[" + i
-                        + "] affects a node itself, and live nodes support only network faults; leave it out, or cut the node off with a partition");
+                throw new InvalidInputException(
+                        "faults[" + i
+                                + "] affects a node itself, and live nodes support only network faults; leave it out, or cut the node off with a partition");
             } else if (fault instanceof ChosenFault chosen && !chosen.names().isEmpty()) {
-                throw new InvalidInputException("faults[" + i
-                        + "] chooses messages by their type, which encrypted datagrams do not show; leave out its key \"messages\"");
+                throw new InvalidInputException(
+                        "faults[" + i
+                                + "] chooses messages by their type, which encrypted datagrams do not show; leave out its key \"messages\"");
             }
         }
     }

@@ -243,7 +243,7 @@ class NodeCommandTest {
             node init --grace 0            | only protocol v2 had shorter ones | --grace 7
             node create --grace 6          | only protocol v2 had shorter ones | --grace 7
             devnet --ledger v2             | --ledger v2 belonged to protocol  | leave it out
-            devnet --ledger=v2             | --ledger v2 belonged to protocol  | leave it out
+            devnet --ledger=V2             | --ledger v2 belonged to protocol  | leave it out
             """)
     void whatOnlyProtocolV2HadIsRefusedWithItsSuccessor(String line, String refusal, String successor) {
         Path folder = temporary.resolve("none");

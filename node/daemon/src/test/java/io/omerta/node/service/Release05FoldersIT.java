@@ -106,7 +106,8 @@ class Release05FoldersIT {
 
                 TestNodes.await(() -> {
                     JsonNode wallet = new NodeAdmin(dan).answer(command("wallet"));
-                    return AMOUNTS.stream().allMatch(amount -> shown.path(amount).equals(wallet.path(amount)));
+                    return AMOUNTS.stream()
+                            .allMatch(amount -> shown.path(amount).equals(wallet.path(amount)));
                 });
             }
         }

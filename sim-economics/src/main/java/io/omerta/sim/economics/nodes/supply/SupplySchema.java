@@ -72,7 +72,7 @@ public final class SupplySchema implements SupplyKinds {
         return List.of(
                 Kind.of(
                         "grant",
-                        "Each admitted member gets one grant. In protocol v3 its admission creates it. In v2 a steward pays it from a reserve, as in a network founded with \"node init --grant\".",
+                        "Each admitted member gets one grant. In protocol v3 its admission creates it. In v2 a steward pays it from a reserve.",
                         List.of(ADMISSION_GRANT, GRANT_STEWARDS, RESERVE),
                         SupplySchema::grant),
                 Kind.of(
