@@ -125,14 +125,14 @@ class SessionFindingsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"30 s, true", "3 min, false"})
-    void aSessionOutlastsShortOutagesButNotSeveralLongOnes(String outage, boolean lasts) {
-        String faults = IntStream.of(4, 11, 18)
+    @CsvSource({"30 s, 4, true", "3 min, 7, true", "3 min, 4, false"})
+    void aSessionOutlastsOutagesOnlyWithinTheForgivenShare(String outage, int everyMinutes, boolean lasts) {
+        String faults = IntStream.of(4, 4 + everyMinutes, 4 + 2 * everyMinutes)
                 .mapToObj(minute -> "{type: partition, at: " + minute + " min, duration: " + outage
                         + ", groups: [[node_0], others]}")
                 .toList()
                 .toString();
-        RunOutcome run = run(2, LOCK, "duration=2 h", "workload.session_duration=1 h", "faults=" + faults);
+        RunOutcome run = run(3, LOCK, "duration=2 h", "workload.session_duration=1 h", "faults=" + faults);
         assertEquals(lasts, metric(run, "money.hours") > 0.5);
     }
 
