@@ -51,7 +51,7 @@ class DrawnClubsIT {
     private static RunOutcome club(String scenario, long seed, String... overrides) {
         return Runs.run(ScenarioLoader.load(
                 Path.of("network", scenario + ".yaml"),
-                Stream.concat(Stream.of("seed=" + seed, "replications=1"), Stream.of(overrides))
+                Stream.concat(Stream.of("schema_version=2", "seed=" + seed, "replications=1"), Stream.of(overrides))
                         .toList()));
     }
 
