@@ -2,6 +2,7 @@ package io.omerta.sim.network.session;
 
 import io.omerta.protocol.machine.Configuration;
 import io.omerta.protocol.machine.MachineInput;
+import io.omerta.protocol.machine.MachineView;
 import io.omerta.protocol.machine.Outcome;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.wire.Hash;
@@ -31,8 +32,23 @@ final class MeteringMarks implements SessionListener {
     /** A machine pauses at most a minute after its last receipt, and the next one is due ten seconds after a return. */
     private static final long CAUSE_NANOS = TimeUnit.SECONDS.toNanos(70);
 
+    /** The node that has a role in a session. A meter knows the session too, and a lying one can run the same role beside it. */
+    private static final class Party {
+        private int node = -1;
+
+        /** The first node whose state machine leaves its initial state keeps the role. */
+        boolean admits(int stepping, MachineView machine) {
+            if (node < 0 && !machine.state().initial()) {
+                node = stepping;
+            }
+            return node < 0 || node == stepping;
+        }
+    }
+
     /** One session as both sides see it. */
     private static final class Metered {
+        private final Party consumer = new Party();
+        private final Party provider = new Party();
         private long askedNanos = -1;
         private boolean isAskedHonestly;
         private boolean began;
@@ -124,6 +140,9 @@ final class MeteringMarks implements SessionListener {
             case "01@2.Provider" -> ofProvider(timeNanos, node, key, state, outcome.next());
             case "01@2.Consumer" -> {
                 Metered session = session(key);
+                if (!session.consumer.admits(node, outcome.next())) {
+                    return;
+                }
                 session.honestConsumer = honest.test(node);
                 if (session.isMetered && timeNanos - session.consumerNanos > CONSUMER_GAP_NANOS) {
                     session.excusedNanos = timeNanos + CAUSE_NANOS;
@@ -142,6 +161,9 @@ final class MeteringMarks implements SessionListener {
 
     private void ofProvider(long timeNanos, int node, SessionKey key, String state, Configuration machine) {
         Metered session = session(key);
+        if (!session.provider.admits(node, machine)) {
+            return;
+        }
         session.honestProvider = honest.test(node);
         session.rateMicros = rate(key, machine);
         if (session.began && timeNanos - session.providerNanos > PROVIDER_GAP_NANOS) {
