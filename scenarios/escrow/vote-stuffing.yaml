@@ -32,4 +32,11 @@ workload:
     - {type: run, nodes: [node_0, node_2], file: escrow-cheat.omt}
 variants:
   - {name: defended}
+  - name: honest-consumer    # is served, whatever the witness sends
+    set:
+      workload.liars[0].nodes: [node_2]
+      workload.calls[1]: Provider.offer(Witness, Consumer, 80)
+      workload.calls[2]: Consumer.lock(Witness, Provider, 80)
+      attack.happened: [{id: all-are-asked, metric: protocol.sessions, over: every, at_least: 10}]
+      attack.resisted: [{id: all-are-served, metric: protocol.served, over: every, at_least: 10}]
   - {name: copies-count, set: {workload.parameters: {VOTES_EACH: 4}}}
