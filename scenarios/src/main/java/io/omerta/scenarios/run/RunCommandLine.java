@@ -41,7 +41,7 @@ public record RunCommandLine(List<String> arguments, String file, String variant
 
     /** A whole suite again. */
     public static String ofSuite(String file, List<String> overrides) {
-        return withChanges(command("suite").append(quoted(file)), overrides);
+        return ofAttacks(file, List.of(), overrides);
     }
 
     /** The attacks of a folder again. */
@@ -50,7 +50,7 @@ public record RunCommandLine(List<String> arguments, String file, String variant
         if (!only.isEmpty()) {
             command.append(" --only ").append(quoted(String.join(",", only)));
         }
-        return withChanges(command, overrides);
+        return withChanges(command, overrides, false);
     }
 
     /** The same, compared with a baseline if there is one. */
@@ -66,7 +66,7 @@ public record RunCommandLine(List<String> arguments, String file, String variant
 
     /** A whole sweep again. */
     public String ofSweep() {
-        return withChanges(command("sweep").append(quoted(file)), overrides);
+        return withChanges(command("sweep").append(quoted(file)), overrides, true);
     }
 
     private String text(List<String> changes, String chosen) {
@@ -74,12 +74,13 @@ public record RunCommandLine(List<String> arguments, String file, String variant
         if (!chosen.isEmpty()) {
             command.append(" --variant ").append(quoted(chosen));
         }
-        return withChanges(command, changes);
+        return withChanges(command, changes, true);
     }
 
-    private static String withChanges(StringBuilder command, List<String> changes) {
+    /** @param takesSeed whether the command has the option {@code --seed} */
+    private static String withChanges(StringBuilder command, List<String> changes, boolean takesSeed) {
         for (String change : changes) {
-            if (change.startsWith("seed=")) {
+            if (takesSeed && change.startsWith("seed=")) {
                 command.append(" --seed ").append(quoted(change.substring(5)));
             } else if (change.startsWith("replications=")) {
                 command.append(" --replications ").append(quoted(change.substring(13)));

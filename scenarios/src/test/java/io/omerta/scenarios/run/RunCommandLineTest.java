@@ -27,6 +27,17 @@ class RunCommandLineTest {
     }
 
     @Test
+    void aSuiteGetsItsSeedAsASettingSinceItLacksTheOption() {
+        List<String> changes = List.of("seed=100", "replications=6");
+
+        assertEquals(
+                "./omerta suite all.yaml --set seed=100 --replications 6", RunCommandLine.ofSuite("all.yaml", changes));
+        assertEquals(
+                "./omerta suite attacks --only G --set seed=100 --replications 6",
+                RunCommandLine.ofAttacks("attacks", List.of("G"), changes));
+    }
+
+    @Test
     void aVariantThatWasChosenIsChosenAgain() {
         RunCommandLine chosen = commandLine("x.yaml", "fanout-3");
 
