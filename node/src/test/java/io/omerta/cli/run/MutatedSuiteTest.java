@@ -171,6 +171,7 @@ class MutatedSuiteTest {
     @Test
     void aMutantThatHangsLeavesTheSuiteInconclusive() {
         assertEquals(2, mutate("--mutants", RETRIES), transcript.out() + transcript.err());
+        assertTrue(transcript.out().contains("has no verdict. Add a shorter scenario"), transcript.out());
     }
 
     @Test

@@ -181,6 +181,10 @@ public final class MutationReport {
                     "For each survivor, add a scenario that fails without its condition, or accept it with a reason in "
                             + accepted.file());
         }
+        if (!with(Status.HANGS).isEmpty() || !with(Status.CRASHES).isEmpty()) {
+            lines.add("A mutant that hangs or crashes has no verdict. Add a shorter scenario that fails without its"
+                    + " condition, or accept it with a reason in " + accepted.file());
+        }
         return lines;
     }
 
