@@ -18,7 +18,7 @@ attack:
     - {id: completed, metric: sessions.ended.done, over: every, at_least: 1}
     - {id: one-record, metric: sessions.settled, over: every, at_most: 1}
   controls:
-    - {variant: closings-of-any-account, without: own-lock}
+    - {variant: unchecked-closings, without: closing-check}
 network: {preset: omerta, nodes: 7, loss: off}
 workload:
   type: sessions
@@ -119,6 +119,6 @@ variants:
         - *unasked
         - *unwanted
         - {transaction: "02@3", replace: "store salt, provider, whole, lock_hash, total", with: "store provider, whole, lock_hash, total salt = RANDOM_BYTES(32)"}
-  - name: closings-of-any-account
+  - name: unchecked-closings
     set:
-      workload.changes: [{transaction: "02@3", replace: and known_lock(message.closing.lock).lock.account == peer_id, with: ""}]
+      workload.changes: [{transaction: "02@3", replace: "lock.provider and hear_closing(message.closing)", with: lock.provider}]

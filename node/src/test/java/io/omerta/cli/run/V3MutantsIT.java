@@ -21,11 +21,6 @@ class V3MutantsIT {
                 transcript.terminal(), "suite", "../scenarios/attacks-v3", "--mutate", "--out", folder.toString());
 
         assertEquals(0, status, transcript.out() + transcript.err());
-        assertTrue(
-                transcript
-                        .out()
-                        .lines()
-                        .anyMatch("roles that never ran: 00@2 Witness, 05@2 Owner, 05@2 Witness"::equals),
-                transcript.out());
+        assertTrue(transcript.out().lines().anyMatch("roles that never ran: 05@2 Owner"::equals), transcript.out());
     }
 }

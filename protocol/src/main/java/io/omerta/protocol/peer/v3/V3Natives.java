@@ -216,9 +216,13 @@ final class V3Natives implements SessionCalls {
                 .or(() -> Optional.of(writer.closing(lock, deal.totalMicros(), deal.receipt())));
     }
 
+    /** A lock that belongs to no session any more is refused too, or its closing could begin any number of them. */
     @Override
     public boolean hearClosing(Struct closing, Hash session) {
-        return node.hear(closing, clock.millis()).isPresent() && deals.fit(StatementReader.lockOf(closing), session);
+        Deals.Deal deal = deals.of(StatementReader.lockOf(closing));
+        return node.hear(closing, clock.millis()).isPresent()
+                && deal != null
+                && deal.session().equals(session);
     }
 
     /** The highest. */
