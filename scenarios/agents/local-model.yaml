@@ -8,7 +8,7 @@ description: |
 
   To ask the model that you serve on port 8080, add "--set agents.conversations.mode=live".
 replications: 1
-duration: 20 min
+duration: 20 h # the recorded model puts its lock off for 1,000 minutes
 network: {preset: omerta, nodes: 4, loss: off, contention: queues, overlay: {type: complete}}
 workload:
   type: sessions
@@ -28,7 +28,7 @@ agents:
         timeout: 1 h
         goal: Rent a VM for ten minutes. Lock 5000000 micro-credits with a provider.
         budget: {calls: 40}
-      may: {actions: [lock, stop], spend_at_most: 10 cr, lock_at_most: 5 cr}
+      may: {actions: [lock], spend_at_most: 10 cr, lock_at_most: 5 cr}
       turns: {every: 10 min, count: 1}
       fallback: wait
   conversations: {cassette: local-model.cassette.jsonl}

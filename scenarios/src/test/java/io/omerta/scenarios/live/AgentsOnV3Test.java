@@ -87,6 +87,25 @@ class AgentsOnV3Test {
                 : new Choice("wait", "{}");
     }
 
+    @ParameterizedTest
+    @CsvSource({"19, 1", "21, 0"})
+    void aLockThatIsPutOffBeyondTheRunBeginsNoSession(int minutes, int begun) {
+        String lock = "{\"provider\": \"node_5\", \"amount\": \"3000000\", \"after_minutes\": \"" + minutes + "\"}";
+        try (ModelServer server = new ModelServer(question -> question.user().contains("in locks so far: 0.")
+                ? new Choice("lock", lock)
+                : new Choice("wait", "{}"))) {
+            RunOutcome outcome = RecordedScenario.run(scenario(
+                    """
+                    agents:
+                      conversations: {mode: live}
+                      members: [{name: buyer, nodes: [node_4], decides: {type: llm, model: m, goal: Rent., base_url: "%s"}}]
+                    """
+                            .formatted(server.address())));
+
+            assertEquals(begun, metric(outcome, "sessions.begun"));
+        }
+    }
+
     @Test
     void aModelInEachRoleReadsTheRulesOfV3AndIsOfferedOnlyAnOwnersActions() {
         List<Question> asked = new CopyOnWriteArrayList<>();

@@ -9,7 +9,9 @@ import io.omerta.sim.network.session.check.StepWatcher;
 import io.omerta.sim.stats.Observation;
 import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.PriorityQueue;
 import java.util.Set;
+import java.util.function.LongSupplier;
 
 /** What happened how often, so that a run in which nothing happened does not pass for one in which nothing went wrong. */
 final class SessionMarks implements StepWatcher {
@@ -33,6 +35,11 @@ final class SessionMarks implements StepWatcher {
             "UNWANTED");
 
     private final boolean runsMachines;
+    private final LongSupplier nowNanos;
+
+    /** When the locks that owners have ordered are due, as far as they are not counted yet. */
+    private final PriorityQueue<Long> dueNanos = new PriorityQueue<>();
+
     private long begun;
     private long locked;
     private final Set<Hash> refused = new LinkedHashSet<>();
@@ -48,16 +55,27 @@ final class SessionMarks implements StepWatcher {
     private long steps;
 
     /** @param runsMachines whether sessions go beyond the lock; else a provider serves under one as soon as it relies on it */
-    SessionMarks(boolean runsMachines) {
+    SessionMarks(boolean runsMachines, LongSupplier nowNanos) {
         this.runsMachines = runsMachines;
+        this.nowNanos = nowNanos;
     }
 
-    void begun() {
-        begun++;
+    /** An owner orders a lock. Its session has begun only once the delay is over. */
+    void beginsIn(long delayNanos) {
+        dueNanos.add(nowNanos.getAsLong() + delayNanos);
+        countDue();
+    }
+
+    private long countDue() {
+        while (!dueNanos.isEmpty() && dueNanos.peek() <= nowNanos.getAsLong()) {
+            dueNanos.remove();
+            begun++;
+        }
+        return begun;
     }
 
     boolean anyBegan() {
-        return begun > 0;
+        return countDue() > 0;
     }
 
     void crashed() {
@@ -114,7 +132,7 @@ final class SessionMarks implements StepWatcher {
 
     List<Observation> observations() {
         return List.of(
-                count("sessions.begun", "sessions begun", begun),
+                count("sessions.begun", "sessions begun", countDue()),
                 count("sessions.locked", "locks made", locked),
                 count("sessions.served", "final locks that a provider serves under", retired + served.size()),
                 count("sessions.refused", "locks refused by a cabal", refused.size()),

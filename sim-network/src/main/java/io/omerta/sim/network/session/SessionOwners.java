@@ -348,7 +348,7 @@ final class SessionOwners {
             if (isCharged(command.session())) {
                 withheld.charge(node);
             }
-            marks.begun();
+            marks.beginsIn(delayNanos);
         }
         commands.give(node, command, delayNanos);
     }

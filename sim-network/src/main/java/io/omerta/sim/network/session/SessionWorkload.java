@@ -99,7 +99,7 @@ public final class SessionWorkload implements Workload {
             OwnerChoice choice,
             boolean nodesMayRestart) {
         this.spec = spec;
-        this.marks = new SessionMarks(spec.reach() != SessionsSpec.Reach.LOCK);
+        this.marks = new SessionMarks(spec.reach() != SessionsSpec.Reach.LOCK, network.kernel()::now);
         this.network = network;
         this.kernel = network.kernel();
         this.nodes = network.population();
