@@ -65,8 +65,8 @@ class NetworkKeysIT {
             Map.entry("assignment", "quota"),
             Map.entry("regions", "{asia: 1}"),
             Map.entry("connections", "{dsl: 1}"),
-            Map.entry("contention", "queues"),
-            Map.entry("buffer", "10 ms"),
+            Map.entry("contention", "none"),
+            Map.entry("buffer", "1 us"),
             Map.entry("loss", "off"),
             Map.entry("transport", "reliable"),
             Map.entry("delay_law", "{law: constant}"),
@@ -93,6 +93,11 @@ class NetworkKeysIT {
         assertTrue(VALUES.containsKey(key), "add a value for the new key");
         // With the preset's usual links, a short run may lose nothing by chance.
         List<String> base = key.equals("loss") ? List.of("network.connections={4g_lte: 1}") : List.of();
+        // These two send so little that no message would wait for another.
+        if (List.of("contention", "buffer").contains(key)
+                && List.of("ping", "program").contains(workload)) {
+            base = List.of("faults=[{type: throttle, at: 0 s, nodes: all, factor: 0.0001}]");
+        }
         RunResult without = base.isEmpty() ? plain : run(workload, base);
         RunResult with = run(
                 workload,

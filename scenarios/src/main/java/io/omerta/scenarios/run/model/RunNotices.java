@@ -93,7 +93,7 @@ public final class RunNotices {
         set.put("contention", network.contention() == Contention.NONE);
         set.put("loss", !network.loss());
         set.put("transport", network.transport() != null);
-        Stream.of("assignment", "regions", "connections", "delay_law")
+        Stream.of("assignment", "regions", "connections", "delay_law", "buffer")
                 .forEach(key -> set.put(key, text.has("network." + key)));
         return set.entrySet().stream()
                 .filter(Map.Entry::getValue)
