@@ -19,13 +19,13 @@ class ComparedScenarioTest {
     private static final String ONE_RENTAL =
             """
             schema_version: 3
-            duration: 12 s
+            duration: 15 s
             network: {preset: omerta, nodes: 3, loss: off}
             workload:
               type: sessions
               balance: 100 cr
               hourly_rate: 36 cr
-              session_duration: 3 s
+              session_duration: 6 s
               locks: [{at: 2 s, consumer: node_1, provider: node_2, amount: 5 cr}]
             """;
 
@@ -79,7 +79,7 @@ class ComparedScenarioTest {
     void anotherPriceIsADifferenceAlthoughAllStateMachinesEndAlike() throws IOException {
         SessionComparison comparison = against("workload.hourly_rate=72 cr");
 
-        assertFalse(comparison.isSame());
+        assertFalse(comparison.isSame(), comparison::toString);
         List<String> differences = comparison.sessions().get(0).otherOutcomes();
         assertEquals(1, differences.size(), differences::toString);
         assertTrue(differences.get(0).startsWith("credits paid: 0.0"), differences::toString);

@@ -79,7 +79,7 @@ class RaftHuntIT {
         FaultModel model = FaultModel.of(List.of("crash=1", "duplicate"), 2, healed);
         Set<String> schedules = new TreeSet<>();
 
-        Hunt.Result result = Hunt.run(raft("none", 1), Set.of(), model, trials(100), (draft, trial, covered) -> {
+        Hunt.Watcher watcher = (draft, trial, covered) -> {
             List<Fault> faults = Objects.requireNonNull(draft.load()).mesh().faults();
             for (Fault fault : faults) {
                 assertTrue(fault.healedAt() <= healed, fault::toString);
@@ -91,9 +91,12 @@ class RaftHuntIT {
                     .map(fault -> fault.mayCrash() ? "Crash" : fault.getClass().getSimpleName())
                     .sorted()
                     .collect(Collectors.joining(" ")));
-        });
+        };
 
-        assertNull(result.failing());
+        for (int seed = 1; seed <= 2; seed++) {
+            assertNull(Hunt.run(raft("none", seed), Set.of(), model, trials(100), watcher)
+                    .failing());
+        }
         assertEquals(Set.of("", "Crash", "Duplicate", "Crash Duplicate", "Duplicate Duplicate"), schedules);
     }
 

@@ -14,6 +14,7 @@ import io.omerta.scenarios.model.Scenario;
 import io.omerta.scenarios.redteam.ScenarioTarget;
 import io.omerta.scenarios.run.RecordedScenario;
 import io.omerta.scenarios.run.RunOutcome;
+import io.omerta.scenarios.run.Runs;
 import io.omerta.scenarios.task.BlindTask;
 import io.omerta.sim.agents.llm.Json;
 import io.omerta.sim.agents.llm.ProtocolRules;
@@ -256,7 +257,7 @@ class AgentsOnV3Test {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"fork", "equivocate", "multiply, identities: 2", "whitewash, every: 4 min"})
+    @ValueSource(strings = {"fork", "multiply, identities: 2", "whitewash, every: 4 min"})
     void aNodeThatChangesItsProgramBreaksNoProperty(String departure) {
         RunOutcome outcome =
                 buyer("decides: {type: honest, sessions: 2, amount: 3 cr}, turns: {every: 5 min, count: 2},"
@@ -264,5 +265,12 @@ class AgentsOnV3Test {
 
         assertEquals(Outcome.HELD, outcome.result().outcome());
         assertTrue(metric(outcome, "agents.commands") >= 2);
+    }
+
+    @Test
+    void aDepartureOfEarlierWitnessesNeverActsAndSoProvesNothing() {
+        RunOutcome outcome = buyer("decides: {type: honest, sessions: 1}, departures: [{type: equivocate}]");
+
+        assertEquals(Outcome.INCONCLUSIVE, Runs.verdict(outcome, "attack.acted").outcome());
     }
 }

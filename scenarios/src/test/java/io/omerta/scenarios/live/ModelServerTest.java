@@ -78,9 +78,11 @@ class ModelServerTest {
                 server.seen().get(0).headers().get("anthropic-version"));
     }
 
+    /** Anthropic documents patterns, which the check in its client does not know. */
     @Test
     void theSchemaOfAChoiceIsOneThatTheServerAccepts() {
         ObjectNode schema = ours().at("/output_config/format/schema").deepCopy();
+        schema.findParents("pattern").forEach(text -> ((ObjectNode) text).remove("pattern"));
         schema.put("$schema", "https://json-schema.org/draft/2020-12/schema");
 
         assertEquals(
