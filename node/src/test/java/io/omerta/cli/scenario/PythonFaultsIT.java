@@ -104,7 +104,7 @@ class PythonFaultsIT {
     @CsvSource(
             delimiter = '|',
             quoteCharacter = '`',
-            value = {"pass | 1", "self.disk['log'].append(0) | 1", "self.disk['log'] = self.log | 0"})
+            value = {"pass | 1", "self.disk['log'].append(0) | 1", "self.disk['log'] = self.log | 2"})
     void onlyAnAssignmentChangesWhatSurvivesACrash(String store, int status) throws IOException {
         model(
                 """
@@ -120,6 +120,8 @@ class PythonFaultsIT {
                         .formatted(store));
         assertSays(
                 user.omerta(status, "run ~/s.yaml", "faults=[{type: disk, at: 0 s, nodes: all}, " + CRASH + "]"),
+                (status == 1 ? "violated      " : "held          ") + "all is right",
+                "inconclusive  every fault is injected",
                 "the fault disk has no effect");
     }
 

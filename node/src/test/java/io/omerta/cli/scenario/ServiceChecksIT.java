@@ -112,6 +112,23 @@ class ServiceChecksIT {
     }
 
     @Test
+    void variantsThatDifferOnlyInAViolationAreNotCalledEqual() {
+        String variants = "variants=[{name: right}, {name: wrong, set: {workload.flaw: disagrees}}]";
+        String output = user.omerta(1, "run ~/s.yaml", RESTART, variants);
+        assertFalse(output.contains("had no effect"), output);
+    }
+
+    /** The crash strikes the one server that answers in some replications only. */
+    @Test
+    void otherReplicationsDoNotOutweighOneWithoutProgress() {
+        String crash = "faults=[{type: crash, at: 1 s, nodes: {count: 1}}]";
+        assertSays(
+                user.omerta(2, "run ~/s.yaml", clients("unique-ids"), crash, "replications=12"),
+                "inconclusive  " + PROGRESS,
+                "a fault never ends");
+    }
+
+    @Test
     void aServiceThatAnswersAfterTheTimeoutStillMakesProgress() {
         assertSays(
                 user.omerta(2, "run ~/s.yaml", "workload.clients.timeout=10 ms"),

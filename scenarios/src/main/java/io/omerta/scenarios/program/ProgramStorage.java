@@ -3,6 +3,7 @@ package io.omerta.scenarios.program;
 import io.omerta.sim.network.Disks;
 import io.omerta.sim.network.disk.DiskFault;
 import io.omerta.sim.network.fault.Fault;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
@@ -78,8 +79,12 @@ final class ProgramStorage {
     Stream<Notice> notice(List<Fault> faults) {
         return isUsed || faults.stream().noneMatch(DiskFault.class::isInstance)
                 ? Stream.empty()
-                : Stream.of(Notice.unused(
-                        "the fault disk", "no node wrote to its storage; Python's self.disk is durable at once"));
+                : Stream.of(new Notice(
+                        "the fault disk",
+                        "the fault disk has no effect: no node wrote to its storage, and Python's self.disk is durable"
+                                + " at once; use storage, or remove the fault",
+                        true,
+                        WarningId.FAULT_NOT_INJECTED));
     }
 
     private static String json(Object value) {

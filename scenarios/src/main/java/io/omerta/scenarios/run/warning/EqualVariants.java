@@ -31,7 +31,14 @@ public final class EqualVariants {
 
     private static List<?> results(List<ReplicationFindings> findings) {
         return findings.stream()
-                .map(each -> List.of(each.trace(), each.observations()))
+                .map(each -> List.of(each.trace(), each.observations(), violated(each)))
+                .toList();
+    }
+
+    private static List<String> violated(ReplicationFindings findings) {
+        return findings.checks().stream()
+                .filter(check -> !check.held())
+                .map(ReplicationFindings.Check::id)
                 .toList();
     }
 }

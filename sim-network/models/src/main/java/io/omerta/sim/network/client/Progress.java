@@ -113,7 +113,7 @@ final class Progress {
             return new Check(Clients.PROGRESS, statement, true, kinds + " succeeded in the last phase");
         }
         if (hasEndlessFault) {
-            return held.idle("a fault never ends, so the service need not answer; give the fault a duration");
+            return held.undecided("a fault never ends, so the service need not answer; give the fault a duration");
         }
         return isOver
                 ? new Check(
