@@ -36,7 +36,6 @@ final class NodePayCommand implements Callable<Integer> {
     private static final long SIGNING_NANOS = 75_000_000_000L;
 
     private final Terminal terminal;
-    private final long signingNanos;
 
     @Parameters(index = "0", paramLabel = "PEER", description = "Id of the peer, long or short, or its name.")
     private String peer = "";
@@ -69,13 +68,7 @@ final class NodePayCommand implements Callable<Integer> {
     private boolean json;
 
     NodePayCommand(Terminal terminal) {
-        this(terminal, SIGNING_NANOS);
-    }
-
-    /** @param signingNanos how long it waits for the payment to be signed */
-    NodePayCommand(Terminal terminal, long signingNanos) {
         this.terminal = terminal;
-        this.signingNanos = signingNanos;
     }
 
     @Override
@@ -150,7 +143,7 @@ final class NodePayCommand implements Callable<Integer> {
         String doNotRepeat = "so do not pay again; \"omerta node tx " + session + "\" shows how far it is";
         EndHook ended = EndHook.add(() -> terminal.err().println("the node goes on with this payment, " + doNotRepeat));
         try {
-            payment = after(after(payment, "signing", signingNanos), "signed", PATIENCE_NANOS);
+            payment = after(after(payment, "signing", SIGNING_NANOS), "signed", PATIENCE_NANOS);
         } catch (InvalidInputException e) {
             terminal.err()
                     .println("the node does not answer any more; it may finish this payment when it runs again, "

@@ -191,13 +191,16 @@ class NodeCommandTest {
         assertTrue(transcript.err().startsWith("error: this node can spend 99.989 credits now"), transcript.err());
         assertEquals(0, node("pay", founder, payee, "2.5 cr"), transcript.err());
         assertTrue(transcript.out().startsWith("paid: "), transcript.out());
-        assertEquals(0, node("wallet", newcomer, "--json"), transcript.err());
-        assertEquals(
-                "2.5",
-                new JsonMapper()
-                        .readTree(transcript.out())
-                        .path("incoming_credits")
-                        .asText());
+        long until = System.nanoTime() + 30_000_000_000L;
+        String free;
+        do {
+            assertEquals(0, node("wallet", newcomer, "--json"), transcript.err());
+            free = new JsonMapper()
+                    .readTree(transcript.out())
+                    .path("free_credits")
+                    .asText();
+        } while (free.equals("0") && System.nanoTime() - until < 0);
+        assertEquals("2.5", free);
         assertEquals(3, node("trust", newcomer, key));
         assertTrue(transcript.err().startsWith("error: trust is set by PEER=AMOUNT"), transcript.err());
         assertEquals(3, node("trust", newcomer, key + "=-1"));
@@ -207,7 +210,10 @@ class NodeCommandTest {
         assertTrue(transcript.out().contains("trusted for credits: 7.5"), transcript.out());
         assertEquals(0, node("trust", newcomer, key + "=0"), transcript.err());
         assertEquals(0, node("wallet", newcomer, "--json"), transcript.err());
-        assertEquals(0, new JsonMapper().readTree(transcript.out()).get("trust").size());
+        assertEquals(
+                List.of("0"),
+                new JsonMapper().readTree(transcript.out()).get("trust").findValuesAsText("trusted_for_credits"),
+                transcript.out());
         node("stop", founder);
         node("stop", newcomer);
         first.join();

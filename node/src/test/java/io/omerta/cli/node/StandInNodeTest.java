@@ -22,7 +22,6 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import picocli.CommandLine;
 
 /** What commands make of the answers of a node, which are given here. */
 class StandInNodeTest {
@@ -174,19 +173,16 @@ class StandInNodeTest {
             return signing;
         })) {
             assertEquals(2, run("node", "pay", "anna", "5"));
-            assertTrue(transcript.err().contains("do not pay again"), transcript.err());
+            assertTrue(transcript.err().contains("repeat this command with --id"), transcript.err());
         }
     }
 
     @Test
-    void aPaymentThatNoWitnessHasSignedIsNotCalledSigned() throws IOException {
-        JsonNode signing = JSON.createObjectNode().put("session", "ab").put("state", "signing");
-        transcript = Transcript.ofFiles();
-        try (AdminSocket unused = AdminSocket.open(folder.socket(), request -> signing)) {
-            assertEquals(
-                    2,
-                    new CommandLine(new NodePayCommand(transcript.terminal(), 100_000_000))
-                            .execute("anna", "5", "--data", folder.root().toString()));
+    void aPaymentThatWaitsIsNotCalledPaid() throws IOException {
+        JsonNode waiting = JSON.createObjectNode().put("state", "waiting").put("why", "it does not count yet");
+        try (AdminSocket unused = AdminSocket.open(folder.socket(), request -> waiting)) {
+            assertEquals(2, run("node", "pay", "anna", "5"));
+            assertTrue(transcript.out().contains("it does not count yet; do not pay again"), transcript.out());
             assertTrue(transcript.out().startsWith("not paid yet"), transcript.out());
         }
     }

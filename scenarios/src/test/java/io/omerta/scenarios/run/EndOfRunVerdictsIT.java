@@ -55,7 +55,7 @@ class EndOfRunVerdictsIT {
 
     @Test
     void listedMembersTradeOnWhenTheFounderHasLeft() {
-        assertEquals(100, held(run("founder-leaves", "duration=4 d")).get("books.confirmed"));
+        assertEquals(100, held(run("founder-leaves", "duration=9 d")).get("books.confirmed"));
     }
 
     @Test

@@ -52,8 +52,8 @@ class SharedProvidersIT {
                 "faults=[{type: crash, at: 3 min, nodes: [node_0]}]",
                 "workload.metered.job.others=[{consumer: node_1, at: 5 min, tasks: 1, work: 1 min}]"));
         assertEquals(13, Runs.metrics(outcome).get("job.others_wait"), 2);
-        String warnings = outcome.result().warnings().toString();
-        assertTrue(warnings.contains("without 12 of 13 tasks"), warnings);
+        String unmet = Runs.unmet(outcome.result()).toString();
+        assertTrue(unmet.contains("without 12 of 13 tasks"), unmet);
         assertEquals("job.others_wait", outcome.result().highlights().lead().get(0));
     }
 
