@@ -113,7 +113,7 @@ variants:
   - name: foreign-session    # one that the sender has not shown to be its own
     set:
       <<: *flood
-      workload.sessions: 2
+      workload.sessions: 3
       attack.resisted: [{id: no-closing, metric: sessions.paid, over: every, at_most: 0}]
       workload.faulty[0].changes:
         - *unasked
