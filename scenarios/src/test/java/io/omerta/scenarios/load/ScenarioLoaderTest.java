@@ -57,7 +57,7 @@ class ScenarioLoaderTest {
                         10_000_000_000L,
                         300,
                         WorkloadSpec.GossipMode.INFECT_AND_DIE,
-                        WorkloadSpec.Targets.ANYONE,
+                        WorkloadSpec.Targets.OVERLAY,
                         true,
                         new WorkloadSpec.Repair(false, 30_000_000_000L, 64)),
                 scenario.mesh().workload());

@@ -152,7 +152,9 @@ class ShippedScenariosTest {
             if (sessions.version() == 3) {
                 // An idle network does nothing, and daily sessions begin after two hours.
                 int nodes = Math.min(NODES, scenario.mesh().network().nodes().count());
-                return List.of("network.nodes=" + nodes, "replications=1", "duration=3 h");
+                boolean isLargeJob = sessions.metered().job() != null && nodes > 50;
+                return List.of(
+                        "network.nodes=" + nodes, "replications=1", isLargeJob ? "duration=1 h" : "duration=3 h");
             }
             if (sessions.isMetered() && scenario.mesh().network().nodes().count() > NODES) {
                 return List.of("network.nodes=" + NODES, "replications=1", "duration=4 min");
