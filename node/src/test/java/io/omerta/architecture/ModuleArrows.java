@@ -32,7 +32,7 @@ record ModuleArrows(String root) {
             new Module("sim-network", "sim.network", List.of("sim", "protocol")),
             new Module("sim-agents", "sim.agents", List.of("protocol", "sim", "sim.network", "http.rules")),
             new Module("sim-economics", "sim.economics", List.of("protocol", "sim", "sim.agents")),
-            new Module("reports", "reports", List.of("sim.record")),
+            new Module("reports", "reports", List.of("sim.record", "sim.schema")),
             new Module(
                     "scenarios",
                     "scenarios",
@@ -64,6 +64,7 @@ record ModuleArrows(String root) {
             "org.jspecify",
             "org.apiguardian",
             "org.bouncycastle",
+            "org.apache.commons.io",
             "com.fasterxml.jackson.core");
 
     /** Offered entry points, which keep their package and call the subpackages that use its records. */

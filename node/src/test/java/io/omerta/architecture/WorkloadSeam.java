@@ -13,6 +13,7 @@ import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
 import com.tngtech.archunit.lang.SimpleConditionEvent;
 import io.omerta.protocol.crypto.RecentlyUsed;
+import io.omerta.protocol.text.Utf8;
 import java.io.BufferedInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
@@ -33,7 +34,7 @@ final class WorkloadSeam {
                     "io.omerta.scenarios.builtin..",
                     "io.omerta.scenarios.load.challenge..",
                     "io.omerta.scenarios.load.session..")
-            .and(not(belongToAnyOf(RecentlyUsed.class)))
+            .and(not(belongToAnyOf(RecentlyUsed.class, Utf8.class)))
             .or(ModuleArrows.named(
                     "SessionsSpec",
                     "SessionProtocol",

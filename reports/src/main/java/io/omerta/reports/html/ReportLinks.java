@@ -1,6 +1,5 @@
 package io.omerta.reports.html;
 
-import io.omerta.reports.WholeFile;
 import io.omerta.sim.record.RunResult;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -25,6 +24,12 @@ public final class ReportLinks {
     private static final Pattern WAY_BACK = Pattern.compile("<p class=\"back\">.*?</p>");
     private static final Pattern LINK = Pattern.compile("(\\.\\./)+[A-Za-z0-9._/-]+/index\\.html");
 
+    /** Replaces a file at once. */
+    @FunctionalInterface
+    public interface PageWriter {
+        void write(Path page, String html) throws IOException;
+    }
+
     private ReportLinks() {}
 
     /** From any run to this one. All are two levels below the folder of results, so the link survives a move of that. */
@@ -38,7 +43,7 @@ public final class ReportLinks {
     }
 
     /** Makes each report to which the tables of a summary lead point back to it. */
-    public static void leadBack(RunResult summary, Path folder) throws IOException {
+    public static void leadBack(RunResult summary, Path folder, PageWriter writer) throws IOException {
         String back = new HtmlWriter()
                 .open("p", "class", "back")
                 .element("a", "← " + summary.scenario(), "href", to(folder))
@@ -56,7 +61,7 @@ public final class ReportLinks {
             String before = Files.readString(page);
             String after = with(before, back);
             if (!after.equals(before)) {
-                WholeFile.write(page, after);
+                writer.write(page, after);
             }
         }
     }

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run.folder;
 
+import io.omerta.reports.WholeFile;
 import io.omerta.reports.html.ReportLinks;
 import io.omerta.scenarios.data.RunFiles;
 import io.omerta.scenarios.load.ScenarioDraft;
@@ -291,7 +292,7 @@ public final class RunDirectory {
             takePlace(place);
             isPlaced = true;
             written = place;
-            ReportLinks.leadBack(result, place);
+            ReportLinks.leadBack(result, place, WholeFile::write);
             LatestRun.point(out, place, String.valueOf(draft.getFileName()));
             return place;
         } catch (IOException e) {
