@@ -86,7 +86,7 @@ class OwnProtocolAttacksIT {
         String saved = user.read("attacks/lost-commit.yaml");
         user.write(
                 "attacks/lost-commit.yaml",
-                saved.replace("21876 ms", "21990 ms").replace("100 ms", "1 ms"));
+                saved.replace("21875.213 ms", "21990 ms").replace("100 ms", "1 ms"));
         assertSays(user.omerta(2, "suite ~/attacks --out ~/out"), "did not take place");
 
         user.write("attacks/lost-commit.yaml", saved);
