@@ -35,7 +35,7 @@ public record CounterexampleFile(List<String> arguments, List<String> moves) {
         List<String> moves = new ArrayList<>();
         try {
             int number = 0;
-            for (String line : Utf8.read(file).lines().toList()) {
+            for (String line : Utf8.decode(Files.readAllBytes(file)).lines().toList()) {
                 number++;
                 if (line.startsWith(ARGUMENT)) {
                     arguments.add(line.substring(ARGUMENT.length()));

@@ -6,6 +6,7 @@ import io.omerta.protocol.text.Utf8;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.charset.CharacterCodingException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Mixin;
@@ -56,7 +57,11 @@ public final class NodeIdentityOptions {
             return null;
         }
         try {
-            return Utf8.read(file).lines().findFirst().orElse("").toCharArray();
+            return Utf8.decode(Files.readAllBytes(file))
+                    .lines()
+                    .findFirst()
+                    .orElse("")
+                    .toCharArray();
         } catch (CharacterCodingException e) {
             throw new InvalidInputException(file + ": the passphrase is not UTF-8 text; save it as that", e);
         } catch (IOException e) {

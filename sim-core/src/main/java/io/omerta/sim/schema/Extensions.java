@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.ServiceConfigurationError;
 import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -41,7 +42,7 @@ public final class Extensions {
 
     /** @param pluginLocations the URL that each plug-in's classes are loaded from, in the order of the plug-ins */
     public Extensions(ClassLoader classes, List<String> pluginLocations) {
-        this(classes, pluginLocations, Set.of());
+        this(classes, pluginLocations, new TreeSet<>());
     }
 
     /** @param libraries the positions of the plug-ins that declare nothing, and only serve the others */

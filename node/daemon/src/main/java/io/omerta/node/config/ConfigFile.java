@@ -61,7 +61,7 @@ public final class ConfigFile {
     }
 
     private static String content(Path file) throws IOException {
-        return Files.exists(file) ? Utf8.read(file) : "";
+        return Files.exists(file) ? Utf8.decode(Files.readAllBytes(file)) : "";
     }
 
     /** Sets a key to true. */

@@ -37,7 +37,7 @@ public final class NodeConfig {
      */
     public static NodeConfig read(Path file) {
         try {
-            return Files.exists(file) ? read(file.toString(), Utf8.read(file)) : initial();
+            return Files.exists(file) ? read(file.toString(), Utf8.decode(Files.readAllBytes(file))) : initial();
         } catch (IOException e) {
             throw new InvalidConfigException(file + ": cannot be read: " + FileTrouble.reason(e));
         }

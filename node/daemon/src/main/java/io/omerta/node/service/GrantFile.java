@@ -6,6 +6,7 @@ import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.supply.Grant;
 import io.omerta.protocol.text.Utf8;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.List;
@@ -29,7 +30,7 @@ public final class GrantFile {
      */
     public long micros() {
         try {
-            return Amount.micros(Utf8.read(file).strip());
+            return Amount.micros(Utf8.decode(Files.readAllBytes(file)).strip());
         } catch (NoSuchFileException none) {
             return 0;
         } catch (IOException e) {

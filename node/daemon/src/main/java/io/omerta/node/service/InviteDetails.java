@@ -12,6 +12,7 @@ import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -77,7 +78,7 @@ public record InviteDetails(long grantMicros, Optional<List<PeerId>> anchors) {
     static Optional<List<PeerId>> anchorsIn(NodeFolder folder) {
         Path file = folder.root().resolve(FILE);
         try {
-            return Optional.of(Utf8.read(file)
+            return Optional.of(Utf8.decode(Files.readAllBytes(file))
                     .lines()
                     .map(String::strip)
                     .filter(line -> !line.isEmpty())

@@ -379,7 +379,10 @@ public record NodeFolder(Path root) {
     List<BootstrapPeer> introduced() {
         try {
             return Files.exists(bootstrap())
-                    ? Utf8.read(bootstrap()).lines().map(BootstrapPeer::parse).toList()
+                    ? Utf8.decode(Files.readAllBytes(bootstrap()))
+                            .lines()
+                            .map(BootstrapPeer::parse)
+                            .toList()
                     : List.of();
         } catch (IOException e) {
             throw new NodeRefusedException(bootstrap() + ": cannot be read: " + FileTrouble.reason(e), e);

@@ -55,7 +55,7 @@ public final class PeerNames {
     PeerNames(Path file) throws IOException {
         this.file = file;
         if (Files.exists(file)) {
-            Utf8.read(file).lines().forEach(line -> read(line.strip()));
+            Utf8.decode(Files.readAllBytes(file)).lines().forEach(line -> read(line.strip()));
         }
     }
 

@@ -63,7 +63,7 @@ public final class StewardFile {
     /** @throws NodeRefusedException if the file is there and cannot be read */
     Optional<Appointment> read() {
         try {
-            Matcher line = LINE.matcher(Utf8.read(file));
+            Matcher line = LINE.matcher(Utf8.decode(Files.readAllBytes(file)));
             if (!line.matches()) {
                 throw new NodeRefusedException(
                         file + ": expected the steward's key and the network's id; copy this file from another member");

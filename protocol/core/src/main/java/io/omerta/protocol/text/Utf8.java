@@ -9,8 +9,6 @@ import java.nio.charset.CharacterCodingException;
 import java.nio.charset.CharsetDecoder;
 import java.nio.charset.CoderResult;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.HexFormat;
 import org.apache.commons.io.ByteOrderMark;
 import org.apache.commons.io.input.BOMInputStream;
@@ -49,11 +47,6 @@ public final class Utf8 {
     }
 
     private Utf8() {}
-
-    /** The text of a file. */
-    public static String read(Path file) throws IOException {
-        return decode(Files.readAllBytes(file));
-    }
 
     /** The text in the bytes of a file. */
     public static String decode(byte[] bytes) throws MalformedException {

@@ -6,6 +6,7 @@ import io.omerta.sim.study.Panel;
 import io.omerta.sim.study.SeriesPoints;
 import java.util.List;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.stream.Collectors;
 
 /** The two payments of a double spend. They bear their payees' names if those tell them apart in all replications alike. */
@@ -33,7 +34,7 @@ record RivalsPanel(CurvePanel named) implements Panel {
     }
 
     private Set<String> names() {
-        return named.curves().stream().map(CurvePanel.Curve::name).collect(Collectors.toSet());
+        return named.curves().stream().map(CurvePanel.Curve::name).collect(Collectors.toCollection(TreeSet::new));
     }
 
     private CurvePanel byOrder() {
