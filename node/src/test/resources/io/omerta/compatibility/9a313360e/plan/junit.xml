@@ -4,7 +4,7 @@
     <property name="completion" value="complete"/>
     <property name="seed" value="1"/>
     <property name="trace_sha256" value="89a00d907d8028739de7db302cf32a50dab12679f66e198a271d3ff5def6922e"/>
-    <property name="replay" value="/work/release-0.5/omerta run l01-partition.yaml --replications 1"/>
+    <property name="replay" value="./omerta run l01-partition.yaml --replications 1"/>
   </properties>
   <testcase classname="l01-partition" name="payments/within-bound: payments: no money is created, honest ledgers agree with each other and the plain sums, no firm payment is lost, and no honest node loses more than its bound" time="0"/>
   <testcase classname="l01-partition" name="payments/accounting: payments: every message sent, duplicates included, was delivered, was dropped or is in flight" time="0"/>

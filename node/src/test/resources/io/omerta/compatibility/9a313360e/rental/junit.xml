@@ -4,7 +4,7 @@
     <property name="completion" value="complete"/>
     <property name="seed" value="1"/>
     <property name="trace_sha256" value="a86d38be4afd4aa0db22d635766ccb5be2c0c1f6aa758b192a454ef9058cde85"/>
-    <property name="replay" value="/work/release-0.5/omerta run rental.yaml"/>
+    <property name="replay" value="./omerta run rental.yaml"/>
   </properties>
   <testcase classname="rental" name="books-converge: honest nodes that have been connected for ten minutes have equal ledgers" time="0"/>
   <testcase classname="rental" name="plain-sums: every balance that no double spend touches is the plain sum of what was signed" time="0"/>

@@ -4,7 +4,7 @@
     <property name="completion" value="complete"/>
     <property name="seed" value="1"/>
     <property name="trace_sha256" value="bdbfcfc1bda01c2b33cacb65927f46c5bbf56c90fd8abb7c2f0e84966f589dd9"/>
-    <property name="replay" value="/work/release-0.5/omerta run ring.yaml"/>
+    <property name="replay" value="./omerta run ring.yaml"/>
     <property name="warning.model" value="crashes: [[1, false]]"/>
   </properties>
   <testcase classname="ring" name="moves: the token moves" time="0"/>

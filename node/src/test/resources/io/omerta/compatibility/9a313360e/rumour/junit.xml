@@ -4,7 +4,7 @@
     <property name="completion" value="complete"/>
     <property name="seed" value="1"/>
     <property name="trace_sha256" value="941a09b487bf2b90383d00227397e7778a9a159e67911337719e16f4f9a74767"/>
-    <property name="replay" value="/work/release-0.5/omerta run rumour.yaml"/>
+    <property name="replay" value="./omerta run rumour.yaml"/>
     <property name="warning.ended_early" value="4 of 4 replications ended early, the first without 93 of 100 rumours; the results cover only the time until then (the duration is 60 s)"/>
   </properties>
   <testcase classname="rumour" name="accounting: every message sent, duplicates included, was delivered, was dropped or is in flight" time="0"/>
