@@ -71,6 +71,8 @@ final class MoneyExplorations {
         // Calls and answers can name no hash of a lock and no signature: the lock has its session's name, and the
         // provider signs for the machine.
         Variant named = Variant.of(ShippedTransactions.METERING)
+                // The checker's clock begins 1,000 s after the epoch, and a provider counts this period back from it.
+                .with("STATE_EVERY = 3600 seconds", "STATE_EVERY = 900 seconds")
                 .with("HASH(message.lock.lock)", "SESSION()")
                 .with("lock_hash = HASH(lock)", "lock_hash = SESSION()")
                 .with("answer vm_answer(SESSION(), message.nonce)", "answer SIGN(\"vm\", SESSION(), message.nonce)");
