@@ -57,7 +57,7 @@ final class Reservations {
         turns[at + END] = endNanos;
         turns[at + EVENT] = event;
         turns[at + KIND] = kind;
-        turns[0] = at + WORDS;
+        turns[0] = (long) at + WORDS;
     }
 
     /** When the turn ends that is being served; now if there is none. */
