@@ -139,7 +139,7 @@ class HuntCommandTest {
                 schema_version: 1
                 duration: 10 min
                 network: {preset: omerta, nodes: 3, loss: off}
-                workload: {type: protocol, file: storm.omt, sessions: 3, calls: ['Caller.greet(Host, "hi")']}
+                workload: {type: protocol, file: storm.omt, sessions: 12, calls: ['Caller.greet(Host, "hi")']}
                 """;
 
         assertEquals(2, run("hunt", storm, "--runs", "40", "--to", "{}/found.yaml"), transcript.err());

@@ -91,6 +91,7 @@ class MembersIT {
         awaitListed("bob", true);
         awaitListed("lab", true);
         network.awaitBalance("bob", GRANT_MICROS + 5_000_000, "bob", "lab");
+        network.awaitBalance("lab", GRANT_MICROS, "bob", "lab");
         network.stop("ann");
         network.stop("bob");
         network.start("bob");
