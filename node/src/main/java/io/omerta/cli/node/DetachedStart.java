@@ -52,7 +52,7 @@ record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal termi
             }
             terminal.out().println("started: process " + process.pid() + ", log " + log);
             config.get(ConfigKey.HTTP)
-                    .filter(at -> config.get(ConfigKey.STATUS_PAGE).orElse(!folder.beganOnV3()))
+                    .filter(at -> config.get(ConfigKey.STATUS_PAGE))
                     .ifPresent(at -> terminal.out().println("status page: http://" + AddressText.of(at) + "/"));
             terminal.out().println("your page: run \"omerta open\"");
             if (!ready) {

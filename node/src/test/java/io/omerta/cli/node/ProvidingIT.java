@@ -211,7 +211,7 @@ class ProvidingIT {
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
         }
-        edit("bob", "http: off", "http: '127.0.0.1:" + port + "'");
+        edit("bob", "http: off", "http: '127.0.0.1:" + port + "', status_page: true");
         Guests.copyImage(network.folder("bob").images());
         Files.writeString(
                 folder.resolve("bob/names"), ShortPeerId.of(network.id("ann")).hex() + " <i>ann</i>&amp;\n");

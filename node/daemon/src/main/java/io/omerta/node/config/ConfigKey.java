@@ -364,21 +364,21 @@ public record ConfigKey<T>(
             false,
             Quantity::addressOrOff);
 
-    public static final ConfigKey<Optional<Boolean>> STATUS_PAGE = new ConfigKey<>(
+    public static final ConfigKey<Boolean> STATUS_PAGE = new ConfigKey<>(
             "admin.status_page",
-            "auto, true or false",
-            "auto",
-            "Whether every local user may read the status page, with balances. auto: unless the node was created or joined under protocol v3.",
+            "true or false",
+            "false",
+            "Whether every local user may read the status page, with balance, rentals and jobs.",
             false,
-            ConfigKey::truthOrAuto);
+            Quantity::truth);
 
-    public static final ConfigKey<Optional<Boolean>> MONEY_METRICS = new ConfigKey<>(
+    public static final ConfigKey<Boolean> MONEY_METRICS = new ConfigKey<>(
             "admin.money_metrics",
-            "auto, true or false",
-            "auto",
-            "Whether /metrics has the price factor and debt, which reveal the balance. auto: unless the node was created or joined under protocol v3.",
+            "true or false",
+            "false",
+            "Whether /metrics has the price factor and debt, which reveal the balance to every local user.",
             false,
-            ConfigKey::truthOrAuto);
+            Quantity::truth);
 
     public static final ConfigKey<LogLevel> LOG_LEVEL = new ConfigKey<>(
             "log.level",
@@ -415,14 +415,6 @@ public record ConfigKey<T>(
     public enum LogFormat {
         TEXT,
         JSON
-    }
-
-    private static Optional<Boolean> truthOrAuto(String text) {
-        try {
-            return text.equals("auto") ? Optional.empty() : Optional.of(Quantity.truth(text));
-        } catch (IllegalArgumentException e) {
-            throw new IllegalArgumentException("it is auto, true or false", e);
-        }
     }
 
     private static long uploadLimit(String text) {

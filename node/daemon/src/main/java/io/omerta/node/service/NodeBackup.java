@@ -62,7 +62,6 @@ public final class NodeBackup {
             "steward",
             "omerta.yaml",
             "confinement",
-            "joined-v3",
             TERMS,
             "bootstrap",
             "peers",

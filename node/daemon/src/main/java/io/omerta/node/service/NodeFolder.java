@@ -141,16 +141,6 @@ public record NodeFolder(Path root) {
         return root.resolve("confinement");
     }
 
-    /** Marks a node that joined a network after its move to protocol v3. Its terms are those of the members that moved. */
-    private Path joinedV3() {
-        return root.resolve("joined-v3");
-    }
-
-    /** Whether the node was created or joined under protocol v3, and so keeps its balance from other local users by default. */
-    public boolean beganOnV3() {
-        return Files.exists(joinedV3()) || TermsFile.read(terms()).v3() != null;
-    }
-
     /** Whether a node has yet to be made here. A folder that this user cannot look into is not vacant. */
     public boolean isVacant() {
         return (Files.notExists(chain()) || origin().isMaking()) && !origin().isRestoring();
@@ -301,19 +291,8 @@ public record NodeFolder(Path root) {
             if (terms.v3() == null) {
                 new GrantFile(this).write(details.grantMicros());
             }
-            if (terms.base() != null) {
-                markJoinedV3();
-            }
             return terms;
         });
-    }
-
-    private void markJoinedV3() {
-        try {
-            DurableFile.write(joinedV3(), "");
-        } catch (IOException e) {
-            throw new NodeRefusedException(joinedV3() + ": cannot be written: " + FileTrouble.reason(e), e);
-        }
     }
 
     private void requireNoNode() {

@@ -26,9 +26,8 @@ final class NodeHttp {
     static HttpStatus open(InetSocketAddress where, PrometheusRegistry registry, RunningNode node) {
         NodeAdmin admin = new NodeAdmin(node);
         MarketStatus market = new MarketStatus(node);
-        boolean isPublic = !node.folder().beganOnV3();
-        boolean showsPage = node.config().get(ConfigKey.STATUS_PAGE).orElse(isPublic);
-        boolean showsMoney = node.config().get(ConfigKey.MONEY_METRICS).orElse(isPublic);
+        boolean showsPage = node.config().get(ConfigKey.STATUS_PAGE);
+        boolean showsMoney = node.config().get(ConfigKey.MONEY_METRICS);
         try {
             return HttpStatus.open(where, registry, showsMoney ? Set.of() : MONEY_METRICS, node::troubles)
                     .withPage(showsPage ? () -> page(node, admin, market) : NodeHttp::closedPage);
