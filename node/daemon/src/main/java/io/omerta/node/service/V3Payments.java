@@ -87,8 +87,11 @@ final class V3Payments {
 
     private void requireFunds(long micros) {
         Optional<String> incomplete = new V3Restore(node).awaitMoney(micros);
-        AccountSummary account = ledger.read(own -> own.readings().account(0, Map.of()));
-        if (micros <= account.spendableMicros()) {
+        AccountSummary account = ledger.read(own -> micros <= own.node().spendableMicros()
+                        ? Optional.<AccountSummary>empty()
+                        : Optional.of(own.readings().account(0, Map.of())))
+                .orElse(null);
+        if (account == null) {
             return;
         }
         String next;

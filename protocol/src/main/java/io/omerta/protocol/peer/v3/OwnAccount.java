@@ -1,6 +1,7 @@
 package io.omerta.protocol.peer.v3;
 
 import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
 
 import io.omerta.protocol.v3.ledger.Fact;
 import io.omerta.protocol.v3.node.LedgerNode;
@@ -17,8 +18,8 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An index of the payments and locks that the owner makes or gets, with their sums. A reading costs time for what is recent or
- * unsettled, not for the length of the history. No decision of the node depends on it.
+ * An index of the payments and locks that the owner makes or gets, with their sums. A reading costs time for what is recent, open
+ * or waiting, not for the length of the history or for what is not firm yet. No decision of the node depends on it.
  */
 final class OwnAccount implements Watcher {
     /** Changes are booked in batches, since reading the ledger makes it clear. */
@@ -42,8 +43,13 @@ final class OwnAccount implements Watcher {
     /** Transfers that may stand otherwise than they are booked. */
     private final Map<Hash, Boolean> changed;
 
-    /** Those that were on their chain and not firm when they were booked. */
+    /** Those that were open or waited when they were booked. Release 0.5 also put those here that were not firm. */
     private final Map<Hash, Boolean> unsettled;
+
+    /** Of each income, the part that counted and was not firm when it was booked. */
+    private final Table<Hash, Long> unfirm;
+
+    private final Map<String, Long> unfirmSum;
 
     OwnAccount(PeerId self, LedgerNode node, Deals deals, Store store) {
         this.self = self;
@@ -53,6 +59,8 @@ final class OwnAccount implements Watcher {
         this.sums = store.summary("account.totals", Codec.TEXT, Codec.of(Sums.class));
         this.changed = store.summary("account.changed", Codec.HASH, Codec.FLAG);
         this.unsettled = store.summary("account.open", Codec.HASH, Codec.FLAG);
+        this.unfirm = store.history("account.unfirm", Codec.HASH, Codec.LONG);
+        this.unfirmSum = store.summary("account.unfirm_total", Codec.TEXT, Codec.LONG);
     }
 
     @Override
@@ -84,9 +92,15 @@ final class OwnAccount implements Watcher {
         }
         List<Transfer> transfers = read(changedIds());
         sums.put(ONLY, with(transfers));
+        unfirmSum.put(ONLY, unfirmWith(transfers));
         for (Transfer transfer : transfers) {
             rows.put(transfer.id(), new Row(row(transfer.id()).earlier(), transfer.paidMicros()));
             unsettled.compute(transfer.id(), (id, old) -> isUnsettled(transfer) ? true : null);
+            if (unfirmMicros(transfer) > 0) {
+                unfirm.put(transfer.id(), unfirmMicros(transfer));
+            } else if (unfirm.get(transfer.id()) != null) {
+                unfirm.remove(transfer.id());
+            }
         }
         changed.clear();
     }
@@ -95,14 +109,34 @@ final class OwnAccount implements Watcher {
         return with(read(changedIds()));
     }
 
-    /** The transfers that are open, wait, or are not firm yet. */
+    /** The transfers that are open or wait. */
     List<Transfer> unsettled() {
+        return inFlux().stream().filter(OwnAccount::isUnsettled).toList();
+    }
+
+    /** The income that counts and is not firm yet. */
+    long unfirmMicros() {
+        long micros = unfirmWith(inFlux());
+        return micros < 0 ? Long.MAX_VALUE : micros;
+    }
+
+    private List<Transfer> inFlux() {
         return read(Stream.concat(changedIds().stream(), unsettled.keySet().stream())
-                        .distinct()
-                        .toList())
-                .stream()
-                .filter(OwnAccount::isUnsettled)
-                .toList();
+                .distinct()
+                .toList());
+    }
+
+    /** The sum wraps if the same money goes round often enough, and is right again once that is firm. */
+    private long unfirmWith(List<Transfer> transfers) {
+        long micros = unfirmSum.getOrDefault(ONLY, 0L);
+        for (Transfer transfer : transfers) {
+            micros += unfirmMicros(transfer) - requireNonNullElse(unfirm.get(transfer.id()), 0L);
+        }
+        return micros;
+    }
+
+    private long unfirmMicros(Transfer transfer) {
+        return transfer.payee().equals(self) ? transfer.paidMicros() - transfer.firmMicros() : 0;
     }
 
     /** Those of which the node has heard last. */
@@ -115,7 +149,7 @@ final class OwnAccount implements Watcher {
     }
 
     private static boolean isUnsettled(Transfer transfer) {
-        return transfer.state() != Transfer.State.FIRM && transfer.state() != Transfer.State.DISPLACED;
+        return transfer.state() == Transfer.State.OPEN || transfer.state() == Transfer.State.WAITS;
     }
 
     /** Clearing is put off until a ledger is read, and brings more changes. */

@@ -35,11 +35,10 @@ record Wallets(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Own
         for (Transfer lock : open) {
             spending = spending.changed(lock, 0, lock.signedMicros());
         }
-        long unfirmMicros = sum(received, transfer -> transfer.paidMicros() - transfer.firmMicros());
         return new AccountSummary(
                 account.balanceMicros(),
                 node.spendableMicros(),
-                Math.max(0, account.balanceMicros() - unfirmMicros),
+                Math.max(0, account.balanceMicros() - own.unfirmMicros()),
                 sum(open, lock -> lock.amountMicros() - lock.signedMicros()),
                 sum(received, Transfer::signedMicros),
                 sum(received, Transfer::waitingMicros),
@@ -51,9 +50,7 @@ record Wallets(PeerId self, LedgerNode node, Deals deals, StoredTrust trust, Own
                 charges().feesMicros(),
                 Stream.concat(
                                 own.recent(transfersMax).stream().map(withReceipts),
-                                unsettled.stream()
-                                        .filter(transfer -> transfer.state() != Transfer.State.COUNTS)
-                                        .limit(transfersMax))
+                                unsettled.stream().limit(transfersMax))
                         .distinct()
                         .sorted(Comparator.comparingLong(Transfer::timeMillis).reversed())
                         .toList());

@@ -38,6 +38,51 @@ class ReadingsTest {
         assertTrue(account.addsUp(), account.toString());
     }
 
+    /** The firm balance, as the owner's transfers give it one by one. */
+    private static void assertFirmIsAsListed(Resident owner) {
+        AccountSummary account = owner.ledger().readings().account(Integer.MAX_VALUE, Map.of());
+        long unfirmMicros = account.transfers().stream()
+                .filter(transfer -> transfer.payee().equals(owner.id))
+                .mapToLong(transfer -> transfer.paidMicros() - transfer.firmMicros())
+                .sum();
+        assertEquals(Math.max(0, account.freeMicros() - unfirmMicros), account.firmMicros());
+    }
+
+    @Test
+    void aPaymentAndAWalletReadNoMoreWithManyTransfersThatAreNotFirm() {
+        ByteStore.Use use = new ByteStore.Use();
+        Town town = Town.empty(3, () -> new ByteStore(use));
+        town.get(0).order(new MemberCommand.SetGrant(BALANCE));
+        town.get(0).order(new MemberCommand.Admit(town.ids(1, 3)));
+        town.get(0).order(new LedgerCommand.Abstain(Set.of(Role.WITNESS)));
+        town.run(MINUTE);
+        Resident payer = town.get(1);
+        Resident payee = town.get(2);
+        List<Long> reads = new ArrayList<>();
+        // Whole batches of the index, so that both readings are at the same point of one.
+        for (int payments : List.of(64, 256)) {
+            for (int i = 1; i < payments; i++) {
+                payer.pay(payee, 1);
+                town.run(1);
+            }
+            long before = use.historyReads;
+            payer.pay(payee, 1);
+            account(payer);
+            account(payee);
+            payee.ledger().wallet();
+            reads.add(use.historyReads - before);
+            town.run(1);
+        }
+
+        assertTrue(reads.get(1) <= reads.get(0) + 10, reads.toString());
+        assertEquals(320, finality(town, payer).undecided());
+        assertEquals(BALANCE + 320, account(payee).freeMicros());
+        assertEquals(BALANCE, account(payee).firmMicros());
+        town.get(0).order(new LedgerCommand.Abstain(Set.of()));
+        town.run(HOUR);
+        assertEquals(BALANCE + 320, account(payee).firmMicros());
+    }
+
     @Test
     void lendingIsKeptApartFromGrantsAndGiftsAndGivesTheHours() {
         Town town = Town.founded(4, 4);
@@ -265,10 +310,12 @@ class ReadingsTest {
             }
             assertAddsUp(account(payer));
             assertAddsUp(account(payee));
+            assertFirmIsAsListed(payee);
         }
         town.run(HOUR);
 
         town.assertAgreement();
+        town.residents.forEach(ReadingsTest::assertFirmIsAsListed);
         assertFalse(restored.ledger().readings().repeated(town.nowMillis).isEmpty());
         assertEquals(
                 0,

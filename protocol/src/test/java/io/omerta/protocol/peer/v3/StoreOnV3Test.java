@@ -120,10 +120,13 @@ class StoreOnV3Test {
         rental.stop();
         pause.run();
 
-        // Enough requests for the index of the own account to book them.
+        // Enough requests for the index of the own account to book them, with a lock that is open.
+        Rental open = town.get(1).rent(town.get(0), CREDIT);
+        town.run(2);
         for (int i = 0; i < 70; i++) {
             town.get(1).order(new LedgerCommand.Pay(town.get(0).id, 1, Hash.ofWords(i, 0, 0, 0)));
         }
+        open.stop();
         pause.run();
 
         // Rivals split the witnesses two against two, and one witness signs for both.
