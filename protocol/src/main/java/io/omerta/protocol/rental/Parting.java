@@ -7,6 +7,7 @@ import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
 import java.util.List;
+import java.util.Optional;
 import java.util.function.Predicate;
 
 /** Ends rentals with peers that are about to be disconnected for good, while their locks can still be closed. */
@@ -24,13 +25,10 @@ public final class Parting {
     /** The same where another transaction closes locks. */
     public static List<SessionCommand> commands(
             SessionKey key, MachineView machine, Predicate<PeerId> isCutOff, ShippedTransactions closing) {
-        boolean isProvider = key.role().equals(PROVIDER);
+        boolean isProvider = isProviders(key);
         if (!key.transaction().equals(ShippedTransactions.METERING.id())
-                || !(isProvider || key.role().equals(CONSUMER))
-                || machine.state().initial()
                 || machine.state().terminal()
-                || !(machine.variable(isProvider ? "consumer" : "provider") instanceof PeerId other
-                        && isCutOff.test(other))) {
+                || !isWith(key, machine, isCutOff)) {
             return List.of();
         }
         SessionCommand stop = new SessionCommand.Trigger(
@@ -40,8 +38,31 @@ public final class Parting {
                 : List.of(stop);
     }
 
+    /**
+     * The state machine that closes the lock of a rental with such a peer. It has to be awaited whoever has ended the rental, and also if
+     * that was before the peer was cut off.
+     */
+    public static Optional<SessionKey> awaited(
+            SessionKey key, MachineView machine, Predicate<PeerId> isCutOff, ShippedTransactions closing) {
+        boolean hasLock = key.transaction().equals(ShippedTransactions.METERING.id())
+                || key.transaction().equals(closing.id());
+        return hasLock && isWith(key, machine, isCutOff) ? Optional.of(closing(key, closing)) : Optional.empty();
+    }
+
+    /** Whether this side sends the closing. */
+    public static boolean isProviders(SessionKey key) {
+        return key.role().equals(PROVIDER);
+    }
+
+    private static boolean isWith(SessionKey key, MachineView machine, Predicate<PeerId> peers) {
+        return (isProviders(key) || key.role().equals(CONSUMER))
+                && !machine.state().initial()
+                && machine.variable(isProviders(key) ? "consumer" : "provider") instanceof PeerId other
+                && peers.test(other);
+    }
+
     /** The same side's state machine that closes the lock. */
-    public static SessionKey closing(SessionKey metering, ShippedTransactions closing) {
+    private static SessionKey closing(SessionKey metering, ShippedTransactions closing) {
         return new SessionKey(closing.id(), metering.session(), metering.role());
     }
 

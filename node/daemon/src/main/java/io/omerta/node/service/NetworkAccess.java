@@ -13,6 +13,7 @@ import io.omerta.protocol.members.SharedKey;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.rental.Parting;
 import io.omerta.protocol.session.NodeIdentity;
+import io.omerta.protocol.session.SessionCommand;
 import io.omerta.protocol.session.SessionKey;
 import io.omerta.protocol.transaction.ShippedTransactions;
 import io.omerta.protocol.wire.ByteString;
@@ -26,7 +27,9 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.locks.LockSupport;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Applies {@link KeyAccess} on a live node: keeps the key files, the mesh and the rentals in step with the member list. Thread-safe. */
@@ -34,7 +37,8 @@ final class NetworkAccess implements AutoCloseable {
     private static final Duration PERIOD = Duration.ofSeconds(1);
     private static final int NOTICES_MAX = 4;
     private static final int CONTRADICTING_MAX = 16;
-    private static final Duration CLOSING_PATIENCE = Duration.ofSeconds(5);
+    private static final Duration CLOSING_PATIENCE = Duration.ofSeconds(15);
+    private static final Duration DELIVERY = Duration.ofSeconds(2);
     private static final long POLL_NANOS = 50_000_000;
 
     private record Notice(PeerId from, ByteString list) {}
@@ -188,21 +192,36 @@ final class NetworkAccess implements AutoCloseable {
 
     /** Without its closing, a lock would tie up the consumer's money for the grace period. */
     private void endRentals(Predicate<PeerId> isCutOff) {
-
         rentals.releaseAll(isCutOff);
         SessionBook book = node.peer().book();
         ShippedTransactions closing = node.peer().terms().closing();
-        Set<SessionKey> open = new HashSet<>();
-        book.machines().forEach((key, machine) -> Parting.commands(key, machine, isCutOff, closing)
-                .forEach(command -> {
-                    if (node.peer().command(command)) {
-                        open.add(Parting.closing(key, closing));
-                    }
-                }));
+        Set<SessionKey> stopped = new HashSet<>();
+        Supplier<Stream<SessionKey>> closings = () -> book.machines().entrySet().stream()
+                .flatMap(each ->
+                        Parting.awaited(each.getKey(), each.getValue(), isCutOff.and(node::isConnected), closing)
+                                .stream());
+        waitWhile(CLOSING_PATIENCE, () -> {
+            // In each round, since a lock that was being made begins its session meanwhile.
+            book.machines().forEach((key, machine) -> {
+                List<SessionCommand> commands = Parting.commands(key, machine, isCutOff, closing);
+                if (!commands.isEmpty()
+                        && !stopped.contains(key)
+                        && commands.stream().allMatch(node.peer()::command)) {
+                    stopped.add(key);
+                }
+            });
+            return closings.get()
+                    .anyMatch(key -> book.machine(key).filter(Parting::isClosed).isEmpty());
+        });
+        // A closing leaves this node only when it is on the disk, and is lost with the link until it has arrived.
+        var unused = node.peer().lookWhenSynced(Peer::members).join();
+        waitWhile(DELIVERY, () -> closings.get().anyMatch(Parting::isProviders));
+    }
+
+    private void waitWhile(Duration patience, BooleanSupplier condition) {
         long began = System.nanoTime();
-        while (!open.isEmpty() && !closed && System.nanoTime() - began < CLOSING_PATIENCE.toNanos()) {
+        while (condition.getAsBoolean() && !closed && System.nanoTime() - began < patience.toNanos()) {
             LockSupport.parkNanos(POLL_NANOS);
-            open.removeIf(key -> book.machine(key).filter(Parting::isClosed).isPresent());
         }
     }
 

@@ -21,6 +21,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.time.Duration;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -136,5 +138,33 @@ class V3RentalsIT {
 
         assertTrue(why.contains("Set the computer's time"), why);
         assertEquals(GRANT, net.balanceMicros(bob, bob.peerId()));
+    }
+
+    /** The node releases its VMs first, so the session has ended, and only its closing is missing. */
+    @Test
+    void anExpulsionWaitsForTheClosingOfASlowProvider() throws Exception {
+        Payment payment = new MeteredPayment(ann.peer(), ann::isConnected);
+        ByteString salt = RentingSteps.salt();
+        Hash session = SessionId.of(ann.peerId(), salt, new Sha256Hasher());
+        long before = net.balanceMicros(ann, ann.peerId());
+        payment.begin(new Payment.Purchase(session, salt, lab.peerId(), 60_000_000, 6_000_000, false));
+        TestNodes.await(() -> payment.standing(session).stage() == Payment.Stage.RUNNING);
+        CompletableFuture<Boolean> goesOn = new CompletableFuture<>();
+        var busy = lab.peer().look(peer -> goesOn.join());
+        payment.end(session);
+        TestNodes.await(() -> payment.standing(session).stage() == Payment.Stage.SETTLING);
+
+        CompletableFuture<?> expelled = CompletableFuture.runAsync(
+                () -> net.ask(ann, "expel", "peers", List.of(lab.peerId().toHex())));
+        // The provider is busy for two seconds, or until the steward has given up on it.
+        var unused = expelled.whenComplete((done, failed) -> goesOn.complete(true));
+        goesOn.completeOnTimeout(true, 2, TimeUnit.SECONDS);
+        expelled.join();
+        busy.join();
+
+        assertEquals(Payment.Stage.OVER, payment.standing(session).stage());
+        assertEquals(before - payment.standing(session).paidMicros() - FEE, net.balanceMicros(ann, ann.peerId()));
+        assertEquals("0", net.ask(ann, "wallet").path("locked_credits").asText());
+        TestNodes.await(() -> !ann.isConnected(lab.peerId()));
     }
 }
