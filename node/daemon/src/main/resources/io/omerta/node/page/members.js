@@ -106,7 +106,9 @@ onSubmit(admit, async () => {
 
 const expel = formOf('expel');
 actions.expel = async id => {
-  const unlisted = waiting(await choose('expel', 'Expel', id)).filter(member => member.short_id !== id);
+  const now = await choose('expel', 'Expel', id);
+  const unlisted = waiting(now).filter(member => member.short_id !== id);
+  byId('expel-rental').hidden = !now.owner.earnings.rentals.some(rental => rental.running && rental.short_id === id);
   byId('expel-others').hidden = unlisted.length === 0;
   show('unlisted', 'Also lock out those who are not admitted yet: ' + unlisted.map(member => member.name || member.short_id).join(', '));
   ask(expel);
