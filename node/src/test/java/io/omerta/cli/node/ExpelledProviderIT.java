@@ -1,9 +1,11 @@
 package io.omerta.cli.node;
 
+import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.machine.Guests;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
@@ -14,7 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What a queued job and its only provider say after the steward has expelled that provider. */
+/** What is offered before an admission, and after an expulsion. */
 @Timeout(300)
 class ExpelledProviderIT {
     @TempDir
@@ -27,6 +29,27 @@ class ExpelledProviderIT {
                     .asText();
         } catch (IOException starting) {
             return "";
+        }
+    }
+
+    @Test
+    void aFreeOfferComesWithTheAdmission() throws Exception {
+        Guests.qemu();
+        try (LocalNetwork network = new LocalNetwork(temporary)) {
+            network.found("ann");
+            network.configure("ann", "{kind: qemu, allow_unconfined: true, price: 0}");
+            network.start("ann");
+            network.join("bob", "ann");
+
+            network.await("bob is told why", () -> network.machine("bob", "request", "--time", "8h")
+                    .err()
+                    .contains("omerta node admit " + network.shortId("bob")));
+            assertEquals(
+                    "no reachable peer offers VMs",
+                    network.machine("bob", "offers").succeeded().strip());
+
+            network.admit("ann", "bob");
+            assertTrue(network.machine("bob", "offers").succeeded().contains("free lease"));
         }
     }
 

@@ -1,5 +1,6 @@
 package io.omerta.cli.node;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
@@ -19,7 +20,7 @@ class UnconfinedProviderIT {
     Path folder;
 
     @Test
-    void aNewNodeRefusesUnlessAllowedAndAnOlderOneWarns() throws Exception {
+    void aNodeRefusesUnlessItsOwnerAllowsIt() throws Exception {
         Guests.qemu();
         assertTrue(Files.writeString(folder.resolve("bwrap"), "#!/bin/sh\nexit 1\n")
                 .toFile()
@@ -32,6 +33,7 @@ class UnconfinedProviderIT {
                 folder.resolve("ann").toString()));
         try (LocalNetwork network = new LocalNetwork(folder)) {
             network.found("ann");
+            assertFalse(Files.exists(folder.resolve("ann/confinement")), "like a folder of release 0.3");
             network.configure("ann", "{kind: qemu}");
             Process refused = new ProcessBuilder(start)
                     .redirectInput(new File("/dev/null"))
@@ -44,11 +46,6 @@ class UnconfinedProviderIT {
             network.configure("ann", "{kind: qemu, allow_unconfined: true}");
             network.spawn("ann", start);
             assertTrue(network.warnings("ann").contains("not confined"));
-            network.kill("ann");
-
-            network.configure("ann", "{kind: qemu}");
-            Files.delete(folder.resolve("ann/confinement"));
-            network.spawn("ann", start);
             assertTrue(network.warnings("ann").contains("bwrap-userns-restrict"));
         }
     }

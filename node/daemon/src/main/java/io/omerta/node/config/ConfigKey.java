@@ -200,7 +200,7 @@ public record ConfigKey<T>(
             "machines.price",
             "credits",
             "1",
-            "Hourly price of a VM. If all three prices are 0, VMs are lent free.",
+            "Hourly price of a VM. If all three prices are 0, VMs are lent free, and only to admitted members and to the peers in free_for and consumers.",
             true,
             Offering::credits);
     public static final ConfigKey<Long> MACHINES_PRICE_PER_CPU = new ConfigKey<>(
@@ -344,7 +344,7 @@ public record ConfigKey<T>(
             "machines.allow_unconfined",
             "true or false",
             "false",
-            "Whether VMs may run without bubblewrap or QEMU's sandbox. If unset, a node whose folder lacks the marker file \"confinement\" only warns.",
+            "Whether VMs may run without bubblewrap or QEMU's sandbox.",
             false,
             Quantity::truth);
 

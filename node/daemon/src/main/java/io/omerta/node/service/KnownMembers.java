@@ -2,6 +2,8 @@ package io.omerta.node.service;
 
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.rent.consumer.Members;
+import io.omerta.protocol.members.Membership;
+import io.omerta.protocol.wire.PeerId;
 import org.jspecify.annotations.Nullable;
 
 /** The names and the member list of a running node, for its rentals and jobs. */
@@ -40,5 +42,15 @@ final class KnownMembers implements Members {
     public String ownExclusion() {
         NetworkAccess now = access;
         return now == null ? "" : now.out().orElse("");
+    }
+
+    /** Whether a peer is the steward or on its list, or the network has no steward. Nobody is before the list is open. */
+    boolean isAdmitted(PeerId peer) {
+        NetworkAccess now = access;
+        if (now == null) {
+            return false;
+        }
+        Membership list = now.get().list();
+        return list.steward().map(peer::equals).orElse(true) || list.isListed(peer);
     }
 }

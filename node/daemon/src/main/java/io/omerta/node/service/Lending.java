@@ -57,7 +57,7 @@ public final class Lending {
 
     /** Why a node that does not lend cannot begin to. */
     private Optional<String> obstacle(NodeConfig config) {
-        return node.providing().hasVms() ? Optional.empty() : RentingSettings.obstacle(config, node.folder());
+        return node.providing().hasVms() ? Optional.empty() : RentingSettings.obstacle(config);
     }
 
     /**

@@ -36,7 +36,7 @@ final class LiveConfig {
 
     /** @throws NodeRefusedException if the configured VMs cannot run here */
     void requirePrograms() {
-        unconfined = RentingSettings.requirePrograms(config, folder);
+        unconfined = RentingSettings.requirePrograms(config);
         unconfined.ifPresent(log::warn);
     }
 
@@ -69,7 +69,7 @@ final class LiveConfig {
     private void beginLending(RentalServices office, NodeConfig read, NodeConfig next) {
         NodeConfig before = config;
         try {
-            Optional<String> weakness = RentingSettings.requirePrograms(read, folder);
+            Optional<String> weakness = RentingSettings.requirePrograms(read);
             config = next;
             office.beginLending(read.get(ConfigKey.MACHINES_ARCHITECTURE));
             unconfined = weakness;

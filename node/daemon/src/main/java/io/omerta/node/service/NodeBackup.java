@@ -61,7 +61,6 @@ public final class NodeBackup {
             "earnings",
             "steward",
             "omerta.yaml",
-            "confinement",
             TERMS,
             "bootstrap",
             "peers",

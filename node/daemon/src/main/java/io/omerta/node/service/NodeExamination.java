@@ -88,7 +88,7 @@ public final class NodeExamination {
         }
         isGood("disk", () -> requireRoom(folder));
         if (hasConfig) {
-            isGood("machines", () -> RentingSettings.requirePrograms(NodeConfig.read(folder.config()), folder));
+            isGood("machines", () -> RentingSettings.requirePrograms(NodeConfig.read(folder.config())));
         }
         // Under protocol v3 neither an early clock nor a restore keeps a node from paying.
         if (!isV3 && hasConfig && hasIdentity && hasJournal) {

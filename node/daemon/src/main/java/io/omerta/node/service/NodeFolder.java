@@ -136,11 +136,6 @@ public record NodeFolder(Path root) {
         return root.resolve("images");
     }
 
-    /** Marks a node that refuses by default to run VMs unconfined. Older nodes lack it and keep working. */
-    Path confinement() {
-        return root.resolve("confinement");
-    }
-
     /** Whether a node has yet to be made here. A folder that this user cannot look into is not vacant. */
     public boolean isVacant() {
         return (Files.notExists(chain()) || origin().isMaking()) && !origin().isRestoring();
@@ -319,7 +314,6 @@ public record NodeFolder(Path root) {
     public void found(Chain chain, NetworkTerms terms) {
         try {
             DurableFile.write(config(), NodeConfig.template());
-            DurableFile.write(confinement(), "");
         } catch (IOException e) {
             throw new NodeRefusedException(config() + ": cannot be written: " + FileTrouble.reason(e), e);
         }

@@ -95,7 +95,7 @@ final class Providing {
     }
 
     private OfferTerms offered() {
-        OfferTerms configured = RentingSettings.offered(config.get(), names::holderOf);
+        OfferTerms configured = RentingSettings.offered(config.get(), names::holderOf, members::isAdmitted);
         OfferTerms terms =
                 market.scale().map(configured::scaled).orElse(configured).during(rules.at(localTime()));
         return isDraining || isStopping ? terms.withdrawn() : pause.isOn() ? terms.paused() : terms;

@@ -14,12 +14,13 @@ import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.offer.Sharing;
 import io.omerta.protocol.rental.Occupancy;
 import io.omerta.protocol.wire.Hash;
+import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.function.UnaryOperator;
 
 /** What the configuration says about machines, as their parts of the node want it. */
@@ -35,37 +36,34 @@ final class RentingSettings {
      *
      * @throws NodeRefusedException if the offered VMs cannot or may not run here
      */
-    static Optional<String> requirePrograms(NodeConfig config, NodeFolder folder) {
+    static Optional<String> requirePrograms(NodeConfig config) {
         if (kind(config) != RentalServices.Kind.QEMU) {
             return Optional.empty();
         }
         try {
-            return weakness(config, folder);
+            return weakness(config);
         } catch (IOException e) {
             throw new NodeRefusedException("machines.kind is qemu, but " + e.getMessage(), e);
         }
     }
 
     /** Why QEMU's VMs cannot or may not run here, with the remedy. */
-    static Optional<String> obstacle(NodeConfig config, NodeFolder folder) {
+    static Optional<String> obstacle(NodeConfig config) {
         try {
-            var unused = weakness(config, folder);
+            var unused = weakness(config);
             return Optional.empty();
         } catch (IOException e) {
             return Optional.of(String.valueOf(e.getMessage()));
         }
     }
 
-    private static Optional<String> weakness(NodeConfig config, NodeFolder folder) throws IOException {
+    private static Optional<String> weakness(NodeConfig config) throws IOException {
         QemuCheck check = QemuCheck.find(config.get(ConfigKey.MACHINES_ARCHITECTURE));
         if (config.get(ConfigKey.MACHINES_DISK) > 0) {
             check.requireDisks();
         }
-        boolean allowed = config.isGiven(ConfigKey.MACHINES_ALLOW_UNCONFINED)
-                ? config.get(ConfigKey.MACHINES_ALLOW_UNCONFINED)
-                : Files.notExists(folder.confinement());
         Optional<String> weakness = check.weakness();
-        if (weakness.isPresent() && !allowed) {
+        if (weakness.isPresent() && !config.get(ConfigKey.MACHINES_ALLOW_UNCONFINED)) {
             throw new IOException(weakness.get() + "; or accept the risk with machines.allow_unconfined: true");
         }
         return weakness;
@@ -83,12 +81,13 @@ final class RentingSettings {
                 .with(ConfigKey.MACHINES_ALLOW_UNCONFINED, read.get(ConfigKey.MACHINES_ALLOW_UNCONFINED));
     }
 
+    /** For its prices and sizes: nobody counts as admitted. */
     static OfferTerms offered(NodeConfig config) {
-        return offered(config, name -> Optional.empty());
+        return offered(config, name -> Optional.empty(), peer -> false);
     }
 
     /** @param ids the short id of the peer that has a name */
-    static OfferTerms offered(NodeConfig config, Function<String, Optional<String>> ids) {
+    static OfferTerms offered(NodeConfig config, Function<String, Optional<String>> ids, Predicate<PeerId> isAdmitted) {
         // The initial count is meant for virtual machines; a network for tests has many sessions at once.
         boolean unbounded = kind(config) == RentalServices.Kind.PROCESS && !config.isGiven(ConfigKey.MACHINES_COUNT);
         UnaryOperator<List<String>> resolved = peers ->
@@ -107,7 +106,8 @@ final class RentingSettings {
                         new Audience(
                                 config.get(ConfigKey.MACHINES_CONSUMERS).map(resolved),
                                 resolved.apply(config.get(ConfigKey.MACHINES_FREE_FOR)),
-                                config.get(ConfigKey.MACHINES_OWN_USE)),
+                                config.get(ConfigKey.MACHINES_OWN_USE),
+                                isAdmitted),
                         config.get(ConfigKey.MACHINES_IMAGES).stream()
                                 .map(key -> Hash.of(HexFormat.of().parseHex(key)))
                                 .toList(),

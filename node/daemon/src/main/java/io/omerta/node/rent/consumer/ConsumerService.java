@@ -10,6 +10,7 @@ import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.offer.Asking;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.Offer;
+import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.offer.PartFetch;
 import io.omerta.node.rent.offer.QueuePlace;
 import io.omerta.node.rent.payment.Payment;
@@ -27,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
@@ -78,6 +80,7 @@ public final class ConsumerService implements AutoCloseable {
     private final OfferedInputs inputs;
     private final Rentals rentals;
     private final Map<Hash, PeerId> reserving = new ConcurrentHashMap<>();
+    private volatile boolean lacksAdmission;
 
     /**
      * Goes on with the machines that an earlier life of the node has rented.
@@ -134,7 +137,16 @@ public final class ConsumerService implements AutoCloseable {
 
     /** Asks all peers that can be reached what they offer; the cheapest first, then the nearest. */
     public List<Offer> offers() {
-        return OfferSurvey.of(ports);
+        AtomicBoolean refused = new AtomicBoolean();
+        List<Offer> offers =
+                OfferSurvey.of(ports, why -> refused.compareAndSet(false, why.equals(OfferTerms.ONLY_MEMBERS)));
+        lacksAdmission = refused.get();
+        return offers;
+    }
+
+    /** Whether the latest {@link #offers} lack one because this node is not on the member list. */
+    boolean lacksAdmission() {
+        return lacksAdmission;
     }
 
     /** The peers that can be reached, without this node. */

@@ -9,6 +9,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Consumer;
 
 /** Asks peers what they rent out. */
 final class OfferSurvey {
@@ -16,10 +17,15 @@ final class OfferSurvey {
 
     private OfferSurvey() {}
 
-    /** The offers of all peers that can be reached; the cheapest first, then the nearest, but another's before this node's own. */
-    static List<Offer> of(ConsumerService.Ports ports) {
-        List<CompletableFuture<Optional<Offer>>> asked =
-                ports.neighbours().get().stream().map(peer -> ask(ports, peer)).toList();
+    /**
+     * The offers of all peers that can be reached; the cheapest first, then the nearest, but another's before this node's own.
+     *
+     * @param refused is told why a peer makes none
+     */
+    static List<Offer> of(ConsumerService.Ports ports, Consumer<String> refused) {
+        List<CompletableFuture<Optional<Offer>>> asked = ports.neighbours().get().stream()
+                .map(peer -> ask(ports, peer, refused))
+                .toList();
         return asked.stream()
                 .flatMap(answer -> answer.join().stream())
                 .filter(Offer::isPossible)
@@ -30,7 +36,8 @@ final class OfferSurvey {
     }
 
     /** Nothing if the peer does not rent out, or not to this node, or does not answer. */
-    private static CompletableFuture<Optional<Offer>> ask(ConsumerService.Ports ports, PeerId peer) {
+    private static CompletableFuture<Optional<Offer>> ask(
+            ConsumerService.Ports ports, PeerId peer, Consumer<String> refused) {
         long began = System.nanoTime();
         return ports.asking()
                 .ask(
@@ -40,8 +47,13 @@ final class OfferSurvey {
                                 .with("architectures", Value.Bool.TRUE)
                                 .encode(),
                         PATIENCE)
-                .thenApply(answer -> Optional.ofNullable(Note.read(answer))
-                        .filter(note -> note.about().equals("offer"))
+                .thenApply(answer -> Optional.ofNullable(Note.read(answer)))
+                .whenComplete((answer, silent) -> {
+                    if (silent == null) {
+                        answer.map(Note::refusal).filter(why -> !why.isEmpty()).ifPresent(refused);
+                    }
+                })
+                .thenApply(answer -> answer.filter(note -> note.about().equals("offer"))
                         .filter(note -> note.truth("lease") == (note.number("micros_per_hour") == 0))
                         .map(note -> ports.payment().canRenew() || note.truth("lease")
                                 ? note

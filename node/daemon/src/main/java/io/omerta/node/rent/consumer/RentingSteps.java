@@ -79,7 +79,12 @@ public final class RentingSteps {
                 .filter(ranked -> ranked.offer().suits(bounded))
                 .toList();
         if (suiting.isEmpty()) {
-            throw Offer.noneSuits(offers, wish, tenant.ownPrice());
+            RentException none = Offer.noneSuits(offers, wish, tenant.ownPrice());
+            throw tenant.lacksAdmission()
+                    ? new RentException(none.getMessage()
+                            + "\nfree VMs are lent only to admitted members; ask the steward to run \"omerta node admit "
+                            + ShortPeerId.of(ports.self()).hex() + "\"")
+                    : none;
         }
         int number = tenant.rentals()
                 .networks()

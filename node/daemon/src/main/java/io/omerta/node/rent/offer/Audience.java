@@ -4,6 +4,7 @@ import io.omerta.node.identity.ShortPeerId;
 import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /**
@@ -12,9 +13,21 @@ import java.util.stream.Stream;
  * @param consumers empty for all members
  * @param freeFor who gets free leases
  * @param owner whether the node may use its own VMs
+ * @param isAdmitted whether a peer is on the member list, or the network has none
  */
-public record Audience(Optional<List<String>> consumers, List<String> freeFor, boolean owner) {
+public record Audience(
+        Optional<List<String>> consumers, List<String> freeFor, boolean owner, Predicate<PeerId> isAdmitted) {
     public static final Audience ALL = new Audience(Optional.empty(), List.of(), true);
+
+    /** In a network without a member list. */
+    public Audience(Optional<List<String>> consumers, List<String> freeFor, boolean owner) {
+        this(consumers, freeFor, owner, peer -> true);
+    }
+
+    /** Whether the steward has admitted a peer or the owner has named it. Anybody else may only have come by a forwarded invite. */
+    public boolean knows(PeerId peer) {
+        return isAdmitted.test(peer) || isFreeFor(peer) || lists(consumers.orElse(List.of()), peer);
+    }
 
     public boolean includes(PeerId peer) {
         return consumers.map(listed -> lists(listed, peer)).orElse(true);

@@ -30,6 +30,9 @@ public record OfferTerms(
         Availability availability,
         Optional<BalancePrice> scale,
         Sharing sharing) {
+    /** Why a peer that is not admitted gets no offer. */
+    public static final String ONLY_MEMBERS = "it lends only to admitted members";
+
     public OfferTerms {
         parts = List.copyOf(parts);
     }
@@ -160,13 +163,17 @@ public record OfferTerms(
 
     /** Why a consumer gets no offer, or an empty text. It does not tell what the owner is doing. */
     public String excludes(PeerId consumer) {
-        return count == 0 || !availability.isOpen()
-                ? "its owner has paused it"
-                : serves(consumer) ? "" : "it does not serve you";
+        if (count == 0 || !availability.isOpen()) {
+            return "its owner has paused it";
+        }
+        if (!serves(consumer)) {
+            return "it does not serve you";
+        }
+        return price.isFree() && !isFreeFor(consumer) ? ONLY_MEMBERS : "";
     }
 
     public boolean isFreeFor(PeerId consumer) {
-        return price.isFree() || audience.isFreeFor(consumer);
+        return price.isFree() ? audience.knows(consumer) : audience.isFreeFor(consumer);
     }
 
     public boolean serves(PeerId consumer) {

@@ -25,6 +25,7 @@ import io.omerta.node.rent.offer.OfferTerms;
 import io.omerta.node.rent.offer.PartFetch;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
+import io.omerta.protocol.wire.Value;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Files;
@@ -32,6 +33,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
@@ -360,5 +362,35 @@ class ProviderServiceTest {
         assertEquals(
                 "it runs arm64, and the image is for amd64",
                 reserve(SESSION, 1, 3_600, 2_000_000).refusal());
+    }
+
+    private void lendFreeTo(Audience audience) {
+        terms.set(new OfferTerms(
+                1, new MachineSize(2, MEMORY), 2, HourlyPrice.flat(0), audience, List.of(), true, Availability.ALWAYS));
+    }
+
+    @Test
+    void aStrangerGetsNoFreeVm() throws IOException {
+        lendFreeTo(new Audience(Optional.empty(), List.of(), false, OTHER::equals));
+        Note question = Note.about("offers").with("leases", Value.Bool.TRUE);
+
+        assertEquals(
+                OfferTerms.ONLY_MEMBERS, landlord.answer(CONSUMER, question).refusal());
+        assertEquals(OfferTerms.ONLY_MEMBERS, reserve(SESSION, 1, 3_600, 0).refusal());
+        assertEquals(OfferTerms.ONLY_MEMBERS, reserve(SESSION, 1, 3_600, 5).refusal());
+        assertTrue(landlord.answer(OTHER, question).truth("lease"));
+    }
+
+    @ParameterizedTest
+    @CsvSource({"admitted", "free_for", "consumers"})
+    void aFreeVmGoesToWhomTheStewardOrTheOwnerHasNamed(String how) throws IOException {
+        List<String> named = List.of(CONSUMER.toHex());
+        lendFreeTo(new Audience(
+                Optional.of(named).filter(peers -> how.equals("consumers")),
+                how.equals("free_for") ? named : List.of(),
+                false,
+                peer -> how.equals("admitted")));
+
+        assertEquals("", reserve(SESSION, 1, 3_600, 0).refusal());
     }
 }
