@@ -49,6 +49,11 @@ def test_a_download_reports_stale_files_keeps_them_and_writes_the_table(fake, vi
         (tmp_path / name).parent.mkdir(parents=True, exist_ok=True)
         (tmp_path / name).write_text(name)
 
+    with pytest.raises(FileExistsError, match="another job"):
+        Node(fake.folder).job("a").download(got)
+    assert not (got / "0.out").exists()
+    (got / ".omerta-job").write_text("abc\n")
+
     with pytest.warns(UserWarning, match="deep/partial"):
         stale = Node(fake.folder).job("a").download(got)
 
@@ -61,10 +66,23 @@ def test_a_download_reports_stale_files_keeps_them_and_writes_the_table(fake, vi
     ]
 
 
-def test_a_retry_warns_of_changed_inputs(fake, view):
-    view |= {"changed_inputs": ["work.sh"], "sources": {"local": "/study", "paths": ["work.sh", "data"]}}
-    with pytest.warns(UserWarning, match=r"work\.sh.*inputs=\['work.sh', 'data'\]\) in /study"):
-        Node(fake.folder).job("a").retry()
+def test_a_folder_with_the_results_of_another_job_is_refused(fake, view, tmp_path):
+    for name in ("0.out", "0.err"):
+        (tmp_path / name).write_text(name)
+    Node(fake.folder).job("a").download(tmp_path / "got")
+    Node(fake.folder).job("a").download(tmp_path / "got")
+    view["id"] = "def"
+    with pytest.raises(FileExistsError, match="the job abc"):
+        Node(fake.folder).job("d").download(tmp_path / "got")
+
+
+def test_private_files_are_named_and_a_retry_can_ask_for_the_stored_inputs(fake, view, caplog):
+    view |= {"left_out": ["project/.env"], "left_out_count": 1}
+    job = Node(fake.folder).submit("true", inputs="project")
+    assert job.left_out == ["project/.env"]
+    assert "project/.env" in caplog.text
+    job.retry(stored_inputs=True)
+    assert fake.requests["job_retry"]["stored_inputs"] is True
 
 
 def test_an_offer_has_its_rank_and_complaints(fake):

@@ -92,3 +92,11 @@ def provider_names(answer: Json) -> tuple[str, str]:
 def _printable(text: str) -> str:
     """Drop control characters: providers write parts of these texts, which reach a terminal."""
     return "".join(each for each in text if each.isprintable() or each in "\n\t")
+
+
+def left_out(answer: Json) -> list[str]:
+    """Log and return the private files that a transfer has not sent; the node lists up to 100."""
+    names: list[str] = answer.get("left_out", [])
+    if names:
+        log.warning("left out as private (%d): %s", answer["left_out_count"], ", ".join(names))
+    return names

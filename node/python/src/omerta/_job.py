@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import Literal, Unpack, cast
 
 from omerta import _options, _results
-from omerta._connection import Json, ask, log, provider_names
+from omerta._connection import Json, ask, left_out, log, provider_names
 from omerta._options import Credits, VMOptions
 
 _POLL_SECONDS = 0.5
@@ -28,7 +28,7 @@ _VM_FIELDS = {
 class JobOptions(VMOptions, total=False):
     """The options of `omerta swarm run`, with the same defaults. `budget` is its `--sum`.
 
-    `.git`, `.env` and `.env.*` are sent only if they are themselves in `inputs`. `.gitignore` is not read.
+    `.git`, `.env`, `.env.*` and what Git ignores are sent only if they are themselves in `inputs`.
     """
 
     count: int
@@ -103,11 +103,15 @@ class JobStatus:
 
 
 class Job:
-    """A batch job, from `Node.submit` or `Node.job`."""
+    """A batch job, from `Node.submit` or `Node.job`.
 
-    def __init__(self, socket: Path, id: str) -> None:
+    `left_out` names the private files that the last `submit` or `retry` of this object has not sent.
+    """
+
+    def __init__(self, socket: Path, id: str, left_out: Sequence[str] = ()) -> None:
         self._socket = socket
         self.id = id
+        self.left_out = list(left_out)
 
     def __repr__(self) -> str:
         return f"Job({self.id!r})"
@@ -158,23 +162,23 @@ class Job:
     def download(self, folder: str | os.PathLike[str]) -> list[Path]:
         """Copy TASK.out, TASK.err and the files in TASK/ of every task that has ended, and write tasks.csv.
 
-        Files of an earlier run or job that lie among them are kept. They are returned, and named in a warning.
+        A folder with another job's results is refused with FileExistsError. Other files among the results, such as
+        those from before a retry, are kept. They are returned, and named in a warning.
         """
         stale = _results.download(ask(self._socket, "job", id=self.id), Path(folder))
         if stale:
             warnings.warn(f"these files are not results of the job {self.id}: {_some(stale)}", stacklevel=2)
         return stale
 
-    def retry(self, command: str | Sequence[str] | None = None, **options: Unpack[JobOptions]) -> None:
-        """Run the failed and unfinished tasks again. What is left out keeps its value, and so do the inputs."""
-        view = ask(self._socket, "job_retry", id=self.id, **_fields(command, options))
-        if changed := view.get("changed_inputs"):
-            sources = view["sources"]
-            warnings.warn(
-                f"the retry uses the old copies of inputs that have changed: {_some(changed)}; "
-                f"to send the new ones, call end() and then retry(inputs={sources['paths']}) in {sources['local']}",
-                stacklevel=2,
-            )
+    def retry(
+        self, command: str | Sequence[str] | None = None, *, stored_inputs: bool = False, **options: Unpack[JobOptions]
+    ) -> None:
+        """Run the failed and unfinished tasks again. What is left out keeps its value.
+
+        If an input has changed, give `inputs` again, or `stored_inputs=True` to use the job's copies.
+        """
+        fields = _fields(command, options) | ({"stored_inputs": True} if stored_inputs else {})
+        self.left_out = left_out(ask(self._socket, "job_retry", id=self.id, **fields))
 
     def end(self) -> None:
         """Release the job's VMs. Finished results are kept."""

@@ -9,7 +9,15 @@ from pathlib import Path
 from typing import Unpack
 
 from omerta import _options
-from omerta._connection import API_VERSION, Connection, NodeUnavailableError, OmertaError, ask, provider_names
+from omerta._connection import (
+    API_VERSION,
+    Connection,
+    NodeUnavailableError,
+    OmertaError,
+    ask,
+    left_out,
+    provider_names,
+)
 from omerta._job import Job, JobOptions, submission
 from omerta._options import Credits, VMOptions
 from omerta._pool import Pool
@@ -137,7 +145,8 @@ class Node:
 
     def submit(self, command: str | Sequence[str], **options: Unpack[JobOptions]) -> Job:
         """Start a batch job. It goes on when this program ends."""
-        return Job(self._socket, ask(self._socket, "job_submit", **submission(command, options))["id"])
+        view = ask(self._socket, "job_submit", **submission(command, options))
+        return Job(self._socket, view["id"], left_out(view))
 
     def job(self, id: str) -> Job:
         """Find a job by the start of its id."""

@@ -12,12 +12,15 @@ from omerta._connection import Json
 
 _COLUMNS = ("task", "exit_code", "seconds", "begun", "machine", "provider", "provider_name", "argument", "problem")
 _RESULT_NAME = re.compile(r"[0-9]+(\.out|\.err)?")
+_JOB_FILE = re.compile(r"[0-9]+\.(out|err)|tasks\.csv")
+_MARK = ".omerta-job"
 # What a spreadsheet would compute, unless it is a signed quantity such as "-3 dB".
 _FORMULA = re.compile(r"(?![+-](Infinity|[0-9.]+([eE][+-]?[0-9]+)?)( ?([^\W\d_]|[%/])+)?\Z)[=+\-@\t\r].", re.DOTALL)
 
 
 def download(view: Json, target: Path) -> list[Path]:
     """Return the files in the places of results that are none of this job's."""
+    _claim(view, target)
     source = Path(view["results"])
     ends = sorted(view["ends"], key=lambda each: each["task"])
     copied = set()
@@ -32,6 +35,18 @@ def download(view: Json, target: Path) -> list[Path]:
     places = [each for each in target.iterdir() if _RESULT_NAME.fullmatch(each.name)]
     found = (path for place in places for path in [place, *place.rglob("*")])
     return sorted(path for path in found if not path.is_dir() and path not in copied)
+
+
+def _claim(view: Json, target: Path) -> None:
+    """Mark the folder as the job's, as the node and its commands do. Earlier releases left no mark."""
+    mark = target / _MARK
+    owner = mark.read_text(errors="replace").strip() if mark.is_file() else ""
+    is_own = owner == view["id"] if owner else os.path.abspath(target) in view.get("result_folders", ())
+    if not is_own and target.is_dir() and any(_JOB_FILE.fullmatch(each.name) for each in target.iterdir()):
+        whose = f"the job {owner}" if owner else "another job"
+        raise FileExistsError(f"{target} holds results of {whose}; choose another folder, or move them away")
+    with _replacing(mark) as draft:
+        draft.write_text(view["id"] + "\n")
 
 
 def _field(end: Json, column: str) -> str:

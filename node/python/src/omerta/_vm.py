@@ -10,7 +10,7 @@ from pathlib import Path
 from typing import IO, Self
 
 from omerta import _options
-from omerta._connection import Connection, Json, OmertaError, ask, log
+from omerta._connection import Connection, Json, OmertaError, ask, left_out, log
 
 _INPUT_MIB_MAX = 4
 _CAPTURED_MIB_MAX = 256
@@ -93,9 +93,12 @@ class VM:
             raise CommandError(result)
         return result
 
-    def upload(self, local: str | os.PathLike[str], remote: str) -> None:
-        """Copy a file to the path `remote`, or a folder's content into the folder `remote`."""
-        self._ask("upload", local=str(Path(local).expanduser().resolve(strict=True)), path=remote)
+    def upload(self, local: str | os.PathLike[str], remote: str) -> list[str]:
+        """Copy a file to the path `remote`, or a folder's content into the folder `remote`.
+
+        A folder goes without `.git`, `.env`, `.env.*` and what Git ignores. Return the names that were left out.
+        """
+        return left_out(self._ask("upload", local=str(Path(local).expanduser().resolve(strict=True)), path=remote))
 
     def download(self, remote: str, local: str | os.PathLike[str], *, mib_max: int = 1024) -> None:
         """Copy a file or folder to the path `local`, which must not be an existing folder."""

@@ -103,15 +103,16 @@ final class GuestTools {
         return List.of(
                 background.offer(explaining(new AgentTool(
                         "machine_upload",
-                        "Copies a file or folder from this computer to a VM, without passing it through your context.",
+                        "Copies a file or folder from this computer to a VM, without passing it through your context. A folder goes without .git, .env files and what Git ignores; upload one of those by itself.",
                         false,
                         file().text("local", "Existing path inside " + out.results() + "."),
                         (arguments, say) -> {
                             Path local = out.existing(arguments.text("local"));
-                            return copied(
-                                    local,
-                                    new GuestFiles(machines, running(arguments))
-                                            .upload(local, arguments.text("path"), List.of()));
+                            GuestFiles.Upload sent =
+                                    new GuestFiles(machines, running(arguments)).upload(local, arguments.text("path"));
+                            return sent.leftOut()
+                                    .addTo(copied(local, sent.bytes()))
+                                    .toPrettyString();
                         }))),
                 background.offer(explaining(new AgentTool(
                         "machine_download",
@@ -122,12 +123,13 @@ final class GuestTools {
                         (arguments, say) -> {
                             Path local = out.fresh(arguments.text("local"));
                             return copied(
-                                    local,
-                                    new GuestFiles(machines, running(arguments))
-                                            .download(
-                                                    arguments.text("path"),
-                                                    local,
-                                                    arguments.number("mib_max", 1_024) << 20));
+                                            local,
+                                            new GuestFiles(machines, running(arguments))
+                                                    .download(
+                                                            arguments.text("path"),
+                                                            local,
+                                                            arguments.number("mib_max", 1_024) << 20))
+                                    .toPrettyString();
                         }))));
     }
 
@@ -156,12 +158,11 @@ final class GuestTools {
         }
     }
 
-    private static String copied(Path local, long bytes) {
+    private static ObjectNode copied(Path local, long bytes) {
         return JsonNodeFactory.instance
                 .objectNode()
                 .put("local", local.toString())
-                .put("bytes", bytes)
-                .toPrettyString();
+                .put("bytes", bytes);
     }
 
     private static ToolInput file() {

@@ -45,7 +45,10 @@ final class JobArguments {
                 .optionalTexts(
                         "args",
                         "One for each task: its $OMERTA_ARG, and its last argument unless the command names that variable.")
-                .optionalTexts("inputs", "Files or folders inside " + results + " that each task gets.")
+                .optionalTexts(
+                        "inputs",
+                        "Files or folders inside " + results
+                                + " that each task gets. A folder goes without .git, .env files and what Git ignores, unless you list them.")
                 .optionalFlag(
                         "cache_inputs", "Ask providers to keep the inputs, so that later jobs need not send them.")
                 .optionalTexts("outputs", "Patterns of files to fetch from each task, such as out/*.csv.")

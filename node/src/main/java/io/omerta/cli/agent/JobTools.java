@@ -10,6 +10,7 @@ import io.omerta.node.rent.shell.Uninterrupted;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.JobFolder;
+import io.omerta.node.swarm.LeftOut;
 import io.omerta.node.swarm.Submission;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
@@ -55,13 +56,16 @@ final class JobTools {
                         this::run),
                 new AgentTool(
                         "swarm_retry",
-                        "Runs the failed and unfinished tasks of a job again, and keeps finished tasks and checkpoints. An argument that is left out keeps the job's value, not its default; so give inputs again after changing a file.",
+                        "Runs the failed and unfinished tasks of a job again, and keeps finished tasks and checkpoints. An argument that is left out keeps the job's value, not its default. If an input has changed, give inputs again, or stored_inputs.",
                         false,
                         JobArguments.addTo(
                                 new ToolInput()
                                         .text("job", "Its id, from swarm_run.")
                                         .text("sum", "Most credits that the job may cost, including its cost so far.")
-                                        .optionalText("command", "A new line of sh."),
+                                        .optionalText("command", "A new line of sh.")
+                                        .optionalFlag(
+                                                "stored_inputs",
+                                                "Use the job's stored inputs although the originals have changed."),
                                 out.results()),
                         this::run),
                 new AgentTool(
@@ -73,6 +77,7 @@ final class JobTools {
                                 .optionalNumber("wait_seconds", 0, 3_600, "Wait this long for its end (default: 0)."),
                         (arguments, say) -> arguments.has("job")
                                 ? follow(mine(arguments), arguments.number("wait_seconds", 0), say)
+                                        .toPrettyString()
                                 : rentals.withMoney()
                                         .putPOJO("jobs", spending.jobs())
                                         .toPrettyString()),
@@ -81,7 +86,8 @@ final class JobTools {
                         "Ends a job, releases its VMs and fetches the results so far.",
                         false,
                         new ToolInput().text("job", "Its id, from swarm_run."),
-                        (arguments, say) -> report(ask("swarm_end", mine(arguments)))));
+                        (arguments, say) ->
+                                report(ask("swarm_end", mine(arguments))).toPrettyString()));
     }
 
     /** Lets a tool see the money that finished jobs have left over. */
@@ -125,28 +131,33 @@ final class JobTools {
     }
 
     private String run(ToolArguments arguments, Consumer<String> say) throws IOException, InterruptedException {
-        Uninterrupted<String> submission = new Uninterrupted<>(() -> submit(arguments));
+        Uninterrupted<Submitted> submission = new Uninterrupted<>(() -> submit(arguments));
         try {
-            return follow(
-                    submission.await(),
+            Submitted submitted = submission.await();
+            ObjectNode answer = follow(
+                    submitted.job(),
                     arguments.flag(BackgroundCalls.ARGUMENT) || arguments.flag("queue") ? 0 : Long.MAX_VALUE,
                     say);
+            return (submitted.leftOut().isEmpty() ? answer : submitted.leftOut().addTo(answer)).toPrettyString();
         } catch (InterruptedException | ClosedByInterruptException cancelled) {
             boolean unused = Thread.interrupted();
-            settle(ask("swarm_end", submission.await()));
+            settle(ask("swarm_end", submission.await().job()));
             throw cancelled;
         }
     }
 
-    private String submit(ToolArguments arguments) throws IOException {
+    private record Submitted(String job, LeftOut leftOut) {}
+
+    private Submitted submit(ToolArguments arguments) throws IOException {
         long micros = MachineTools.credits(arguments, "sum");
         ObjectNode order = request(arguments, micros);
         String name = GuestCommand.newName();
         String reservation = "reserved " + name;
         Path archive = socket.resolveSibling("inputs" + name + ".draft").toAbsolutePath();
         try (DeskClient node = DeskClient.open(socket)) {
+            LeftOut leftOut = LeftOut.NONE;
             if (!arguments.texts("inputs").isEmpty()) {
-                pack(
+                leftOut = pack(
                         arguments.texts("inputs"),
                         archive,
                         arguments.has("job") ? List.of("job-" + mine(arguments)) : List.of());
@@ -156,7 +167,7 @@ final class JobTools {
             spending.reserveSum(reservation, micros);
             String job = node.ask(order, line -> {}).path("id").asText();
             spending.jobStarted(reservation, job, micros);
-            return job;
+            return new Submitted(job, leftOut);
         } catch (RentException refused) {
             spending.dropped(reservation); // not after a broken connection: the job may have started
             throw refused;
@@ -165,12 +176,13 @@ final class JobTools {
         }
     }
 
-    private void pack(List<String> inputs, Path archive, List<String> excludes) throws IOException {
+    private LeftOut pack(List<String> inputs, Path archive, List<String> excludes) throws IOException {
         for (String input : inputs) {
             Path unused =
                     out.existing(out.results().resolve(input).normalize().toString()); // as the archive resolves it
         }
-        InputArchive.write(archive, out.results(), inputs, excludes, List.of());
+        return InputArchive.write(archive, out.results(), inputs, excludes, List.of())
+                .leftOut();
     }
 
     private ObjectNode request(ToolArguments arguments, long micros) throws IOException {
@@ -187,16 +199,15 @@ final class JobTools {
         if (micros < Amount.micros(cost)) { // the new sum takes the place of the old one in the agents' limit
             throw new ToolException("the sum includes the job's cost so far, up to " + cost + " credits; raise it");
         }
-        return DeskClient.command("job_retry").put("id", job).setAll(JobArguments.changes(arguments, machine));
+        ObjectNode retry =
+                DeskClient.command("job_retry").put("id", job).setAll(JobArguments.changes(arguments, machine));
+        return arguments.flag("stored_inputs") ? retry.put("stored_inputs", true) : retry;
     }
 
-    private String follow(String job, long seconds, Consumer<String> say) throws IOException, InterruptedException {
+    private ObjectNode follow(String job, long seconds, Consumer<String> say) throws IOException, InterruptedException {
         long began = System.nanoTime();
         String said = "";
         JsonNode view = ask("swarm_view", job);
-        if (!view.path("changed_inputs").isEmpty()) {
-            say.accept(changedInputs(view));
-        }
         while (!isOver(view) && System.nanoTime() - began < TimeUnit.SECONDS.toNanos(seconds)) {
             String progress = "job " + job + ": " + view.path("ends").size() + " of " + view.path("tasks")
                     + " tasks done. " + view.path("waiting_for").asText();
@@ -210,13 +221,7 @@ final class JobTools {
         return report(view);
     }
 
-    private static String changedInputs(JsonNode view) {
-        return "the retry uses the old copies of inputs that have changed: " + view.path("changed_inputs")
-                + "; to send the new ones, call swarm_retry with \"inputs\": " + view.at("/sources/paths")
-                + ", after swarm_end if the job still runs";
-    }
-
-    private synchronized String report(JsonNode view) throws IOException {
+    private synchronized ObjectNode report(JsonNode view) throws IOException {
         settle(view);
         String job = view.path("id").asText();
         ObjectNode answer = rentals.withMoney().put("job", job);
@@ -224,9 +229,6 @@ final class JobTools {
                 .forEach(key -> answer.set(key, view.get(key)));
         if (view.has("waiting_since")) {
             answer.set("waiting_since", view.get("waiting_since"));
-        }
-        if (!view.path("changed_inputs").isEmpty()) {
-            answer.put("warning", changedInputs(view)).set("changed_inputs", view.get("changed_inputs"));
         }
         List<JsonNode> failed = view.path("ends")
                 .valueStream()
@@ -245,6 +247,6 @@ final class JobTools {
                     folder);
             answer.put("results", folder.toString());
         }
-        return answer.toPrettyString();
+        return answer;
     }
 }

@@ -29,7 +29,8 @@ import picocli.CommandLine.Spec;
 /** Copies files to or from a machine, by {@code tar} on both sides. */
 @Command(
         name = "copy",
-        description = "Copy files and folders to or from a VM. The destination folder is created if needed.",
+        description =
+                "Copy files and folders to or from a VM. The destination folder is created if needed. A folder is sent without .git, .env files and what Git ignores.",
         sortOptions = false)
 final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     private static final Pattern REMOTE = Pattern.compile("([0-9a-f]{1,64}):(.*)");
@@ -142,19 +143,47 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     /** A link that is named stands for what it leads to; links within folders stay links. All becomes root's, whoever has it here. */
     private boolean send(List<Source> sources, String id, Path to) throws InterruptedException {
         Source.refuseTwins(sources);
-        List<String> folders = new ArrayList<>();
+        FolderList folders = new FolderList();
         List<String> files = new ArrayList<>();
-        for (Source source : sources) {
-            boolean isFolder = Files.isDirectory(source.path());
-            (isFolder ? folders : files)
-                    .addAll(List.of(
-                            "-C",
-                            source.folder().toAbsolutePath().toString(),
-                            "./" + source.name() + (isFolder ? "/." : "")));
-        }
         String folder = RentedMachines.quoted(to.toString());
-        ProcessBuilder unpacking = ssh(id, "mkdir -p -- " + folder + " && tar -xof - -C " + folder);
-        return send("-cf", folders, unpacking) && send("-chf", files, unpacking);
+        try {
+            for (Source source : sources) {
+                if (Files.isDirectory(source.path())) {
+                    folders.add(source.folder().toAbsolutePath(), source.name());
+                } else {
+                    files.addAll(List.of("-C", source.folder().toAbsolutePath().toString(), "./" + source.name()));
+                }
+            }
+            if (!folders.leftOut().isEmpty()) {
+                spec.commandLine()
+                        .getErr()
+                        .println(DeskClient.printable(folders.leftOut().text()));
+                spec.commandLine().getErr().flush();
+            }
+            ProcessBuilder unpacking = ssh(id, "mkdir -p -- " + folder + " && tar -xof - -C " + folder);
+            return send(folders, unpacking) && send("-chf", files, unpacking);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException(String.valueOf(e.getMessage()), e);
+        } catch (IOException e) {
+            throw new InvalidInputException("the files cannot be sent: " + FileTrouble.describe(e), e);
+        }
+    }
+
+    private static boolean send(FolderList folders, ProcessBuilder unpacking) throws IOException, InterruptedException {
+        Path list = Files.createTempFile("omerta-copy-", ".list");
+        try {
+            for (Path parent : folders.parents()) {
+                folders.write(parent, list);
+                List<String> members =
+                        List.of("-C", parent.toString(), "--no-recursion", "--null", "-T", list.toString());
+                if (!send("-cf", members, unpacking)) {
+                    return false;
+                }
+            }
+            return true;
+        } finally {
+            Files.deleteIfExists(list);
+        }
     }
 
     private static boolean send(String options, List<String> members, ProcessBuilder unpacking)

@@ -256,12 +256,9 @@ final class JobOptions {
         }
     }
 
-    /** Lets the new inputs of a retry leave out the job's results, and what its inputs did unless these options are given again. */
+    /** Lets the new inputs of a retry leave out the job's results, and what its inputs did unless --exclude is given again. */
     void keepFilter(Supplier<JsonNode> job) {
         if (!tasks.hasInputs()) {
-            if (given.contains("--exclude-ignored")) {
-                throw new InvalidInputException("--exclude-ignored applies to --in, and there is none");
-            }
             return;
         }
         JsonNode view = job.get();
@@ -274,10 +271,6 @@ final class JobOptions {
                             .valueStream()
                             .map(JsonNode::asText)
                             .toList());
-        }
-        if (!given.contains("--exclude-ignored")) {
-            spec.findOption("--exclude-ignored")
-                    .setValue(filter.path("exclude_ignored").asBoolean());
         }
     }
 
@@ -294,8 +287,7 @@ final class JobOptions {
                 base,
                 node.root(),
                 Stream.concat(earlierResults.stream(), Stream.ofNullable(out)).toList());
-        ObjectNode filter = request.putObject("filter")
-                .put("exclude_ignored", spec.findOption("--exclude-ignored").<Boolean>getValue());
+        ObjectNode filter = request.putObject("filter");
         spec.findOption("--exclude").<List<String>>getValue().forEach(filter.putArray("exclude")::add);
         request.set("sources", Submission.sources(base, tasks.inputs()));
         request.put("inputs", archive.toString());

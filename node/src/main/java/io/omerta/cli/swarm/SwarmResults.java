@@ -12,6 +12,7 @@ import io.omerta.node.service.PeerNames;
 import io.omerta.node.swarm.JobFolder;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.ResultFiles;
+import io.omerta.node.swarm.ResultFolder;
 import io.omerta.node.swarm.TaskTable;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
@@ -23,7 +24,7 @@ import java.util.List;
 import java.util.NavigableMap;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.stream.Stream;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** Follows a job and brings out what its tasks have written, in their order. */
@@ -60,6 +61,33 @@ final class SwarmResults {
             } catch (IOException e) {
                 throw new InvalidInputException("--out: " + out + " is not a folder, and cannot be created");
             }
+        }
+    }
+
+    /** Refuses a folder with results of another job than this one, which is missing if it is yet to be submitted. */
+    void requireFreeFolder(Supplier<JsonNode> job) {
+        useFolder(job, ResultFolder::requireFree);
+    }
+
+    private interface FolderUse {
+        void accept(ResultFolder folder, String job, List<String> earlier) throws IOException;
+    }
+
+    private void useFolder(Supplier<JsonNode> job, FolderUse use) {
+        if (out == null) {
+            return;
+        }
+        JsonNode view = job.get();
+        try {
+            use.accept(
+                    new ResultFolder(out),
+                    view.path("id").asText(),
+                    view.path("result_folders")
+                            .valueStream()
+                            .map(JsonNode::asText)
+                            .toList());
+        } catch (IOException e) {
+            throw new InvalidInputException("--out: " + FileTrouble.describe(e), e);
         }
     }
 
@@ -154,7 +182,9 @@ final class SwarmResults {
         JsonNode view;
         try (ProgressLine progress = new ProgressLine(terminal)) {
             while (true) {
-                view = look(id);
+                JsonNode latest = look(id);
+                view = latest;
+                useFolder(() -> latest, ResultFolder::claim);
                 take(view, progress);
                 // The node must be done with the folder before the owner, or a script, uses it.
                 boolean isOver = !view.path("state").asText().equals("running")
@@ -241,7 +271,6 @@ final class SwarmResults {
                                         names.annotate(end.path("problem").asText()))));
         tell(mixed, "also have files of an earlier run in their folder");
         tell(failed, "failed");
-        tell(leftOver(), "have files in " + out + " from an earlier job, and none from this one");
         tell(missing, "brought no result");
         tell(twice, "may have run more than once");
         keepPartial(view, missing);
@@ -282,24 +311,6 @@ final class SwarmResults {
             }
         } catch (IOException e) {
             throw InvalidInputException.ofFile(partial + " cannot be written", e);
-        }
-    }
-
-    /** Whoever reads all files of the folder takes them for results. */
-    private List<String> leftOver() {
-        if (out == null) {
-            return List.of();
-        }
-        try (Stream<Path> files = Files.list(out)) {
-            return files.map(file -> String.valueOf(file.getFileName()))
-                    .filter(name -> name.matches("[0-9]{1,9}\\.out"))
-                    .map(name -> Integer.valueOf(name.substring(0, name.indexOf('.'))))
-                    .filter(task -> !hasResult(ends.get(task)))
-                    .sorted()
-                    .map(String::valueOf)
-                    .toList();
-        } catch (IOException e) {
-            throw new InvalidInputException(out + " cannot be read: " + FileTrouble.reason(e));
         }
     }
 

@@ -9,8 +9,10 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.function.Supplier;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /** Repeats the tasks of a job that have not succeeded. */
@@ -38,6 +40,9 @@ final class SwarmRetryCommand implements Callable<Integer> {
     @Mixin
     private JobOptions options;
 
+    @Option(names = "--stored-inputs", description = "Use the job's stored inputs although the originals have changed.")
+    private boolean usesStoredInputs;
+
     @Parameters(index = "1..*", arity = "0..*", paramLabel = "COMMAND", description = "A new command, after --.")
     private List<String> command = List.of();
 
@@ -49,7 +54,13 @@ final class SwarmRetryCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ObjectNode changes = options.changes(command, desk.folder(), terminal.err()::println);
         SwarmResults results = new SwarmResults(terminal, desk, options.out());
-        options.keepFilter(() -> desk.ask(DeskClient.command("swarm_view").put("id", id)));
+        Supplier<JsonNode> view =
+                () -> desk.ask(DeskClient.command("swarm_view").put("id", id));
+        results.requireFreeFolder(view);
+        options.keepFilter(view);
+        if (usesStoredInputs) {
+            changes.put("stored_inputs", true);
+        }
         Optional<Path> inputs = options.pack(changes, desk.folder(), terminal.err()::println);
         // An older node would ignore all changes but the limit; it refuses job_retry.
         boolean isPlain = changes.size() == (changes.has("micros_max") ? 1 : 0);

@@ -1,6 +1,7 @@
 package io.omerta.cli.swarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.process.EndHook;
@@ -48,6 +49,7 @@ final class SwarmRunCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         ObjectNode order = options.submission(command, desk.folder(), terminal.err()::println);
         SwarmResults results = new SwarmResults(terminal, desk, options.out());
+        results.requireFreeFolder(MissingNode::getInstance);
         options.addOut(order);
         Optional<Path> inputs = options.pack(order, desk.folder(), terminal.err()::println);
         // Before the job is asked for: the node begins it whether or not this program is there to hear of it.

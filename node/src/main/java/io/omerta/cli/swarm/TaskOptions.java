@@ -2,9 +2,10 @@ package io.omerta.cli.swarm;
 
 import io.omerta.cli.options.Quantities;
 import io.omerta.node.file.FileTrouble;
-import io.omerta.node.swarm.IgnoredInputs;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.JobOrder;
+import io.omerta.node.swarm.LeftOut;
 import io.omerta.node.swarm.TaskPlan;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
@@ -12,8 +13,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -22,8 +21,6 @@ import picocli.CommandLine.Spec;
 
 /** The files, environment and limits of a job's tasks. */
 final class TaskOptions {
-    private static final int NAMES_SHOWN = 8;
-
     @Spec(Spec.Target.MIXEE)
     private CommandSpec spec;
 
@@ -37,7 +34,8 @@ final class TaskOptions {
     @Option(
             names = "--in",
             paramLabel = "PATH",
-            description = "A file or folder of which each task gets a copy; repeatable.")
+            description =
+                    "A file or folder of which each task gets a copy; repeatable. A folder goes without .git, .env files and what Git ignores.")
     private List<String> inputs = new ArrayList<>();
 
     @Option(
@@ -45,11 +43,6 @@ final class TaskOptions {
             paramLabel = "GLOB",
             description = "Names or paths to leave out of input folders; repeatable.")
     private List<String> excludes = new ArrayList<>();
-
-    @Option(
-            names = "--exclude-ignored",
-            description = "Leave .git, .env files and what Git ignores out of input folders.")
-    private boolean excludeIgnored;
 
     @Option(
             names = "--cache-inputs",
@@ -185,18 +178,14 @@ final class TaskOptions {
         try {
             Path archive = Files.createTempFile(node, "inputs", ".draft").toAbsolutePath();
             archive.toFile().deleteOnExit();
-            IgnoredInputs ignored = new IgnoredInputs(base, inputs, this::warn);
-            List<String> globs = new ArrayList<>(excludes);
-            globs.addAll(excludeIgnored ? IgnoredInputs.GLOBS : List.of());
-            List<Path> files = InputArchive.write(
+            InputArchive.Packed packed = InputArchive.write(
                     archive,
                     base,
                     inputs,
-                    globs,
+                    excludes,
                     Stream.concat(Stream.of(node), results.stream().filter(Files::exists))
-                            .toList(),
-                    excludeIgnored ? ignored.byGit() : List.of());
-            describe(files, ignored.among(files), base.toRealPath());
+                            .toList());
+            describe(packed.files(), packed.leftOut());
             return archive;
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
@@ -205,19 +194,13 @@ final class TaskOptions {
         }
     }
 
-    private void describe(List<Path> files, Set<Path> ignored, Path base) {
+    private void describe(List<Path> files, LeftOut leftOut) {
         long kibibytes =
                 (files.stream().mapToLong(file -> file.toFile().length()).sum() + 1023) >> 10;
         say("inputs: " + files.size() + (files.size() == 1 ? " file, " : " files, ")
                 + (kibibytes < 10_240 ? kibibytes + " KiB" : (kibibytes >> 10) + " MiB"));
-        if (!ignored.isEmpty()) {
-            warn("providers will be able to read "
-                    + ignored.stream()
-                            .limit(NAMES_SHOWN)
-                            .map(path -> base.relativize(path).toString())
-                            .collect(Collectors.joining(", "))
-                    + (ignored.size() > NAMES_SHOWN ? " and " + (ignored.size() - NAMES_SHOWN) + " more" : "")
-                    + "; to leave them out, end the job and add --exclude-ignored");
+        if (!leftOut.isEmpty()) {
+            say(DeskClient.printable(leftOut.text()));
         }
     }
 }

@@ -10,6 +10,7 @@ import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.swarm.JobPolicy;
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -42,6 +43,22 @@ class JobToolsTest {
             call("swarm_run", Map.of("command", "true", "sum", "1", "queue", true, "providers", List.of("lab")));
             assertEquals(
                     "[\"lab\"]", node.last("job_submit").at("/machine/from").toString());
+        }
+    }
+
+    @Test
+    void theAnswerNamesThePrivateInputsThatWereLeftOut() throws Exception {
+        Path project = Files.createDirectories(folder.resolve("out/project"));
+        Files.writeString(project.resolve(".env"), "KEY=1");
+        try (StandInDesk node = StandInDesk.open(folder.resolve("desk"));
+                RentedMachines machines = new RentedMachines(folder.resolve("desk"))) {
+            tools = new MachineTools(machines, folder.resolve("spent.json"), 10 * Credits.MICROS, List.of("none"));
+            JsonNode answer = call(
+                    "swarm_run", Map.of("command", "true", "sum", "1", "queue", true, "inputs", List.of("project")));
+            assertEquals("[\"project/.env\"]", answer.path("left_out").toString());
+
+            call("swarm_retry", Map.of("job", "job1", "sum", "1", "queue", true, "stored_inputs", true));
+            assertTrue(node.last("job_retry").path("stored_inputs").asBoolean());
         }
     }
 

@@ -95,16 +95,19 @@ class StandInNodeTest {
     }
 
     @Test
-    void filesOfAnEarlierJobAreNotTakenForResults() throws IOException {
+    void aFolderWithResultsOfAnotherJobIsRefused() throws IOException {
         Path out = Files.createDirectory(temporary.resolve("out"));
         for (int task : List.of(1, 2, 10)) {
             Files.writeString(out.resolve(task + ".out"), "earlier");
         }
         try (AdminSocket unused = endedJob()) {
-            assertEquals(2, run("swarm", "results", "abc", "--out", out.toString()));
+            assertEquals(3, run("swarm", "results", "abc", "--out", out.toString()));
+            assertTrue(transcript.err().contains("holds results of another job"), transcript.err());
+            assertEquals(3, run("swarm", "run", "--count", "1", "--out", out.toString(), "--", "true"));
         }
 
-        assertTrue(transcript.err().contains("from an earlier job, and none from this one: 1, 10\n"), transcript.err());
+        assertTrue(transcript.err().contains("holds results of another job"), transcript.err());
+        assertEquals("earlier", Files.readString(out.resolve("2.out")));
         assertEquals("earlier", Files.readString(out.resolve("10.out")));
     }
 

@@ -62,7 +62,7 @@ class SwarmCommandsTest {
                 .readTree(
                         """
     {"done": {"id": "abc", "state": "ended", "tasks": 2, "results": "%s/results", "has_outputs": true, "settled": true,
-     "credits": "0.2", "credits_at_most": "2", "filter": {"exclude": ["keys"], "exclude_ignored": true},
+     "credits": "0.2", "credits_at_most": "2", "filter": {"exclude": ["keys"]},
      "providers": [{"provider": "00112233aabbccdd", "tasks": 1, "failures": 2, "median_seconds": 1.5, "credits": "0.2"}],
      "ends": [{"task": 0, "problem": "--output b matches nothing", "provider": "00112233aabbccdd", "argument": "a, b"}]}}"""
                                 .formatted(folder));
@@ -101,7 +101,7 @@ class SwarmCommandsTest {
     void resultsNameProblemsPartialOutputAndTheRealCost() throws IOException {
         write("got/0/stale", "");
         assertEquals(2, run("swarm retry abc --sum 3 --out ~/got"));
-        assertEquals(3_000_000, requests.get(0).path("micros_max").asLong());
+        assertEquals(3_000_000, requests.get(1).path("micros_max").asLong());
         for (String line :
                 List.of("task 0: --output b matches nothing\n", "failed: 0\n", "earlier run in their folder: 0\n")) {
             assertTrue(said.err().contains(line), said.err());
@@ -134,7 +134,7 @@ class SwarmCommandsTest {
                 {"command": "job_retry", "id": "abc", "line": "./fixed", "plan": {"task_seconds": 60},
                  "machine": {"memory_bytes": 1073741824, "from": ["ann"]}, "out": "%s/got"}"""
                                         .formatted(folder)),
-                requests.get(0));
+                requests.get(1));
     }
 
     @Test
@@ -144,20 +144,27 @@ class SwarmCommandsTest {
         }
         run("swarm retry abc --in ~/project --out ~/got");
         assertTrue(said.err().contains("inputs: 1 file,"), said.err());
-        assertEquals("keys", requests.get(1).at("/filter/exclude/0").asText());
+        assertEquals(
+                "keys",
+                requests.stream()
+                        .filter(each -> each.has("filter"))
+                        .findFirst()
+                        .orElseThrow()
+                        .at("/filter/exclude/0")
+                        .asText());
     }
 
     @Test
     void onlyAPlainJobIsTiedToItsCommandAndTheNodeLearnsTheFolders() throws IOException {
         write("work", "");
         run("swarm run --count 2 --out ~/got -- true");
-        run("swarm run --count 2 --out ~/got --queue --in ~/work -- true");
+        run("swarm run --count 2 --out ~/other --queue --in ~/work -- true");
         List<JsonNode> submitted =
                 requests.stream().filter(request -> request.has("line")).toList();
         assertEquals(
                 List.of(true, false),
                 submitted.stream().map(each -> each.path("held").asBoolean()).toList());
-        assertEquals(folder + "/got", submitted.get(1).path("out").asText());
+        assertEquals(folder + "/other", submitted.get(1).path("out").asText());
         assertEquals(folder + "/work", submitted.get(1).at("/sources/paths/0").asText());
     }
 
@@ -183,7 +190,7 @@ class SwarmCommandsTest {
     void inputsAreCachedOnlyIfAFlagOrTheJobFileAsks() throws IOException {
         write("work", "");
         write("plain.yaml", "{run: ./work, count: 2, in: work, out: got}");
-        write("cached.yaml", "{run: ./work, count: 2, in: work, out: got, cache_inputs: true}");
+        write("cached.yaml", "{run: ./work, count: 2, in: work, out: other, cache_inputs: true}");
         for (String line : List.of(
                 "run -f ~/plain.yaml",
                 "run -f ~/cached.yaml",

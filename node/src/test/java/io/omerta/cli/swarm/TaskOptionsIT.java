@@ -39,7 +39,7 @@ class TaskOptionsIT {
     }
 
     @Test
-    void ignoredFilesAreNamedOrLeftOut() throws IOException {
+    void privateFilesAreLeftOutUnlessTheyAreNamed() throws IOException {
         Guests.program("git", "git");
         assertTrue(Guests.succeeds("git", "init", "-q", folder));
         for (String name : List.of(".env", "work", "keys/a", "data/b")) {
@@ -48,12 +48,10 @@ class TaskOptionsIT {
         }
         Files.createSymbolicLink(folder.resolve("alias"), Path.of("work"));
         Files.writeString(folder.resolve(".gitignore"), "keys/\ndata\nalias\n");
-        parse("--in", ".", "--in", "data").pack(folder, node, List.of());
-        assertTrue(said.toString().contains("read .env, .git, keys; "), said::toString);
-
-        String archive = Files.readString(
-                parse("--in", ".", "--in", "data", "--exclude-ignored").pack(folder, node, List.of()));
-        assertEquals("inputs: 3 files, 1 KiB\n", said.toString());
+        String archive = Files.readString(parse("--in", ".", "--in", "data").pack(folder, node, List.of()));
+        assertEquals(
+                "inputs: 3 files, 1 KiB\nleft out as private: .env, .git, alias, keys; to send one, name it by itself\n",
+                said.toString());
         assertTrue(archive.contains("content of data/b") && archive.contains("content of work"));
         assertFalse(archive.contains("content of .env") || archive.contains("content of keys"));
     }

@@ -16,6 +16,7 @@ import java.util.function.UnaryOperator;
 final class Delivery {
     private final Path mark;
     private volatile String out = "";
+    private volatile List<String> folders = List.of();
     private volatile boolean isPending;
 
     Delivery(Path jobFolder) {
@@ -24,6 +25,7 @@ final class Delivery {
 
     void expect(JobOrder order) {
         out = order.submission().out();
+        folders = order.submission().resultFolders();
         isPending = !out.isEmpty() && !Files.exists(mark);
     }
 
@@ -31,10 +33,9 @@ final class Delivery {
         return isPending;
     }
 
-    boolean collidesWith(Delivery other) {
-        return isPending
-                && other.isPending
-                && Path.of(out).normalize().equals(Path.of(other.out).normalize());
+    /** Whether a folder is or was the job's {@code --out}. */
+    boolean knows(Path folder) {
+        return ResultFolder.isAmong(folder, folders) || (!out.isEmpty() && ResultFolder.isAmong(folder, List.of(out)));
     }
 
     /**
@@ -58,6 +59,7 @@ final class Delivery {
                 if (obstacle.isPresent()) {
                     return problem(job, obstacle.get());
                 }
+                new ResultFolder(Path.of(out)).claim(job.id(), List.of(out));
                 ResultFiles.copyAll(new JobFolder(job.results()), order.count(), Path.of(out));
                 TaskTable.write(
                         Path.of(out, TaskTable.FILE),

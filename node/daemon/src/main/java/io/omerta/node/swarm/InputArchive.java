@@ -10,7 +10,6 @@ import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.Collection;
 import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
@@ -28,45 +27,50 @@ public final class InputArchive {
 
     private InputArchive() {}
 
+    /** @param files the plain files that an archive holds */
+    public record Packed(List<Path> files, LeftOut leftOut) {}
+
     /**
-     * Writes an archive. The same files with the same times give the same bytes, so that a provider finds them in its cache.
+     * Writes an archive without {@link PrivateFiles}. The same files with the same times give the same bytes, so that a provider finds them in its cache.
      *
      * @param base an input inside this folder keeps its relative path; any other keeps its last name
      * @param excludes globs for a name, or for a whole path in the task folder
      * @param skipped existing folders that are left out where an input contains them
-     * @return the plain files that it holds
      * @throws IllegalArgumentException if an input or a glob cannot be used, with the reason
      */
-    public static List<Path> write(
-            Path archive, Path base, List<String> inputs, List<String> excludes, List<Path> skipped)
+    public static Packed write(Path archive, Path base, List<String> inputs, List<String> excludes, List<Path> skipped)
             throws IOException {
-        return write(archive, base, inputs, excludes, skipped, List.of());
-    }
-
-    /** The same, and leaves out further entries of input folders. A link among them does not stand for its target. */
-    public static List<Path> write(
-            Path archive,
-            Path base,
-            List<String> inputs,
-            List<String> excludes,
-            List<Path> skipped,
-            Collection<Path> entries)
-            throws IOException {
-        try (TarArchiveOutputStream tar = new TarArchiveOutputStream(
-                new BufferedOutputStream(Files.newOutputStream(archive), 1 << 16), "UTF-8")) {
-            tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
-            tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_STAR);
-            Set<Path> leftOut = new HashSet<>(entries);
-            leftOut.add(archive.toRealPath());
+        try (TarArchiveOutputStream tar = create(archive)) {
+            Set<Path> real = new HashSet<>(List.of(archive.toRealPath()));
             for (Path each : skipped) {
-                leftOut.add(each.toRealPath());
+                real.add(each.toRealPath());
             }
-            InputTree tree = new InputTree(base, excludes, leftOut);
+            InputTree tree = new InputTree(base, excludes, real, new PrivateFiles());
             for (String input : inputs) {
                 tree.add(input);
             }
-            return write(tar, tree);
+            return new Packed(
+                    write(tar, tree),
+                    new LeftOut(
+                            tree.kept().keySet().stream().map(Path::toString).toList()));
         }
+    }
+
+    /** Packs all of a folder that has come from a VM. */
+    static void writeCheckpoint(Path archive, Path base, String folder) throws IOException {
+        try (TarArchiveOutputStream tar = create(archive)) {
+            InputTree tree = new InputTree(base, List.of(), Set.of(), null);
+            tree.add(folder);
+            List<Path> unused = write(tar, tree);
+        }
+    }
+
+    private static TarArchiveOutputStream create(Path archive) throws IOException {
+        TarArchiveOutputStream tar =
+                new TarArchiveOutputStream(new BufferedOutputStream(Files.newOutputStream(archive), 1 << 16), "UTF-8");
+        tar.setLongFileMode(TarArchiveOutputStream.LONGFILE_GNU);
+        tar.setBigNumberMode(TarArchiveOutputStream.BIGNUMBER_STAR);
+        return tar;
     }
 
     private static List<Path> write(TarArchiveOutputStream tar, InputTree tree) throws IOException {

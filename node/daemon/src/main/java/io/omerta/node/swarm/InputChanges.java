@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** Compares a job's stored inputs with what packing them again would give. */
 final class InputChanges {
@@ -38,6 +39,7 @@ final class InputChanges {
         }
         Map<Path, Path> now = new TreeMap<>(tree.entries());
         now.values().removeIf(file -> Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS));
+        Map<Path, Path> kept = tree.kept();
         List<String> changes = new ArrayList<>();
         List<String> removed = new ArrayList<>();
         try (TarArchiveInputStream tar = InputArchive.open(files.inputs())) {
@@ -46,7 +48,7 @@ final class InputChanges {
                     continue;
                 }
                 Path name = FILES.relativize(Path.of(entry.getName()));
-                Path file = now.remove(name);
+                Path file = now.containsKey(name) ? now.remove(name) : amongPrivate(kept, name);
                 if (file == null) {
                     if (unread.stream().noneMatch(root -> FILES.resolve(name).startsWith(FILES.resolve(root)))) {
                         removed.add(name + " (removed)");
@@ -62,6 +64,18 @@ final class InputChanges {
         return changes;
     }
 
+    /** The original of a stored file that is private by now, or that an earlier release has sent; null if there is none. */
+    private static @Nullable Path amongPrivate(Map<Path, Path> kept, Path name) {
+        for (Path above = name; above != null; above = above.getParent()) {
+            Path original = kept.get(above);
+            if (original != null) {
+                Path file = original.resolve(above.relativize(name));
+                return Files.exists(file, LinkOption.NOFOLLOW_LINKS) ? file : null;
+            }
+        }
+        return null;
+    }
+
     /** Leaves out what the job's filter does, the node's folder, and the job's own results. */
     private static InputTree emptyTree(JobOrder order, JobFolder files) throws IOException {
         Submission from = order.submission();
@@ -75,11 +89,7 @@ final class InputChanges {
                 skipped.add(Path.of(folder).toRealPath());
             }
         }
-        if (order.filter().path("exclude_ignored").asBoolean()) {
-            globs.addAll(IgnoredInputs.GLOBS);
-            skipped.addAll(new IgnoredInputs(base, from.inputPaths(), warning -> {}).byGit());
-        }
-        return new InputTree(base, globs, skipped);
+        return new InputTree(base, globs, skipped, new PrivateFiles());
     }
 
     /** An input counts as removed only if its folder can be seen: a service may be kept out of its owner's home folder. */

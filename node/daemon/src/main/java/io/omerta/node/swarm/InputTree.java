@@ -11,19 +11,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** The files, folders and links that some inputs stand for. Methods throw {@link IllegalArgumentException} for one that cannot be sent. */
 final class InputTree {
     private final Path base;
     private final List<PathMatcher> excluded;
     private final Set<Path> skipped;
+    private final @Nullable PrivateFiles rule;
     private final Map<Path, Path> entries = new TreeMap<>();
+    private final Map<Path, Path> kept = new TreeMap<>();
 
     /**
      * @param base and the excludes are as for {@link InputArchive#write}
      * @param skipped real paths that are left out where an input contains them
+     * @param rule null only for files that have come from a VM
      */
-    InputTree(Path base, List<String> excludes, Set<Path> skipped) {
+    InputTree(Path base, List<String> excludes, Set<Path> skipped, @Nullable PrivateFiles rule) {
+        this.rule = rule;
         this.base = base.toAbsolutePath().normalize();
         this.excluded = excludes.stream().map(InputTree::matcher).toList();
         this.skipped = skipped;
@@ -32,6 +37,12 @@ final class InputTree {
     /** The originals by their names on a VM; a folder comes before its content. */
     Map<Path, Path> entries() {
         return entries;
+    }
+
+    /** The private files and folders that were left out, in the same form. */
+    Map<Path, Path> kept() {
+        kept.keySet().removeAll(entries.keySet());
+        return kept;
     }
 
     /** Java replaces bytes that it cannot decode, so two such names could become one. */
@@ -57,7 +68,7 @@ final class InputTree {
         if (input.isEmpty() || !Files.exists(path)) {
             throw new IllegalArgumentException("--in: \"" + input + "\" does not exist; paths start at " + base);
         }
-        add(path.toRealPath(), nameOf(input));
+        add(path.toRealPath(), nameOf(input), true);
     }
 
     /** The name of an input on a VM; empty for the base itself. */
@@ -68,7 +79,7 @@ final class InputTree {
                 : Path.of(path.toFile().getName());
     }
 
-    private void add(Path file, Path name) throws IOException {
+    private void add(Path file, Path name, boolean isNamed) throws IOException {
         if (!isText(name)) {
             throw new IllegalArgumentException(
                     "--in: the name of " + file.toUri().getRawPath()
@@ -81,18 +92,27 @@ final class InputTree {
                         "--in: " + before + " and " + file + " would both be " + name + "; rename one");
             }
         } else if (Files.isDirectory(file, LinkOption.NOFOLLOW_LINKS)) {
-            for (Path each : JobFolder.content(file)) {
-                Path last = file.relativize(each);
-                Path inner = name.resolve(last);
-                if (!skipped.contains(each)
-                        && excluded.stream().noneMatch(glob -> glob.matches(last) || glob.matches(inner))) {
-                    add(each, inner);
+            PrivateFiles.Content content = rule == null
+                    ? new PrivateFiles.Content(JobFolder.content(file), List.of())
+                    : rule.of(file, isNamed);
+            for (Path each : content.sent()) {
+                if (isWanted(each, name)) {
+                    add(each, name.resolve(each.getFileName()), false);
                 }
             }
+            content.kept().stream()
+                    .filter(each -> isWanted(each, name))
+                    .forEach(each -> kept.put(name.resolve(each.getFileName()), each));
         } else if (!Files.isSymbolicLink(file) && !Files.isRegularFile(file)) {
             throw new IllegalArgumentException(
                     "--in: " + file + " is a socket, pipe or device; leave it out with --exclude");
         }
+    }
+
+    private boolean isWanted(Path entry, Path folderName) {
+        Path last = entry.getFileName();
+        return !skipped.contains(entry)
+                && excluded.stream().noneMatch(glob -> glob.matches(last) || glob.matches(folderName.resolve(last)));
     }
 
     /** Where a link leads, which must be the same file on the VM as it is here. */

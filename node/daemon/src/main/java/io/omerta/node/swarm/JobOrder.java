@@ -25,7 +25,7 @@ import java.util.stream.Stream;
  * @param away whether the tasks are given to the machines beforehand, so that they go on without this node
  * @param machine what the machines are to be like, as the fleet understands it
  * @param sinceMillis when it was asked for, since 1970
- * @param filter what was left out of the inputs, kept for whoever packs new ones: {@code exclude} and {@code exclude_ignored}
+ * @param filter what was left out of the inputs, kept for whoever packs new ones: {@code exclude}
  */
 public record JobOrder(
         String id,

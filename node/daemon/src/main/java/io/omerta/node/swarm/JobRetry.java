@@ -11,8 +11,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Changes the folder of a job that is over, so that its next start repeats the tasks that have not succeeded. */
 final class JobRetry {
-    private static final int NAMES_MAX = 8;
-
     private JobRetry() {}
 
     /**
@@ -67,27 +65,20 @@ final class JobRetry {
         return kept;
     }
 
-    /** See {@link InputChanges#of}. */
-    static List<String> changedInputs(JobOrder order, JobFolder files) throws IOException {
-        return order.submission().inputBase().isEmpty() || !Files.exists(files.inputs())
+    /** @throws IOException if the originals differ from the stored inputs, or cannot be compared with them */
+    static void requireSameInputs(JobOrder order, JobFolder files) throws IOException {
+        List<String> changed = order.submission().inputBase().isEmpty() || !Files.exists(files.inputs())
                 ? List.of()
                 : InputChanges.of(order, files);
-    }
-
-    static List<String> named(List<String> changed) {
-        return changed.stream().limit(NAMES_MAX).toList();
-    }
-
-    static String warning(JobOrder order, List<String> changed) {
-        return "warning: the retry uses the old copies of inputs that have changed: "
-                + String.join(", ", named(changed))
-                + (changed.size() > NAMES_MAX ? " and " + (changed.size() - NAMES_MAX) + " more" : "")
-                + ". To send the new ones: omerta swarm end " + order.id()
-                + " && cd " + word(order.submission().inputBase())
-                + " && omerta swarm retry " + order.id()
-                + order.submission().inputPaths().stream()
-                        .map(path -> (path.startsWith("-") ? " --in=" : " --in ") + word(path))
-                        .collect(Collectors.joining());
+        if (!changed.isEmpty()) {
+            throw new IOException("inputs have changed since the job stored them: " + LeftOut.some(changed)
+                    + ". To use the stored copies, add --stored-inputs (in a program: stored_inputs). To send the new ones,"
+                    + " give the inputs again: cd " + word(order.submission().inputBase())
+                    + " && omerta swarm retry " + order.id()
+                    + order.submission().inputPaths().stream()
+                            .map(path -> (path.startsWith("-") ? " --in=" : " --in ") + word(path))
+                            .collect(Collectors.joining()));
+        }
     }
 
     private static String word(String text) {

@@ -11,6 +11,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.NavigableSet;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
@@ -183,14 +185,34 @@ public final class Jobs implements AutoCloseable {
      * @throws IOException also if the node has too many jobs
      */
     public synchronized KeptJob begin(JobOrder order, @Nullable Path inputs) throws IOException {
+        requireFreeFolders(order, List.of());
         KeptJob job = store(order, inputs, false);
         if (!order.plan().arguments().isEmpty() && JobOrder.mayMisplaceArgument(order.command() + order.each())) {
             job.tell(JobOrder.ARGUMENT_WARNING);
         }
-        job.warnAboutOut(all());
+        job.warnAboutOut();
         jobs.add(job);
         hasNews.set(true);
         return job;
+    }
+
+    /** @param earlier the folders that the job has had; its results go there again only if that is still {@code out} */
+    private void requireFreeFolders(JobOrder order, List<String> earlier) throws IOException {
+        Set<String> folders = new TreeSet<>(order.submission().resultFolders());
+        earlier.forEach(folders::remove);
+        if (!order.submission().out().isEmpty()) {
+            folders.add(order.submission().out());
+        }
+        for (String name : folders) {
+            Path out = Path.of(name);
+            for (KeptJob other : jobs) {
+                if (!other.id().equals(order.id()) && other.mayWriteTo(out)) {
+                    throw new IOException("--out: the job " + other.id() + " will write its results to " + out
+                            + "; choose another folder");
+                }
+            }
+            new ResultFolder(out).requireFree(order.id(), earlier);
+        }
     }
 
     /** Starts a pool without VMs. */
@@ -258,15 +280,27 @@ public final class Jobs implements AutoCloseable {
     /**
      * The same under a changed order for the same tasks. The job keeps its place in the queue.
      *
-     * @param inputs replace the job's; null keeps them
+     * @param inputs replace the job's; null keeps them, unless their originals have changed
      */
     public KeptJob retry(KeptJob job, JobOrder changed, @Nullable Path inputs) throws IOException {
+        return retry(job, changed, inputs, false);
+    }
+
+    /** @param usesStoredInputs whether the owner wants the stored inputs, whatever has become of their originals */
+    public KeptJob retry(KeptJob job, JobOrder changed, @Nullable Path inputs, boolean usesStoredInputs)
+            throws IOException {
         String id = job.id();
         if (job.isPool()) {
             throw new IOException("the job " + id + " is the worker pool of a program; run that program again");
         }
         if (job.state() == Job.State.RUNNING) {
             throw new IOException("the job " + id + " still runs; wait for it, or end it: omerta swarm end " + id);
+        }
+        if (inputs != null && usesStoredInputs) {
+            throw new IOException("a retry takes new inputs or --stored-inputs, not both");
+        }
+        if (inputs == null && !usesStoredInputs) {
+            JobRetry.requireSameInputs(changed, new JobFolder(job.results()));
         }
         try {
             for (int tick = 0; tick < RELEASE_TICKS && !job.isIdle(); tick++) {
@@ -279,8 +313,9 @@ public final class Jobs implements AutoCloseable {
         JobOrder order = changed.numbered(job.number());
         synchronized (this) {
             requireRoom(0, order.bytes() - job.orderBytes());
+            requireFreeFolders(order, job.brief().submission().resultFolders());
             job.retry(order, inputs);
-            job.warnAboutOut(all());
+            job.warnAboutOut();
         }
         hasNews.set(true);
         return job;

@@ -51,7 +51,6 @@ public final class KeptJob {
     private JobSummary summary = new JobSummary(Job.State.RUNNING, 0, 0, false, List.of());
     private JobLines lines;
     private List<String> useless = List.of();
-    private List<String> changedInputs = List.of();
     private boolean isDue;
     private int retries;
     private Wait wait;
@@ -167,11 +166,6 @@ public final class KeptJob {
     public synchronized @Nullable Wait waiting() {
         boolean isExplained = loaded == null || (loaded.isSaved() && loaded.stage() != Stage.RUNNING);
         return isExplained && state() == Job.State.RUNNING && !wait.why().isEmpty() ? wait : null;
-    }
-
-    /** The inputs that had changed when the latest retry used their stored copies. */
-    public synchronized List<String> changedInputs() {
-        return changedInputs;
     }
 
     /** Whether it is over, and the node has yet to write its results to {@link Submission#out}. */
@@ -318,15 +312,14 @@ public final class KeptJob {
         return loaded == null && summary.state() != Job.State.RUNNING && lastActiveMillis < millis;
     }
 
-    /** Tells the owner now what would keep the results from {@link Submission#out}, or replace them there. */
-    void warnAboutOut(List<KeptJob> all) {
+    /** Tells the owner now what would keep the results from {@link Submission#out}. */
+    void warnAboutOut() {
         delivery.obstacle().ifPresent(why -> tell("warning: " + Delivery.problem(this, why)));
-        all.stream()
-                .filter(other -> !other.id.equals(id) && delivery.collidesWith(other.delivery))
-                .findFirst()
-                .ifPresent(other -> tell("warning: the job " + other.id
-                        + " has the same --out folder, and the one that ends later replaces the other's files there;"
-                        + " fetch those with: omerta swarm results ID --out DIR"));
+    }
+
+    /** Whether it, or its command, may still write results to a folder. */
+    boolean mayWriteTo(Path out) {
+        return delivery.knows(out) && (delivery.isPending() || state() == Job.State.RUNNING);
     }
 
     /** Writes the results to {@link Submission#out} if that is due. A failure is reported once. */
@@ -349,8 +342,6 @@ public final class KeptJob {
      * @param inputs replace the job's; null keeps them
      */
     void retry(JobOrder next, @Nullable Path inputs) throws IOException {
-        // Before the locks, since it reads all inputs.
-        List<String> changed = inputs == null ? JobRetry.changedInputs(next, new JobFolder(results())) : List.of();
         synchronized (delivery) {
             synchronized (this) {
                 boolean unused = unloadIfIdle();
@@ -361,12 +352,8 @@ public final class KeptJob {
                 retries++;
                 lines = new JobLines(folder);
                 useless = List.of();
-                changedInputs = JobRetry.named(changed);
                 wait = new Wait("", System.currentTimeMillis());
                 read(next);
-                if (!changed.isEmpty()) {
-                    tell(JobRetry.warning(next, changed));
-                }
                 if (resuming > 0) {
                     tell("tasks with a checkpoint from before the retry: " + resuming);
                 }

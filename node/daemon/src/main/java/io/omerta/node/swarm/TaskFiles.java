@@ -266,7 +266,7 @@ final class TaskFiles {
                     && Files.isDirectory(state)
                     && !JobFolder.content(state).isEmpty()) {
                 // Packed anew, so that one provider cannot put other files on the VM of the next.
-                InputArchive.write(draft, transfer.files(), List.of(plan.checkpoint()), List.of(), List.of());
+                InputArchive.writeCheckpoint(draft, transfer.files(), plan.checkpoint());
                 Path stored = folder.checkpoint(attempt.task());
                 boolean isNew = !Files.exists(stored) || !InputArchive.haveSameFiles(draft, stored);
                 DurableFile.commit(draft, stored);

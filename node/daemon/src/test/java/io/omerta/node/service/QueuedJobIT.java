@@ -54,13 +54,13 @@ class QueuedJobIT {
                             RentException.class, () -> ask("job_submit", JOB.replace("'00112233aabbccdd'", "")))
                     .getMessage();
             assertTrue(refusal.contains("--queue"), refusal);
-            id = ask(
-                            "job_submit",
-                            JOB
-                                    + ", 'policy': {'queue': true}, 'files': {'paths': ['work'], 'exclude': ['keys'], 'local': '"
-                                    + temporary + "'}")
-                    .path("id")
-                    .asText();
+            JsonNode submitted = ask(
+                    "job_submit",
+                    JOB
+                            + ", 'policy': {'queue': true}, 'files': {'paths': ['work'], 'exclude': ['keys'], 'local': '"
+                            + temporary + "'}");
+            id = submitted.path("id").asText();
+            assertEquals("[\"work/.env\"]", submitted.path("left_out").toString());
             assertTrue(NodeHttp.page(node, new NodeAdmin(node), new MarketStatus(node))
                     .contains(id));
         }

@@ -22,6 +22,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.api.io.TempDir;
 
 /** All jobs of a node together, on VMs that are shells of this computer. */
@@ -284,15 +285,41 @@ class JobsIT {
     }
 
     @Test
-    void aJobIsWarnedOfAnotherThatWillWriteToItsFolder() throws Exception {
+    void aFolderThatAnotherJobWillWriteOrHasWrittenIsRefused() throws Exception {
         Files.createDirectory(folder.resolve("got"));
-        KeptJob first = begin("first", "true", ",'out':'~/got'");
+        KeptJob first = begin("first", "echo first; false", ",'out':'~/got'");
         KeptJob apart = begin("apart", "true", ",'out':'~'");
-        KeptJob second = begin("second", "true", ",'out':'~/./got'");
+        assertRefused(() -> begin("second", "true", ",'out':'~/./got'"), "the job first will write");
+        assertRefused(() -> begin("plain", "true", ",'result_folders':['~/got']"), "the job first will write");
 
-        assertEquals(List.of(), first.view(0, 0).lines());
-        assertEquals(List.of(), apart.view(0, 0).lines());
-        assertTrue(second.view(0, 0).lines().get(0).contains("the job first has the same --out"));
+        fleet.add(1, 1);
+        await(() -> first.state() == Job.State.DONE && !first.isDelivering() && first.isIdle());
+
+        assertRefused(() -> begin("third", "true", ",'out':'~/got'"), "holds results of the job first");
+        assertEquals(List.of(first, apart), jobs.all());
+        assertEquals("first\n", Files.readString(folder.resolve("got/0.out")));
+        jobs.retry(first, Long.MAX_VALUE).end();
+    }
+
+    @Test
+    void resultsThatReachAJobsFolderWhileItWaitsAreNotReplaced() throws Exception {
+        Path got = Files.createDirectory(folder.resolve("got"));
+        KeptJob late = begin("late", "echo late", ",'out':'~/got'");
+        new ResultFolder(got).claim("other", List.of());
+        Files.writeString(got.resolve("0.out"), "other");
+
+        fleet.add(1, 1);
+        await(() -> late.state() == Job.State.DONE && !late.isDelivering());
+
+        assertEquals("other", Files.readString(got.resolve("0.out")));
+        assertTrue(logged.remove(0).contains("holds results of the job other"));
+    }
+
+    private static void assertRefused(Executable call, String... parts) {
+        String refusal = assertThrows(IOException.class, call).getMessage();
+        for (String part : parts) {
+            assertTrue(refusal.contains(part), refusal);
+        }
     }
 
     @Test
@@ -349,17 +376,14 @@ class JobsIT {
         assertTrue(base.resolve("work").toFile().setExecutable(true));
         JobFolder.delete(hidden);
 
-        jobs.retry(job, Long.MAX_VALUE);
-
-        assertEquals(
-                List.of("work", "lib/new (added)", "../home/data (not compared, since the node cannot read all of it)"),
-                job.changedInputs());
-        String warning = job.view(0, 0).lines().get(0);
-        assertTrue(warning.endsWith("cd '" + base + "' && omerta swarm retry in --in . --in ../home/data"), warning);
+        assertRefused(
+                () -> jobs.retry(job, Long.MAX_VALUE),
+                "them: work, lib/new (added), ../home/data (not compared, since the node cannot read all of it). ",
+                "cd '" + base + "' && omerta swarm retry in --in . --in ../home/data");
     }
 
     @Test
-    void aRetryNamesChangedInputsBeforeItRents() throws Exception {
+    void aRetryWithChangedInputsIsRefusedUntilItIsToldWhichToUse() throws Exception {
         Path base = Files.createDirectories(folder.resolve("project/src")).getParent();
         for (String name : List.of("project/src/same", "project/src/edited", "project/src/gone", "outside")) {
             Files.writeString(folder.resolve(name), "old");
@@ -374,13 +398,32 @@ class JobsIT {
         Files.writeString(folder.resolve("outside"), "longer");
         Files.delete(base.resolve("src/gone"));
 
-        jobs.retry(job, Long.MAX_VALUE);
+        assertRefused(
+                () -> jobs.retry(job, Long.MAX_VALUE),
+                "them: outside, src/edited, src/gone (removed). ",
+                "--in . --in ../outside");
+        assertEquals(Job.State.ENDED, job.state());
 
-        assertEquals(List.of("outside", "src/edited", "src/gone (removed)"), job.changedInputs());
-        String warning = job.view(0, 0).lines().get(0);
-        assertTrue(warning.contains("outside, src/edited") && warning.contains("--in . --in ../outside"), warning);
+        assertEquals(Job.State.RUNNING, jobs.retry(job, job.order(), null, true).state());
         job.end();
-        jobs.retry(job, job.order(), archive);
-        assertEquals(List.of(), job.changedInputs());
+        Path anew = folder.resolve("new.tar");
+        InputArchive.write(anew, base, List.of(".", "../outside"), List.of(), List.of());
+        assertRefused(() -> jobs.retry(job, job.order(), anew, true), "not both");
+        jobs.retry(job, job.order(), anew).end();
+        assertEquals(Job.State.RUNNING, jobs.retry(job, Long.MAX_VALUE).state());
+    }
+
+    @Test
+    void aPrivateFileThatAnEarlierReleaseHasStoredCountsOnlyIfItHasChanged() throws Exception {
+        Path secret = Files.writeString(
+                Files.createDirectories(folder.resolve("project")).resolve(".env"), "old");
+        Path archive = folder.resolve("in.tar");
+        InputArchive.writeCheckpoint(archive, folder, "project");
+        KeptJob job = jobs.begin(order("in", "true", ",'sources':{'local':'~','paths':['project']}"), archive);
+        job.end();
+
+        jobs.retry(job, Long.MAX_VALUE).end();
+        Files.writeString(secret, "new");
+        assertRefused(() -> jobs.retry(job, Long.MAX_VALUE), "them: project/.env. ");
     }
 }

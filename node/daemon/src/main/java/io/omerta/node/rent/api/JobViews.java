@@ -108,7 +108,6 @@ final class JobViews {
         }
         answer.set("filter", order.filter());
         answer.setAll(order.submission().toJson().retain("sources", "result_folders"));
-        job.changedInputs().forEach(answer.putArray("changed_inputs")::add);
         answer.putPOJO("ends", lazily(view.ends(), end -> members.identify(end.toJson(order), "provider")));
         ArrayNode providers = answer.putArray("providers");
         job.providers()

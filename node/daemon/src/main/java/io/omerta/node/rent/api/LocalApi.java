@@ -13,6 +13,7 @@ import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.Jobs;
+import io.omerta.node.swarm.LeftOut;
 import io.omerta.node.swarm.Pool;
 import io.omerta.node.swarm.Submission;
 import io.omerta.node.swarm.TaskPlan;
@@ -30,7 +31,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The versioned interface for programs (node/docs/local-api.md). It adds what the command line does in its own process. */
@@ -45,9 +45,6 @@ final class LocalApi implements MachineDesk.Handler {
 
     private static final int VERSION = 1;
     private static final long STATUS_MILLIS = 1_000;
-
-    /** Left out of input folders, since nobody reads the warnings of a program. */
-    private static final List<String> PRIVATE_NAMES = List.of(".git", ".env", ".env.*");
 
     private final ConsumerService consumer;
     private final Jobs jobs;
@@ -102,13 +99,9 @@ final class LocalApi implements MachineDesk.Handler {
             case "exec" -> exec(request, client);
             case "upload" -> {
                 GuestFiles files = new GuestFiles(machines, machine(request));
-                yield object().put(
-                                "bytes",
-                                this.<Long>onVm(
-                                        request,
-                                        client,
-                                        () -> files.upload(
-                                                local(request), text(request, "path"), List.of(nodeFolder))));
+                GuestFiles.Upload sent =
+                        onVm(request, client, () -> files.upload(local(request), text(request, "path")));
+                yield sent.leftOut().addTo(object().put("bytes", sent.bytes()));
             }
             case "download" -> {
                 GuestFiles files = new GuestFiles(machines, machine(request));
@@ -165,16 +158,20 @@ final class LocalApi implements MachineDesk.Handler {
     /** Packs the input files of a job, and passes the request on. */
     private @Nullable JsonNode withFiles(JsonNode request, MachineDesk.Client client) throws Exception {
         JsonNode files = request.path("files");
-        List<String> excludes = Stream.concat(PRIVATE_NAMES.stream(), excludes(request).stream())
-                .distinct()
-                .toList();
+        List<String> excludes = excludes(request);
         ObjectNode packed = request.deepCopy();
         excludes.forEach(packed.putObject("filter").putArray("exclude")::add);
         packed.set("sources", Submission.sources(local(files), texts(files.path("paths"))));
         Path archive = Files.createTempFile(nodeFolder, "inputs", ".draft");
         try {
-            InputArchive.write(archive, local(files), texts(files.path("paths")), excludes, List.of(nodeFolder));
-            return swarms.answer(packed.put("inputs", archive.toString()), client);
+            LeftOut leftOut = InputArchive.write(
+                            archive, local(files), texts(files.path("paths")), excludes, List.of(nodeFolder))
+                    .leftOut();
+            if (!leftOut.isEmpty()) {
+                client.line(leftOut.text()); // a held job is answered before this method goes on
+            }
+            JsonNode job = swarms.answer(packed.put("inputs", archive.toString()), client);
+            return job instanceof ObjectNode view ? leftOut.addTo(view) : job;
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         } finally {
@@ -187,12 +184,7 @@ final class LocalApi implements MachineDesk.Handler {
         if (request.path("files").has("exclude") || !request.has("id")) {
             return texts(request.at("/files/exclude"));
         }
-        JsonNode filter = swarms.find(text(request, "id")).brief().filter();
-        if (filter.path("exclude_ignored").asBoolean()) {
-            throw new RentException(
-                    "the job leaves out what Git ignores; give \"exclude\", or use \"omerta swarm retry\"");
-        }
-        return texts(filter.path("exclude"));
+        return texts(swarms.find(text(request, "id")).brief().filter().path("exclude"));
     }
 
     private static List<String> texts(JsonNode list) {

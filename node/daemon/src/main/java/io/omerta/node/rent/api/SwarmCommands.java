@@ -191,7 +191,14 @@ final class SwarmCommands {
         if (request.has("machine") || request.has("policy")) {
             requireOffer(order, QUEUE_HINT);
         }
-        return views.of(jobs.retry(job, order, inputs(request, order)), 0, 0);
+        return views.of(
+                jobs.retry(
+                        job,
+                        order,
+                        inputs(request, order),
+                        request.path("stored_inputs").asBoolean()),
+                0,
+                0);
     }
 
     KeptJob find(String id) {

@@ -4,6 +4,7 @@ import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.JobFolder;
+import io.omerta.node.swarm.LeftOut;
 import io.omerta.node.swarm.OutputArchive;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -59,14 +60,13 @@ public final class GuestFiles {
                 Math.max(Long.parseLong(size), read == 0 ? 0 : offset + read));
     }
 
-    /**
-     * Copies a file to a path, or a folder's content into a folder. Returns the bytes sent.
-     *
-     * @param skipped existing folders to leave out
-     */
-    public long upload(Path local, String path, List<Path> skipped) throws IOException {
+    /** What an upload has sent, and what not. */
+    public record Upload(long bytes, LeftOut leftOut) {}
+
+    /** Copies a file to a path, or a folder's content into a folder. */
+    public Upload upload(Path local, String path) throws IOException {
         if (Files.isRegularFile(local)) {
-            return send(
+            long bytes = send(
                     local,
                     path,
                     """
@@ -75,20 +75,22 @@ public final class GuestFiles {
                       [ $(stat -c %%s "$d") = %s ] && chmod %s "$d" && mv -f "$d" "$p"
                     """
                             .formatted(Files.size(local), Files.isExecutable(local) ? "755" : "644"));
+            return new Upload(bytes, LeftOut.NONE);
         }
         if (!Files.isDirectory(local)) {
             throw new RentException(local + " is not an existing file or folder");
         }
         Path archive = Files.createTempFile("omerta-upload-", ".tar");
         try {
-            InputArchive.write(archive, local, List.of("."), List.of(), skipped);
-            return send(
+            InputArchive.Packed packed = InputArchive.write(archive, local, List.of("."), List.of(), List.of());
+            long bytes = send(
                     archive,
                     path,
                     """
                     d="$p/.omerta-$$"; mkdir -p "$d" && tar -xf - -C "$d" && [ -f "$d/complete" ] && cd "$d/files" &&
                       find . -mindepth 1 -maxdepth 1 -exec sh -c 'cp -a "$@" ../..' sh {} +
                     """);
+            return new Upload(bytes, packed.leftOut());
         } finally {
             Files.delete(archive);
         }
