@@ -5,6 +5,7 @@ from omerta._job import Job, JobOptions, JobStatus, ProviderSummary, TaskResult
 from omerta._node import Complaint, Node, Offer, Rental
 from omerta._options import Credits, VMOptions
 from omerta._pool import Pool, PoolStatus
+from omerta._traffic import Destination, Traffic
 from omerta._vm import VM, CommandError, Result
 
 __version__ = "0.5.0"
@@ -14,6 +15,7 @@ __all__ = [
     "CommandError",
     "Complaint",
     "Credits",
+    "Destination",
     "Job",
     "JobOptions",
     "JobStatus",
@@ -27,5 +29,6 @@ __all__ = [
     "Rental",
     "Result",
     "TaskResult",
+    "Traffic",
     "VMOptions",
 ]

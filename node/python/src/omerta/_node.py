@@ -2,7 +2,7 @@
 
 import os
 from collections.abc import Mapping, Sequence
-from dataclasses import dataclass
+from dataclasses import dataclass, field
 from datetime import datetime
 from decimal import Decimal
 from pathlib import Path
@@ -21,6 +21,7 @@ from omerta._connection import (
 from omerta._job import Job, JobOptions, submission
 from omerta._options import Credits, VMOptions
 from omerta._pool import Pool
+from omerta._traffic import Traffic, traffic
 from omerta._vm import VM
 
 
@@ -69,6 +70,7 @@ class Rental:
     problem: str
     provider_id: str = ""
     provider_name: str = ""
+    traffic: Traffic = field(default_factory=Traffic)
 
 
 class Node:
@@ -126,6 +128,7 @@ class Node:
                 Decimal(each["credits_paid"]),
                 each["problem"],
                 *provider_names(each),
+                traffic=traffic(each),
             )
             for each in ask(self._socket, "list")["machines"]
         ]

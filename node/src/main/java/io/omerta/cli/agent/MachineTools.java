@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.egress.TrafficRecord;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
@@ -101,10 +102,10 @@ public final class MachineTools {
                         (arguments, say) -> forward(arguments)),
                 new AgentTool(
                         "machine_list",
-                        "Lists your VMs, their cost, and what you may still spend.",
+                        "Lists your VMs, their cost and main network destinations, and what you may still spend.",
                         true,
-                        new ToolInput(),
-                        (arguments, say) -> list()),
+                        new ToolInput().optionalText("machine", "Only this VM, with all its destinations."),
+                        (arguments, say) -> list(arguments.text("machine", ""))),
                 background.offer(new AgentTool(
                         "machine_extend",
                         "Adds time to your running VM, at no higher price. If \"renewing\" is true in the answer, the provider has not agreed yet: see machine_list later.",
@@ -313,13 +314,13 @@ public final class MachineTools {
         return "127.0.0.1:" + port + " leads to port " + machinePort + " of the VM";
     }
 
-    private String list() throws IOException {
-        List<String> mine = spending.machines();
+    private String list(String only) throws IOException {
+        List<String> mine = only.isEmpty() ? spending.machines() : List.of(mine(only));
         ObjectNode answer = withMoney();
         ArrayNode rented = answer.putArray("machines");
         for (JsonNode machine : machines.list()) {
             if (mine.contains(machine.path("id").asText())) {
-                rented.add(machine);
+                rented.add(only.isEmpty() ? TrafficRecord.brief(machine) : machine);
             }
         }
         return answer.toPrettyString();

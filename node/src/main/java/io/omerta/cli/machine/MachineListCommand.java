@@ -19,7 +19,7 @@ import picocli.CommandLine.Option;
 /** Lists the machines that this node has rented. */
 @Command(
         name = "list",
-        description = "List your VMs. Shows end times, costs, forwarded ports and blocked destinations.",
+        description = "List your VMs. Shows end times, costs, forwarded ports and destinations.",
         sortOptions = false)
 final class MachineListCommand implements Callable<Integer> {
     private final Terminal terminal;
@@ -66,9 +66,7 @@ final class MachineListCommand implements Callable<Integer> {
         new TextTable(rows, List.of(false, false, false, false, false, true, true, false))
                 .print(terminal.out(), TextTable.widthColumns(terminal));
         for (JsonNode machine : machines) {
-            machine.path("refused_places").properties().forEach(place -> terminal.out()
-                    .println(machine.path("id").asText() + " was blocked from " + DeskClient.printable(place.getKey())
-                            + (place.getValue().asLong() == 1 ? "" : ", " + place.getValue() + " times")));
+            MachineTraffic.lines(machine).forEach(terminal.out()::println);
             machine.path("forwarded_ports").properties().forEach(port -> terminal.out()
                     .println("127.0.0.1:" + port.getKey() + " leads to port " + port.getValue() + " of "
                             + machine.path("id").asText()));

@@ -87,8 +87,9 @@ public final class MachineWishOptions {
     @Option(
             names = "--allow",
             paramLabel = "WHERE",
-            description = "A private address, a network or local:PORT (this computer) that the VM may reach besides"
-                    + " the internet. A host name blocks everything that is not listed; \"none\" allows only SSH.")
+            description =
+                    "An address, a network, ADDRESS:PORT for mail, or local:PORT (this computer) that the VM may reach"
+                            + " besides the internet. A host name blocks everything that is not listed; \"none\" allows only SSH.")
     private List<String> allow = new ArrayList<>();
 
     @Option(

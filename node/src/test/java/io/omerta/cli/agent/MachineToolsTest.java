@@ -124,6 +124,21 @@ class MachineToolsTest {
     }
 
     @Test
+    void theListHasTheMainDestinationsAndOneVmHasAll() throws Exception {
+        String id = json("machine_rent", Map.of("minutes", 10)).path("id").asText();
+        var destinations = node.entry(id).putArray("destinations");
+        for (int port = 1; port <= 64; port++) {
+            destinations.addObject().put("port", port).put("sent_bytes", 10);
+        }
+
+        JsonNode brief = json("machine_list", Map.of()).at("/machines/0");
+        assertEquals(5, brief.path("destinations").size());
+        assertEquals(590, brief.at("/other_destinations/sent_bytes").asLong());
+        assertEquals(destinations, json("machine_list", Map.of("machine", id)).at("/machines/0/destinations"));
+        assertThrows(ToolException.class, () -> call("machine_list", Map.of("machine", node.rentedByHand())));
+    }
+
+    @Test
     void machinesOfTheOwnerAreNeitherShownNorEnded() throws Exception {
         String own = node.rentedByHand();
         String id = json("machine_rent", Map.of("minutes", 10)).path("id").asText();

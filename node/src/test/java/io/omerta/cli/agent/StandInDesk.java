@@ -55,6 +55,10 @@ final class StandInDesk implements AutoCloseable {
         machines.get(id).putObject("notice").put("text", text);
     }
 
+    ObjectNode entry(String id) {
+        return machines.get(id);
+    }
+
     void refuse(String reason) {
         refusal = reason;
     }

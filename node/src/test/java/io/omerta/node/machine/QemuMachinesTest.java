@@ -8,6 +8,7 @@ import io.omerta.node.compute.Machines;
 import io.omerta.node.egress.Egress;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.egress.Forward;
+import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.egress.OfferedFile;
 import io.omerta.node.egress.StartData;
 import io.omerta.node.rent.consumer.SshKey;
@@ -247,7 +248,7 @@ class QemuMachinesTest {
                         SESSION,
                         CONSUMER,
                         rules,
-                        name -> List.of(),
+                        NoNetwork.ofConsumer(),
                         Runnable::run,
                         (nonce, by, signature) -> {}))
                 .get();

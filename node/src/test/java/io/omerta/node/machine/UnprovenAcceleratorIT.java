@@ -8,6 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.node.compute.Machines;
 import io.omerta.node.egress.Egress;
 import io.omerta.node.egress.EgressRules;
+import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -86,7 +87,7 @@ class UnprovenAcceleratorIT {
                             session,
                             CONSUMER,
                             rules,
-                            name -> List.of(),
+                            NoNetwork.ofConsumer(),
                             Runnable::run,
                             (nonce, by, sign) -> {})
                     .hear(22, 240_000_000_000L, heard::complete));

@@ -4,9 +4,12 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.ARecord;
+import org.xbill.DNS.CNAMERecord;
 import org.xbill.DNS.DClass;
 import org.xbill.DNS.Flags;
 import org.xbill.DNS.Header;
@@ -15,6 +18,7 @@ import org.xbill.DNS.Name;
 import org.xbill.DNS.Opcode;
 import org.xbill.DNS.Rcode;
 import org.xbill.DNS.Record;
+import org.xbill.DNS.SOARecord;
 import org.xbill.DNS.Section;
 import org.xbill.DNS.Type;
 
@@ -70,9 +74,11 @@ record DnsMessage(int id, Record question) {
 
     /** In lower case, without the final dot. */
     String name() {
-        return question.getName().equals(Name.root)
-                ? ""
-                : question.getName().canonicalize().toString(true);
+        return text(question.getName());
+    }
+
+    private static String text(Name name) {
+        return name.equals(Name.root) ? "" : name.canonicalize().toString(true);
     }
 
     int type() {
@@ -98,9 +104,32 @@ record DnsMessage(int id, Record question) {
         return response;
     }
 
-    /** An upstream response with this query's id and letter case. Its records pass through unparsed. */
-    ByteBuffer answerAs(byte[] other) {
-        return ByteBuffer.wrap(other).putShort(0, (short) id).put(Header.LENGTH, question.toWire(Section.QUESTION));
+    /**
+     * An upstream response as the response to this query, without its other sections, which hold the addresses of the names in it.
+     *
+     * @return null if a record belongs or points to a hidden name
+     */
+    @Nullable
+    ByteBuffer answerAs(byte[] other, Predicate<String> hidden) throws IOException {
+        Message upstream = new Message(other);
+        Message response = response(upstream.getHeader().getRcode());
+        for (Record record : upstream.getSection(Section.ANSWER)) {
+            if (Stream.of(record.getName(), target(record))
+                    .anyMatch(name -> name != null && !name.equals(Name.root) && hidden.test(text(name)))) {
+                return null;
+            }
+            if (record.getType() == type() || record.getType() == Type.CNAME) {
+                response.addRecord(record, Section.ANSWER);
+            }
+        }
+        return ByteBuffer.wrap(response.toWire(Message.MAXLENGTH));
+    }
+
+    private static @Nullable Name target(Record record) {
+        if (record instanceof CNAMERecord alias) {
+            return alias.getTarget();
+        }
+        return record instanceof SOARecord zone ? zone.getHost() : record.getAdditionalName();
     }
 
     /** The response if it fits a datagram, or else a truncated one, which makes the client retry over TCP. */

@@ -4,7 +4,6 @@ import io.netty.bootstrap.Bootstrap;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelFactory;
 import io.netty.channel.ChannelFuture;
-import io.netty.channel.ChannelInboundHandlerAdapter;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoop;
 import io.netty.channel.socket.DuplexChannel;
@@ -26,13 +25,13 @@ import java.util.ArrayDeque;
 import java.util.Arrays;
 import java.util.Deque;
 import java.util.HashMap;
-import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,18 +50,15 @@ public final class Egress implements Tunnels.Worker {
     /** A socket outlasts its stream until it has written the rest. */
     private static final int SOCKETS_MAX = Tunnel.STREAMS_MAX + 128;
 
-    private static final int REFUSALS_MAX = 64;
-
     /** An answer may take longer than the next question. */
     private static final int PROBES_MAX = 32;
 
     private static final long HEAR_AGAIN_MILLIS = 100;
 
-    /** Stands among the refused places. */
-    private static final String NO_SOCKET = "more sockets than this node may open (ulimit -n)";
-
     private final EventLoop loop;
     private final EgressRules rules;
+    private final IntPredicate home;
+    private final TrafficRecord traffic;
     private final NameService names;
     private final Sockets sockets;
     private final Pulse pulse;
@@ -71,7 +67,6 @@ public final class Egress implements Tunnels.Worker {
     private final Map<Stream, Pump> pumps = new HashMap<>();
     private final Map<Stream, Channel> connecting = new HashMap<>();
     private final Map<Stream, Calling> calling = new HashMap<>();
-    private final Map<String, Long> refusals = new LinkedHashMap<>();
     private final Deque<byte[]> asked = new ArrayDeque<>();
     private final Map<Stream, Consumer<Boolean>> greetings = new HashMap<>();
     private @Nullable PrivateNetwork network;
@@ -87,33 +82,35 @@ public final class Egress implements Tunnels.Worker {
             Hash session,
             PeerId provider,
             EgressRules rules,
-            Names names,
+            ConsumerNetwork consumer,
             Executor lookups,
             Sockets sockets,
             Pulse pulse) {
         this.loop = tunnels.loop();
         this.rules = rules;
-        this.names = new NameService(loop, rules, names, lookups, this::refuse);
+        this.home = consumer.home();
+        this.traffic = consumer.traffic(session);
+        this.names = new NameService(loop, rules, consumer, home, lookups, traffic);
         this.sockets = sockets;
         this.pulse = pulse;
         this.line = tunnels.open(session, provider, false, this);
-        this.datagrams = new Datagrams(loop, sockets, this::back);
+        this.datagrams = new Datagrams(loop, sockets, this::answered);
     }
 
     /**
      * Begins to be the network of a machine.
      *
-     * @param lookups does what waits for the answers of {@code names}
+     * @param lookups does what waits for the answers of DNS
      */
     public static Egress open(
             Tunnels tunnels,
             Hash session,
             PeerId provider,
             EgressRules rules,
-            Names names,
+            ConsumerNetwork consumer,
             Executor lookups,
             Pulse pulse) {
-        return new Egress(tunnels, session, provider, rules, names, lookups, Sockets.OF_PROCESS, pulse);
+        return new Egress(tunnels, session, provider, rules, consumer, lookups, Sockets.OF_PROCESS, pulse);
     }
 
     /** Lets the machine and its neighbours reach each other. */
@@ -151,24 +148,13 @@ public final class Egress implements Tunnels.Worker {
         }
     }
 
-    /** Where the machine wanted to go and was not let, with how often. */
-    public Map<String, Long> refusals() {
-        return new LinkedHashMap<>(refusals);
-    }
-
-    private void refuse(String where) {
-        if (refusals.size() < REFUSALS_MAX || refusals.containsKey(where) || where.equals(NO_SOCKET)) {
-            refusals.merge(where, 1L, Long::sum);
-        }
-    }
-
     /** Where a place of the machine is for this computer; null, and noted, if the machine may not go there. */
     private @Nullable InetSocketAddress allowed(int address, int port) {
         boolean local = address == Addresses.CONSUMER;
-        if (local ? rules.allowsLocal(port) : rules.allows(address, port)) {
+        if (local ? rules.allowsLocal(port) : rules.allows(address, port, home)) {
             return new InetSocketAddress(local ? NetUtil.LOCALHOST4 : Addressing.address(address), port);
         }
-        refuse(Addressing.text(address) + ":" + port);
+        traffic.refuse(Addressing.text(address) + ":" + port);
         return null;
     }
 
@@ -203,10 +189,12 @@ public final class Egress implements Tunnels.Worker {
         }
         NioSocketChannel socket = sockets.forConnection();
         if (socket == null) {
-            refuse(NO_SOCKET);
+            traffic.refuse(TrafficRecord.NO_SOCKET);
             stream.reset(Reason.TOO_MANY);
             return;
         }
+        TrafficRecord.Place place = new TrafficRecord.Place("tcp", target.address(), target.port());
+        traffic.add(place, 1, 0, 0);
         ChannelFactory<NioSocketChannel> made = () -> socket;
         ChannelFuture attempt = new Bootstrap()
                 .group(loop)
@@ -214,7 +202,7 @@ public final class Egress implements Tunnels.Worker {
                 .option(ChannelOption.AUTO_READ, false)
                 .option(ChannelOption.TCP_NODELAY, true)
                 .option(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
-                .handler(new ChannelInboundHandlerAdapter())
+                .handler(new ByteCounter(traffic, place))
                 .connect(to);
         connecting.put(stream, attempt.channel());
         attempt.addListener((ChannelFuture connected) -> {
@@ -371,10 +359,18 @@ public final class Egress implements Tunnels.Worker {
             }
         } else {
             InetSocketAddress to = allowed(address, port);
-            if (to != null && !datagrams.send(machinePort, address, to, content)) {
-                refuse(NO_SOCKET);
+            int bytes = content.remaining();
+            if (to != null && datagrams.send(machinePort, address, to, content)) {
+                traffic.add(new TrafficRecord.Place("udp", address, port), 1, bytes, 0);
+            } else if (to != null) {
+                traffic.refuse(TrafficRecord.NO_SOCKET);
             }
         }
+    }
+
+    private void answered(int machinePort, int address, int port, ByteBuffer content) {
+        traffic.add(new TrafficRecord.Place("udp", address, port), 0, 0, content.remaining());
+        back(machinePort, address, port, content);
     }
 
     private void back(int machinePort, int address, int port, ByteBuffer content) {

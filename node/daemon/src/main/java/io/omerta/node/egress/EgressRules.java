@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Supplier;
+import java.util.function.IntPredicate;
 import java.util.regex.Pattern;
 
 /**
@@ -15,20 +15,11 @@ import java.util.regex.Pattern;
  * name which leads inside gains nothing. Not for use by several threads.
  */
 public final class EgressRules {
-    /** Nowhere but where somebody is reached from everywhere. */
-    private static final List<Network> NOT_PUBLIC = List.of(
-            Network.parse("0.0.0.0/8"),
-            Network.parse("10.0.0.0/8"),
-            Network.parse("100.64.0.0/10"),
-            Network.parse("127.0.0.0/8"),
-            Network.parse("168.63.129.16"), // looks public, but is the host of every computer in Azure
-            Network.parse("169.254.0.0/16"),
-            Network.parse("172.16.0.0/12"),
-            Network.parse("192.0.0.0/24"),
-            Network.parse("192.168.0.0/16"),
-            Network.parse("198.18.0.0/15"),
-            Network.parse("224.0.0.0/4"),
-            Network.parse("240.0.0.0/4"));
+    /**
+     * Open only where they are named. Mail would go out under the consumer's address. A DNS server that is asked directly may answer
+     * that address with its internal names.
+     */
+    private static final Set<Integer> CLOSED_PORTS = Set.of(25, 110, 143, 465, 587, 993, 995, 2525, NameService.PORT);
 
     private static final Pattern NAME =
             Pattern.compile("(\\*\\.)?[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?(\\.[a-z0-9_]([a-z0-9_-]*[a-z0-9_])?)*");
@@ -48,7 +39,6 @@ public final class EgressRules {
     private final List<Place> places = new ArrayList<>();
     private final List<Named> names = new ArrayList<>();
     private final Set<Integer> localPorts = new HashSet<>();
-    private final Supplier<List<Network>> own;
     private boolean closed;
 
     /** Addresses that were the answer to an allowed name, with its ports. */
@@ -61,8 +51,7 @@ public final class EgressRules {
         }
     };
 
-    EgressRules(List<String> allowed, Supplier<List<Network>> own) {
-        this.own = own;
+    private EgressRules(List<String> allowed) {
         allowed.forEach(this::allow);
     }
 
@@ -70,11 +59,12 @@ public final class EgressRules {
      * Rules as people write them.
      *
      * @param allowed an address or network, which is opened though it is not public; a name, beside which everything else is
-     *     closed; each with or without a port; "local:PORT" for a port of the consumer's loopback; or "none". Nothing means everything that is public
+     *     closed; each with or without a port; "local:PORT" for a port of the consumer's loopback; or "none". Nothing means everything
+     *     outside the consumer's {@link Home}, without mail and DNS
      * @throws IllegalArgumentException with what is allowed
      */
     public static EgressRules of(List<String> allowed) {
-        return new EgressRules(allowed, new OwnNetworks(Network::own, System::nanoTime));
+        return new EgressRules(allowed);
     }
 
     private void allow(String text) {
@@ -108,7 +98,21 @@ public final class EgressRules {
 
     /** Whether the machine may ask for a name. */
     boolean allowsName(String name) {
-        return !closed || names.stream().anyMatch(allowed -> allowed.covers(name));
+        return !closed || lists(name);
+    }
+
+    /** Whether the owner has given this name. For any thread. */
+    boolean lists(String name) {
+        return names.stream().anyMatch(allowed -> allowed.covers(name));
+    }
+
+    /** Whether the owner has opened any port of this address. */
+    boolean opens(int address) {
+        return places.stream().anyMatch(place -> place.network().contains(address));
+    }
+
+    boolean opensAnyAddress() {
+        return !places.isEmpty();
     }
 
     /** Notes where a name leads that the machine has asked for. */
@@ -132,18 +136,15 @@ public final class EgressRules {
     }
 
     /** Whether the machine may go to an address. */
-    boolean allows(int address, int port) {
+    boolean allows(int address, int port, IntPredicate home) {
         if (places.stream().anyMatch(place -> place.network().contains(address) && covers(place.port(), port))) {
             return true;
         }
-        if (NOT_PUBLIC.stream().anyMatch(network -> network.contains(address))
-                || own.get().stream().anyMatch(network -> network.contains(address))) {
-            return false;
-        }
-        return !closed || named.getOrDefault(address, List.of()).stream().anyMatch(allowed -> covers(allowed, port));
+        List<Integer> ports = closed ? named.getOrDefault(address, List.of()) : List.of(ANY_PORT);
+        return ports.stream().anyMatch(allowed -> covers(allowed, port)) && !home.test(address);
     }
 
     private static boolean covers(int allowed, int port) {
-        return allowed == ANY_PORT || allowed == port;
+        return allowed == ANY_PORT ? !CLOSED_PORTS.contains(port) : allowed == port;
     }
 }

@@ -9,11 +9,16 @@ import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.function.Consumer;
+import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.xbill.DNS.Type;
 
-/** The name server of one machine. On the tunnels' thread, where its answers are given too. */
+/**
+ * The name server of one machine. A name of the consumer's home looks to it like one that does not exist. On the tunnels' thread, where
+ * its answers are given too.
+ */
 final class NameService {
     static final int PORT = 53;
 
@@ -30,8 +35,10 @@ final class NameService {
     private final Executor loop;
     private final EgressRules rules;
     private final Names names;
+    private final LocalNames localNames;
+    private final IntPredicate home;
     private final Executor lookups;
-    private final Consumer<String> refused;
+    private final TrafficRecord traffic;
     private @Nullable PrivateNetwork network;
 
     /** Waits, and gives what makes the answer on the tunnels' thread. */
@@ -39,16 +46,21 @@ final class NameService {
         Supplier<ByteBuffer> make() throws IOException;
     }
 
-    /**
-     * @param lookups does what waits for the answers of {@code names}
-     * @param refused is told the names that the machine may not ask for
-     */
-    NameService(Executor loop, EgressRules rules, Names names, Executor lookups, Consumer<String> refused) {
+    /** @param lookups does what waits for the consumer's DNS */
+    NameService(
+            Executor loop,
+            EgressRules rules,
+            ConsumerNetwork consumer,
+            IntPredicate home,
+            Executor lookups,
+            TrafficRecord traffic) {
         this.loop = loop;
         this.rules = rules;
-        this.names = names;
+        this.names = consumer.names;
+        this.localNames = consumer.localNames;
+        this.home = home;
         this.lookups = lookups;
-        this.refused = refused;
+        this.traffic = traffic;
     }
 
     void join(PrivateNetwork theirNetwork) {
@@ -65,26 +77,77 @@ final class NameService {
         } else if (name.endsWith(PrivateNetwork.DOMAIN)) {
             answer.accept(withAddress(question, 0)); // it has no neighbours
         } else if (!rules.allowsName(name)) {
-            refused.accept(name);
+            traffic.refuse(name);
             answer.accept(question.answer(DnsMessage.REFUSED, List.of()));
         } else if (question.type() == DnsMessage.ADDRESS) {
-            later(question, answer, () -> {
-                // NXDOMAIN would deny the name's other records too (RFC 2308).
-                Optional<List<Integer>> found = names.find(name);
-                List<Integer> addresses = found.orElse(List.of());
-                return () -> {
-                    rules.learn(name, addresses);
-                    return question.answer(found.isEmpty() ? DnsMessage.NO_SUCH_NAME : DnsMessage.OK, addresses);
-                };
-            });
+            later(question, answer, () -> addresses(question));
         } else if (PASSED_ON.contains(question.type())) {
-            later(question, answer, () -> {
-                ByteBuffer records = question.answerAs(names.records(name, question.type()));
-                return () -> records;
-            });
+            later(question, answer, () -> records(question));
         } else {
             answer.accept(question.answer(DnsMessage.OK, List.of()));
         }
+    }
+
+    /** The local names that the owner has not given. */
+    private Predicate<String> hiddenNames() throws IOException {
+        return localNames.read().and(name -> !rules.lists(name));
+    }
+
+    private Supplier<ByteBuffer> addresses(DnsMessage question) throws IOException {
+        String name = question.name();
+        if (hiddenNames().test(name)) {
+            List<Integer> addresses = rules.opensAnyAddress() ? addressesOrNone(name) : List.of();
+            return () -> tell(question, addresses, rules::opens);
+        }
+        // NXDOMAIN would deny the name's other records too (RFC 2308).
+        Optional<List<Integer>> found = names.find(name);
+        List<Integer> addresses = found.orElse(List.of());
+        return () -> addresses.isEmpty()
+                ? question.answer(found.isEmpty() ? DnsMessage.NO_SUCH_NAME : DnsMessage.OK, addresses)
+                : tell(question, addresses, this::mayKnow);
+    }
+
+    /** A failure must not tell the local names that exist from the others. */
+    private List<Integer> addressesOrNone(String name) {
+        try {
+            return names.lookUp(name);
+        } catch (IOException failed) {
+            return List.of();
+        }
+    }
+
+    private boolean mayKnow(int address) {
+        return rules.opens(address) || !home.test(address);
+    }
+
+    private ByteBuffer tell(DnsMessage question, List<Integer> addresses, Predicate<Integer> mayKnow) {
+        List<Integer> told = addresses.stream().filter(mayKnow).toList();
+        if (told.isEmpty()) {
+            return hide(question);
+        }
+        rules.learn(question.name(), told);
+        traffic.resolved(question.name(), told);
+        return question.answer(DnsMessage.OK, told);
+    }
+
+    /** Under a public domain, a name of the home is known by its addresses. */
+    private Supplier<ByteBuffer> records(DnsMessage question) throws IOException {
+        String name = question.name();
+        Predicate<String> hidden = hiddenNames();
+        if (hidden.test(name)) {
+            return () -> hide(question);
+        }
+        List<Integer> addresses = rules.lists(name) ? List.of() : names.lookUp(name);
+        ByteBuffer records = question.answerAs(names.records(name, question.type()), hidden);
+        return () ->
+                records != null && (addresses.isEmpty() || addresses.stream().anyMatch(this::mayKnow))
+                        ? records
+                        : hide(question);
+    }
+
+    private ByteBuffer hide(DnsMessage question) {
+        traffic.refuse(question.name());
+        return question.answer(DnsMessage.NO_SUCH_NAME, List.of());
     }
 
     /** @param address 0 if the name has none */

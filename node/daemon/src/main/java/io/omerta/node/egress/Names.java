@@ -3,7 +3,6 @@ package io.omerta.node.egress;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 
@@ -37,7 +36,7 @@ public interface Names {
 
     /** As this computer does it for all its programs. */
     static Names ofSystem() {
-        return new SystemNames(InetAddress::getAllByName, Path.of("/etc/resolv.conf"), NameService.PORT);
+        return new SystemNames(InetAddress::getAllByName, LocalNames.OF_SYSTEM, LocalNames.SETTINGS, NameService.PORT);
     }
 
     /** By asking one server, and nobody else. */

@@ -18,6 +18,25 @@ record Network(int address, int length) {
     private static final Pattern TEXT =
             Pattern.compile("([0-9]{1,3})\\.([0-9]{1,3})\\.([0-9]{1,3})\\.([0-9]{1,3})(?:/([0-9]{1,2}))?");
 
+    /** Not reached from everywhere. */
+    private static final List<Network> NOT_PUBLIC = List.of(
+            parse("0.0.0.0/8"),
+            parse("10.0.0.0/8"),
+            parse("100.64.0.0/10"),
+            parse("127.0.0.0/8"),
+            parse("168.63.129.16"), // looks public, but is the host of every computer in Azure
+            parse("169.254.0.0/16"),
+            parse("172.16.0.0/12"),
+            parse("192.0.0.0/24"),
+            parse("192.168.0.0/16"),
+            parse("198.18.0.0/15"),
+            parse("224.0.0.0/4"),
+            parse("240.0.0.0/4"));
+
+    static boolean isPublic(int address) {
+        return NOT_PUBLIC.stream().noneMatch(network -> network.contains(address));
+    }
+
     static boolean isOne(String text) {
         return TEXT.matcher(text).matches();
     }

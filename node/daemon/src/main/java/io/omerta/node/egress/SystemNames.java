@@ -21,7 +21,7 @@ import java.util.Optional;
  * @param settings as {@code /etc/resolv.conf}; read each time, since it changes with the network
  * @param port of the servers
  */
-record SystemNames(Resolver system, Path settings, int port) implements Names {
+record SystemNames(Resolver system, LocalNames local, Path settings, int port) implements Names {
     private static final int SERVERS_MAX = 3;
 
     /** As {@link InetAddress#getAllByName}. */
@@ -40,8 +40,11 @@ record SystemNames(Resolver system, Path settings, int port) implements Names {
 
     @Override
     public Optional<List<Integer>> find(String name) throws IOException {
+        // With its final dot, a public name is not tried under the search domains, where it would find the home's
+        // names.
+        String asked = local.read().test(name) ? name : name + ".";
         try {
-            return Optional.of(Arrays.stream(system.addresses(name))
+            return Optional.of(Arrays.stream(system.addresses(asked))
                     .map(InetAddress::getAddress)
                     .filter(octets -> octets.length == Integer.BYTES)
                     .map(Addressing::number)

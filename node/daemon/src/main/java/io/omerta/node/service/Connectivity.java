@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.config.ConfigFile;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.egress.PublicAddresses;
+import io.omerta.node.egress.PublicAddresses.Origin;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.mesh.Addresses;
@@ -51,12 +53,21 @@ final class Connectivity implements AutoCloseable {
     private final boolean acceptsTcp;
     private final Optional<String> tcpProblem;
     private final List<InetSocketAddress> advertised;
+    private final PublicAddresses own;
     private final Recurring logging;
     private volatile @Nullable PortMapper mapper;
     private volatile List<BootstrapPeer> invitedAt = List.of();
     private Set<String> logged = Set.of();
 
-    Connectivity(UdpMesh mesh, PeerId self, NodeFolder folder, NodeConfig config, PeerNames names, EventLog log) {
+    /** @param own is told each address that the node learns for itself */
+    Connectivity(
+            UdpMesh mesh,
+            PublicAddresses own,
+            PeerId self,
+            NodeFolder folder,
+            NodeConfig config,
+            PeerNames names,
+            EventLog log) {
         this.mesh = mesh;
         this.self = self;
         this.folder = folder;
@@ -68,6 +79,9 @@ final class Connectivity implements AutoCloseable {
                 : mesh.tcpProblem();
         this.acceptsTcp = wantsTcp && tcpProblem.isEmpty();
         this.advertised = config.get(ConfigKey.ADVERTISE);
+        this.own = own;
+        advertised.forEach(address -> own.add(Origin.ADVERTISED, address.getAddress()));
+        mesh.onSeenAt(own::seenFrom);
         this.logging = new Recurring("connectivity", LOG_PERIOD, LOG_PERIOD, this::logObstacles);
         busyTcpPort().ifPresent(finding -> log.warn(finding.text()));
         apply(config);
@@ -99,6 +113,7 @@ final class Connectivity implements AutoCloseable {
     }
 
     private void mappingChanged(PortMapping mapping) {
+        mapping.publicAddress().ifPresent(address -> own.add(Origin.MAPPED, address.getAddress()));
         mesh.setMappedAddresses(mapping.publicAddress().stream().toList());
         log.log(mapping.remedy().isEmpty() ? ConfigKey.LogLevel.INFO : ConfigKey.LogLevel.WARN, mapping.describe());
     }
@@ -116,6 +131,7 @@ final class Connectivity implements AutoCloseable {
     List<BootstrapPeer> inviteAddresses(JsonNode request, ObjectNode notes) {
         String address = request.path("address").asText();
         List<BootstrapPeer> given = address.isEmpty() ? List.of() : List.of(parse(address, mesh.port()));
+        given.forEach(peer -> resolve(peer).forEach(each -> own.add(Origin.INVITE, each.getAddress())));
         if (request.path("open_port").asBoolean()) {
             synchronized (this) {
                 ConfigFile.enable(folder.config(), ConfigKey.MAP_PORT);

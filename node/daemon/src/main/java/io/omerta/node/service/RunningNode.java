@@ -170,7 +170,8 @@ public final class RunningNode implements AutoCloseable {
                 var unused = acting.thenRun(gate::watch);
             }
             this.access = opened(new NetworkAccess(this, mesh, office, log));
-            this.connectivity = opened(new Connectivity(mesh, identity.peerId(), folder, config, names, log));
+            this.connectivity = opened(
+                    new Connectivity(mesh, office.publicAddresses(), identity.peerId(), folder, config, names, log));
             this.clocks = opened(new NeighbourClocks(mesh, neighbours, clock, this::weightMicros, log));
             asking.complete(clocks);
             opened(Company.keep(peer, mesh, neighbours));

@@ -39,7 +39,7 @@ class DatagramsTest {
     }
 
     private static TunnelEnds ends(String allowed, int sockets) throws Exception {
-        return new TunnelEnds(List.of("none", allowed), name -> List.of(), new Sockets(sockets));
+        return new TunnelEnds(List.of("none", allowed), new Sockets(sockets));
     }
 
     /** Has a datagram echoed, and gives from where the server saw it come. */
@@ -75,7 +75,7 @@ class DatagramsTest {
 
             assertEquals(
                     Map.of("10.0.2.4:" + other.getLocalPort(), 1L, "127.0.0.1:" + server.getLocalPort(), 1L),
-                    ends.inConsumer(ends.egress::refusals));
+                    ends.inConsumer(ends.traffic::refusals));
         }
     }
 

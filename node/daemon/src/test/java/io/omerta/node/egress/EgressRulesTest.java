@@ -12,10 +12,11 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 class EgressRulesTest {
     /** The consumer is in a network of public addresses. */
-    private static final List<Network> OWN = List.of(Network.parse("203.0.113.64/26"));
+    private final Home home =
+            new Home(own -> false, () -> to -> !Network.parse("203.0.113.64/26").contains(to), () -> 0);
 
     private static EgressRules rules(String... allowed) {
-        return new EgressRules(List.of(allowed), () -> OWN);
+        return EgressRules.of(List.of(allowed));
     }
 
     private static int address(String text) {
@@ -30,18 +31,33 @@ class EgressRulesTest {
                         "255.255.255.255"
             })
     void whatIsNotPublicIsForbidden(String where) {
-        assertFalse(rules().allows(address(where), 80));
-        assertTrue(rules(where).allows(address(where), 80), "unless it is opened");
-        assertFalse(rules(where + ":81").allows(address(where), 80), "for another port");
+        assertFalse(rules().allows(address(where), 80, home));
+        assertTrue(rules(where).allows(address(where), 80, home), "unless it is opened");
+        assertFalse(rules(where + ":81").allows(address(where), 80, home), "for another port");
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"1.1.1.1", "172.32.0.1", "203.0.113.63", "203.0.113.128", "100.128.0.1"})
     void whatIsPublicIsAllowed(String where) {
-        assertTrue(rules().allows(address(where), 443));
-        assertFalse(rules("none").allows(address(where), 443));
-        assertFalse(rules("example.org").allows(address(where), 443), "a name closes everything else");
-        assertTrue(rules("10.0.0.1").allows(address(where), 443), "an address closes nothing");
+        assertTrue(rules().allows(address(where), 443, home));
+        assertFalse(rules("none").allows(address(where), 443, home));
+        assertFalse(rules("example.org").allows(address(where), 443, home), "a name closes everything else");
+        assertTrue(rules("10.0.0.1").allows(address(where), 443, home), "an address closes nothing");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {25, 110, 143, 465, 587, 993, 995, 2525, 53})
+    void aPortOfMailOrDnsIsOpenOnlyWhereItIsNamed(int port) {
+        int server = address("198.51.100.7");
+        assertFalse(rules().allows(server, port, home));
+        assertFalse(rules("0.0.0.0/0").allows(server, port, home));
+        assertTrue(rules("198.51.100.7:" + port).allows(server, port, home));
+        assertFalse(rules("198.51.100.7:" + port).allows(server + 1, port, home));
+        for (String name : List.of("example.org", "example.org:" + port)) {
+            EgressRules rules = rules(name);
+            rules.learn("example.org", List.of(server));
+            assertEquals(name.contains(":"), rules.allows(server, port, home));
+        }
     }
 
     @Test
@@ -52,23 +68,23 @@ class EgressRulesTest {
         assertFalse(rules.allowsName("example.net"));
         assertFalse(rules.allowsName("badexample.org"));
         rules.learn("example.org", List.of(address("198.51.100.7")));
-        assertTrue(rules.allows(address("198.51.100.7"), 443));
-        assertFalse(rules.allows(address("198.51.100.7"), 80));
+        assertTrue(rules.allows(address("198.51.100.7"), 443, home));
+        assertFalse(rules.allows(address("198.51.100.7"), 80, home));
     }
 
     @Test
     void aNameThatLeadsInsideGainsNothing() {
         EgressRules rules = rules("example.org");
         rules.learn("example.org", List.of(address("127.0.0.1"), address("203.0.113.70")));
-        assertFalse(rules.allows(address("127.0.0.1"), 80));
-        assertFalse(rules.allows(address("203.0.113.70"), 80));
+        assertFalse(rules.allows(address("127.0.0.1"), 80, home));
+        assertFalse(rules.allows(address("203.0.113.70"), 80, home));
     }
 
     @Test
     void portsOfTheConsumerAreOpenedOneByOne() {
         assertTrue(rules("local:8080").allowsLocal(8080));
         assertFalse(rules("local:8080").allowsLocal(8081));
-        assertFalse(rules("local:8080").allows(address("127.0.0.1"), 8080));
+        assertFalse(rules("local:8080").allows(address("127.0.0.1"), 8080, home));
     }
 
     @ParameterizedTest

@@ -49,7 +49,7 @@ class EgressTest {
         server = new ServerSocket();
         server.setReceiveBufferSize(4 << 10);
         server.bind(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 1);
-        ends = new TunnelEnds(List.of("none", "local:" + server.getLocalPort()), name -> List.of(), sockets);
+        ends = new TunnelEnds(List.of("none", "local:" + server.getLocalPort()), sockets);
     }
 
     @AfterEach
@@ -125,7 +125,7 @@ class EgressTest {
             Stream beyond = ends.connect(Addresses.CONSUMER, server.getLocalPort());
             assertTrue(ends.inMachine(last::isOpen));
             assertEquals(Reason.TOO_MANY, ends.inMachine(() -> ends.machine.resets.get(beyond)));
-            assertTrue(ends.inConsumer(ends.egress::refusals).toString().contains("ulimit -n"));
+            assertTrue(ends.inConsumer(ends.traffic::refusals).toString().contains("ulimit -n"));
 
             ends.inMachine(() -> {
                 last.reset(Reason.ABORTED);

@@ -24,7 +24,15 @@ class NameServiceTest {
     private static final int TEXT = 16;
 
     private final SmallNameServer server = SmallNameServer.start();
-    private final TunnelEnds ends = new TunnelEnds(List.of("*.test"), Names.askedOf(server.address()), new Sockets(0));
+    private final TunnelEnds ends = new TunnelEnds(
+            List.of("*.test"),
+            new ConsumerNetwork(
+                    NoNetwork.unusedFolder(),
+                    Names.askedOf(server.address()),
+                    NoNetwork.NO_LOCAL_NAMES,
+                    () -> to -> true,
+                    line -> {}),
+            new Sockets(0));
 
     NameServiceTest() throws Exception {}
 
@@ -54,7 +62,8 @@ class NameServiceTest {
         byte[] answer = ask("Some.Test", type);
 
         assertEquals(1, ByteBuffer.wrap(answer).getShort(6));
-        assertEquals(0x01020304, ByteBuffer.wrap(answer).getInt(answer.length - 4));
+        byte[] data = SmallNameServer.data(type);
+        assertEquals(ByteBuffer.wrap(data), ByteBuffer.wrap(answer, answer.length - data.length, data.length));
         assertEquals(List.of(type), server.askedTypes);
     }
 

@@ -66,7 +66,7 @@ class PrivateNetworkTest {
                             session,
                             PEER,
                             EgressRules.of(List.of("none")),
-                            name -> List.of(),
+                            NoNetwork.ofConsumer(),
                             Runnable::run,
                             (nonce, key, signature) -> {}))
                     .get();

@@ -11,12 +11,13 @@ import java.net.ServerSocket;
 import java.net.Socket;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 
 /**
  * On the loopback. By the first letter of a name it knows none ({@code n}), fails ({@code f}), has a record that is too long for a
- * datagram ({@code l}), has no record of the type ({@code e}), or else one of the four octets 1, 2, 3, 4.
+ * datagram ({@code l}), has no record of the type ({@code e}), or else the one that {@link #data} gives.
  */
 final class SmallNameServer implements AutoCloseable {
     static final int LONG_BYTES = 3_000;
@@ -82,6 +83,18 @@ final class SmallNameServer implements AutoCloseable {
         }
     }
 
+    /** Of MX, TXT and SRV, or else an address. */
+    static byte[] data(int type) {
+        return HexFormat.of()
+                .parseHex(
+                        switch (type) {
+                            case 15 -> "000a016d016f00";
+                            case 16 -> "03616263";
+                            case 33 -> "000100020003016d016f00";
+                            default -> "01020304";
+                        });
+    }
+
     private byte[] answer(byte[] question, boolean isDatagram) {
         short type = ByteBuffer.wrap(question).getShort(question.length - 4);
         askedTypes.add((int) type);
@@ -90,8 +103,8 @@ final class SmallNameServer implements AutoCloseable {
         if (flags != 0x8180 || letter == 'e') {
             return ByteBuffer.wrap(question).putShort(2, (short) flags).array();
         }
-        int bytes = letter == 'l' ? LONG_BYTES : 4;
-        return ByteBuffer.allocate(question.length + 12 + bytes)
+        byte[] data = letter == 'l' ? new byte[LONG_BYTES] : data(type);
+        return ByteBuffer.allocate(question.length + 12 + data.length)
                 .put(question)
                 .putShort(2, (short) flags)
                 .putShort(6, (short) 1)
@@ -99,8 +112,8 @@ final class SmallNameServer implements AutoCloseable {
                 .putShort(type)
                 .putShort((short) 1)
                 .putInt(60)
-                .putShort((short) bytes)
-                .putInt(0x01020304)
+                .putShort((short) data.length)
+                .put(data)
                 .array();
     }
 

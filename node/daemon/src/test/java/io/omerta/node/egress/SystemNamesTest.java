@@ -28,7 +28,7 @@ class SystemNamesTest {
     }
 
     private static InetAddress[] addresses(String name) throws UnknownHostException {
-        if (!name.equals("printer")) {
+        if (!name.equals("printer") && !name.equals("nas.office")) {
             throw new UnknownHostException(name);
         }
         return new InetAddress[] {InetAddress.getByAddress(new byte[16]), Addressing.address(7)};
@@ -37,7 +37,10 @@ class SystemNamesTest {
     private Names names(String settings) throws IOException {
         Path file = Files.writeString(folder.resolve("resolv.conf"), settings);
         return new SystemNames(
-                SystemNamesTest::addresses, file, server.address().getPort());
+                SystemNamesTest::addresses,
+                NoNetwork.NO_LOCAL_NAMES,
+                file,
+                server.address().getPort());
     }
 
     @Test
@@ -47,6 +50,11 @@ class SystemNamesTest {
         assertEquals(List.of(7), names.lookUp("printer"));
         assertEquals(List.of(), names.lookUp("scanner"));
         assertEquals(List.of(), server.askedTypes);
+    }
+
+    @Test
+    void aPublicNameIsNotTriedUnderTheSearchDomains() throws IOException {
+        assertEquals(Optional.empty(), names("nameserver 127.0.0.1\n").find("nas.office"));
     }
 
     @Test

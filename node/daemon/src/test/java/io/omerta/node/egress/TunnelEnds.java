@@ -39,13 +39,19 @@ final class TunnelEnds implements AutoCloseable {
     final Machine machine = new Machine();
     final Tunnels.Line line;
     final Egress egress;
+    final TrafficRecord traffic;
 
-    TunnelEnds(List<String> allowed, Names names, Sockets sockets) throws Exception {
+    TunnelEnds(List<String> allowed, Sockets sockets) throws Exception {
+        this(allowed, NoNetwork.ofConsumer(), sockets);
+    }
+
+    TunnelEnds(List<String> allowed, ConsumerNetwork network, Sockets sockets) throws Exception {
+        traffic = network.traffic(SESSION);
         toProvider.set(provider);
         line = inMachine(() -> provider.open(SESSION, PEER, true, machine));
         EgressRules rules = EgressRules.of(allowed);
         egress = inConsumer(() -> new Egress(
-                consumer, SESSION, PEER, rules, names, Runnable::run, sockets, (nonce, key, signature) -> {}));
+                consumer, SESSION, PEER, rules, network, Runnable::run, sockets, (nonce, key, signature) -> {}));
     }
 
     <T> T inConsumer(Callable<T> action) throws Exception {

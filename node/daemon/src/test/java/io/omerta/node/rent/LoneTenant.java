@@ -1,5 +1,6 @@
 package io.omerta.node.rent;
 
+import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.payment.Payment;
@@ -23,7 +24,7 @@ public final class LoneTenant {
                         List::of,
                         peer -> "",
                         tunnels,
-                        name -> List.of(),
+                        NoNetwork.ofConsumer(),
                         System::currentTimeMillis),
                 new ImageStore(folder.resolve("images")),
                 folder);

@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
@@ -99,7 +100,7 @@ class PricesTest {
                         () -> List.copyOf(offers.keySet()),
                         peer -> "",
                         tunnels,
-                        name -> List.of(),
+                        NoNetwork.ofConsumer(),
                         clock::incrementAndGet),
                 images,
                 folder);

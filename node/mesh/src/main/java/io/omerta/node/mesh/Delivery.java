@@ -7,6 +7,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Gives what connections receive and find out to the parts of the mesh that want it, or to the layer above. */
 final class Delivery implements MessageHandler {
+    final Sightings sightings = new Sightings();
+
     private final MeshContext context;
     private final Agenda agenda;
     private final Connections connections;
@@ -102,6 +104,7 @@ final class Delivery implements MessageHandler {
 
     @Override
     public void observed(Connection by, InetSocketAddress from, InetSocketAddress address) {
+        sightings.add(StandIn.real(from), address);
         if (StandIn.isTcp(from)) {
             neighbourhood.observedOverTcp(address, agenda.now());
         }

@@ -6,8 +6,10 @@ import io.omerta.node.identity.NetworkKey;
 import io.omerta.node.relay.RelayLimits;
 import io.omerta.protocol.wire.PeerId;
 import java.net.Inet4Address;
+import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.util.List;
+import java.util.function.BiConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -74,6 +76,11 @@ public final class MeshCore {
     /** Stops looking at an address that was given to {@link #bootstrap} with an equal predicate. */
     public void forget(InetSocketAddress address, Predicate<PeerId> expected) {
         neighbourhood.removeSeeds(seed -> seed.is(address, expected));
+    }
+
+    /** Tells a listener the subnet of each peer that reports an IPv4 address of this node, and that address. Earlier reports come first. */
+    public void onSeenAt(BiConsumer<String, InetAddress> listener) {
+        delivery.sightings.tell(listener);
     }
 
     /** Announces the public addresses that a router claims to forward. The node keeps its relays, since a router may be wrong. */

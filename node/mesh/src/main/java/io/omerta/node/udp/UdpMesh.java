@@ -35,6 +35,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BiConsumer;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -259,6 +260,11 @@ public final class UdpMesh implements Link {
     /** Why the TCP port could not be opened. UDP and outgoing TCP work without it. */
     public Optional<String> tcpProblem() {
         return sockets.tcpProblem();
+    }
+
+    /** See {@link MeshCore#onSeenAt}. The listener runs on the mesh's thread. */
+    public void onSeenAt(BiConsumer<String, InetAddress> listener) {
+        run(() -> core.onSeenAt(listener));
     }
 
     /** See {@link MeshCore#setMappedAddresses}. */

@@ -4,6 +4,7 @@ import io.omerta.node.compute.Machines;
 import io.omerta.node.egress.Egress;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.egress.Forward;
+import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.NetworkKey;
@@ -126,7 +127,7 @@ final class SpacePrograms {
                     session(folder),
                     identity(1).peerId(),
                     EgressRules.of(List.of()),
-                    name -> List.of(),
+                    NoNetwork.ofConsumer(),
                     Executors.newSingleThreadExecutor(),
                     (nonce, key, signature) -> {});
             opened.set(egress);

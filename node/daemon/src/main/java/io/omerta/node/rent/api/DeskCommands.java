@@ -288,8 +288,7 @@ final class DeskCommands implements MachineDesk.Handler {
             tenant.rentals()
                     .forwards(rented)
                     .forEach(forward -> forwards.put(Integer.toString(forward.port()), forward.machinePort()));
-            ObjectNode refusals = machine.putObject("refused_places");
-            tenant.rentals().refusals(rented).forEach(refusals::put);
+            machine.setAll(tenant.rentals().traffic(rented).describe());
         }
         return answer;
     }

@@ -1,7 +1,9 @@
 package io.omerta.node.rent.api;
 
 import io.omerta.node.earnings.RentalRecord;
+import io.omerta.node.egress.ConsumerNetwork;
 import io.omerta.node.egress.Names;
+import io.omerta.node.egress.PublicAddresses;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.machine.ImageStore;
@@ -118,6 +120,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
 
     private final ImageStore images;
     private final Tunnels tunnels;
+    private final ConsumerNetwork network;
     private final SessionBook book;
     private final ExecutorService answering = Executors.newFixedThreadPool(ANSWERS_AT_ONCE, task -> daemon(task));
     private final ScheduledExecutorService clock = Executors.newSingleThreadScheduledExecutor(task -> daemon(task));
@@ -147,9 +150,17 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         this.images = new ImageStore(setup.folder().resolve("images"));
         images.forgetHalfReceived();
 
+        this.network = ConsumerNetwork.in(setup.folder().resolve("rented"), setup.names(), setup.log());
         this.tunnels = new Tunnels(this::carry);
         this.book = book;
         this.hosting = hosting(setup.kind(), setup.architecture());
+        var unused = clock.scheduleWithFixedDelay(
+                network::save, ConsumerNetwork.SAVE_SECONDS, ConsumerNetwork.SAVE_SECONDS, TimeUnit.SECONDS);
+    }
+
+    /** No rented VM reaches these. */
+    public PublicAddresses publicAddresses() {
+        return network.addresses();
     }
 
     private Hosting hosting(Kind kind, Architecture architecture) throws IOException {
@@ -321,14 +332,14 @@ public final class RentalServices implements ComputePort, AutoCloseable {
                                 .toList(),
                         this::obstacle,
                         tunnels,
-                        setup.names(),
+                        network,
                         peer::nowMillis,
                         setup.ids()),
                 images,
                 setup.folder().resolve("rented"),
                 setup.log());
         mine.providerRecords().follow(setup.preference());
-        mine.rentals().remember(network -> Jobs.isKept(swarms(), network));
+        mine.rentals().remember(name -> Jobs.isKept(swarms(), name));
         tenant = mine;
         return mine;
     }
@@ -491,6 +502,8 @@ public final class RentalServices implements ComputePort, AutoCloseable {
             if (tenant != null) {
                 tenant.close();
             }
+        } finally {
+            network.save();
         }
     }
 }

@@ -1,7 +1,7 @@
 package io.omerta.node.rent.consumer;
 
+import io.omerta.node.egress.ConsumerNetwork;
 import io.omerta.node.egress.EgressRules;
-import io.omerta.node.egress.Names;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.ProgressListener;
@@ -50,7 +50,7 @@ public final class ConsumerService implements AutoCloseable {
             Supplier<List<PeerId>> neighbours,
             Function<PeerId, String> obstacle,
             Tunnels tunnels,
-            Names names,
+            ConsumerNetwork network,
             LongSupplier nowMillis,
             Function<String, Optional<String>> ids) {
         /** For a node whose peers have no names. */
@@ -61,9 +61,9 @@ public final class ConsumerService implements AutoCloseable {
                 Supplier<List<PeerId>> neighbours,
                 Function<PeerId, String> obstacle,
                 Tunnels tunnels,
-                Names names,
+                ConsumerNetwork network,
                 LongSupplier nowMillis) {
-            this(self, payment, asking, neighbours, obstacle, tunnels, names, nowMillis, name -> Optional.empty());
+            this(self, payment, asking, neighbours, obstacle, tunnels, network, nowMillis, name -> Optional.empty());
         }
     }
 

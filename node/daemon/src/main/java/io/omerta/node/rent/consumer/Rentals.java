@@ -1,6 +1,7 @@
 package io.omerta.node.rent.consumer;
 
 import io.omerta.node.egress.Forward;
+import io.omerta.node.egress.TrafficRecord;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.NoticeNotes;
@@ -77,7 +78,7 @@ public final class Rentals {
     }
 
     private Tenancy tenancy(Rented rented) {
-        Tenancy tenancy = new Tenancy(rented, key, ports.tunnels(), ports.names(), lookups);
+        Tenancy tenancy = new Tenancy(rented, key, ports.tunnels(), ports.network(), lookups);
         if (!rented.network().isEmpty()) {
             networks.join(rented.network(), tenancy::join);
         }
@@ -171,6 +172,7 @@ public final class Rentals {
         notices.forget(rented);
         holders.forget(rented.session());
         rental.delete();
+        ports.network().forget(rented.session());
         Files.deleteIfExists(Rented.file(folder, rented.session()));
     }
 
@@ -298,10 +300,9 @@ public final class Rentals {
         look();
     }
 
-    /** Where a machine wanted to go and was not let, with how often. */
-    public Map<String, Long> refusals(Rented rented) {
-        Tenancy tenancy = tenancies.get(rented.session());
-        return tenancy == null ? Map.of() : tenancy.refusals();
+    /** Where a machine has gone, and where it was not let. */
+    public TrafficRecord traffic(Rented rented) {
+        return ports.network().traffic(rented.session());
     }
 
     public List<Forward> forwards(Rented rented) {

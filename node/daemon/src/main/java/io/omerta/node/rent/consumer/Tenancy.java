@@ -3,10 +3,10 @@ package io.omerta.node.rent.consumer;
 import io.netty.channel.socket.DuplexChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.netty.util.concurrent.ScheduledFuture;
+import io.omerta.node.egress.ConsumerNetwork;
 import io.omerta.node.egress.Egress;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.egress.Forward;
-import io.omerta.node.egress.Names;
 import io.omerta.node.egress.OfferedFile;
 import io.omerta.node.egress.PrivateNetwork;
 import io.omerta.node.egress.StartData;
@@ -23,7 +23,6 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -71,14 +70,14 @@ public final class Tenancy {
     /** The key that its provider has named for it; no other counts from then on. */
     volatile @Nullable PeerId machineKey;
 
-    public Tenancy(Rented rented, SshKey key, Tunnels tunnels, Names names, Executor lookups) {
+    public Tenancy(Rented rented, SshKey key, Tunnels tunnels, ConsumerNetwork consumer, Executor lookups) {
         this.rented = rented;
         this.tunnels = tunnels;
         EgressRules rules = EgressRules.of(rented.allow());
         String hostName = rented.network().isEmpty() ? "machine" : "worker-" + rented.number();
         this.egress = onLoop(() -> {
             Egress opened =
-                    Egress.open(tunnels, rented.session(), rented.provider(), rules, names, lookups, this::alive);
+                    Egress.open(tunnels, rented.session(), rented.provider(), rules, consumer, lookups, this::alive);
             opened.serve(new StartData(rented.id(), hostName, key.publicKey(), rented.userData()));
             return opened;
         });
@@ -201,10 +200,6 @@ public final class Tenancy {
     /** Leads a connection to a port of the machine; the channel belongs to the tunnels' thread. */
     public void connect(int port, DuplexChannel channel, Runnable opened, Runnable whole, Consumer<Reason> failed) {
         tunnels.run(() -> egress.call(port, channel, opened, whole, failed));
-    }
-
-    Map<String, Long> refusals() {
-        return onLoop(egress::refusals);
     }
 
     public void close() {

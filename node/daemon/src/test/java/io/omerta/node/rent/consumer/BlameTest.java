@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.rent.RentException;
@@ -82,7 +83,7 @@ class BlameTest implements Payment {
                         () -> List.of(PROVIDER),
                         peer -> "",
                         tunnels,
-                        name -> List.of(),
+                        NoNetwork.ofConsumer(),
                         () -> nowMillis),
                 images,
                 folder);

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.rent.offer.Note;
@@ -74,7 +75,7 @@ class HeardNoticesTest implements Payment {
                         List::of,
                         peer -> "",
                         tunnels,
-                        name -> List.of(),
+                        NoNetwork.ofConsumer(),
                         () -> nowMillis),
                 new ImageStore(folder.resolve("images")),
                 folder);

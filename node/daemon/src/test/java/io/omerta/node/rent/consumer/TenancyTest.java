@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.rent.payment.Payment;
@@ -36,7 +37,7 @@ class TenancyTest {
                     new Rented(SESSION, PEER, "small", SIZE, 1, 1, List.of("none"), "", 0, 0, ""),
                     new SshKey(Path.of("key"), ""),
                     tunnels,
-                    name -> List.of(),
+                    NoNetwork.ofConsumer(),
                     Runnable::run);
             for (PeerId named : List.of(PEER, signer.peerId())) {
                 tenancy.machineKey = named;

@@ -2,6 +2,7 @@ package io.omerta.node.rent.socket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.rent.api.PortConnections;
 import io.omerta.node.rent.consumer.Rented;
@@ -101,7 +102,7 @@ class PortPipeTest {
                             ""),
                     new SshKey(Path.of("key"), ""),
                     consumer,
-                    name -> List.of(),
+                    NoNetwork.ofConsumer(),
                     Runnable::run);
             PortConnections connections = new PortConnections(consumer);
             OutputStream seen = new OutputStream() {
