@@ -10,9 +10,9 @@ const ADDRESS = /^http:\/\/127\.0\.0\.1:\d+\/#secret=\w{64}$/m;
 
 /** @param {User} user @param {object} request @returns {Promise<Record<string, string>>} */
 const admin = (user, request) => new Promise(answered => {
-  const socket = net.connect(user.home + '/.omerta/admin/socket');
+  const socket = net.connect(user.home + '/.omerta/admin/machines');
   socket.write(JSON.stringify(request) + '\n');
-  socket.on('data', line => answered(JSON.parse(String(line))));
+  socket.on('data', line => answered(JSON.parse(String(line)).done));
 });
 
 await tell([ann, bob, eve], async () => {
@@ -105,15 +105,14 @@ await tell([ann, bob, eve], async () => {
   await step('a running node of an older release is restarted after a click', async () => {
     await bob.omerta('node', 'stop');
     fs.writeFileSync(bob.config, 'listen: {port: 10000}\nadmin: {http: off}\n');
-    const socket = bob.home + '/.omerta/admin/socket';
-    const older = net.createServer(client => client.on('data', line => {
-      const stops = JSON.parse(String(line)).command === 'stop';
-      client.end(JSON.stringify(stops ? {stopped: true} : {error: 'this node knows no command "page"'}) + '\n');
+    const older = ['machines', 'socket'].map(name => net.createServer(client => client.on('data', line => {
+      const {command} = JSON.parse(String(line));
+      const stops = name === 'socket' && command === 'stop';
+      client.end(JSON.stringify(stops ? {stopped: true} : {error: `this node knows no command "${command}"`}) + '\n');
       if (stops) {
-        older.close();
+        older.forEach(server => server.close());
       }
-    }));
-    older.listen({path: socket, writableAll: true});
+    })).listen({path: `${bob.home}/.omerta/admin/${name}`, writableAll: true}));
     const page = await bob.open();
     await sees(page, 'An older version');
     await look(page, 'older');

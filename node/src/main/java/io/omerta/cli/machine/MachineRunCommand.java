@@ -1,10 +1,10 @@
 package io.omerta.cli.machine;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.process.EndHook;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -57,8 +57,8 @@ final class MachineRunCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        ObjectNode request = wait.addTo(wish.command(desk.folder(), terminal.err()::println));
-        String image = request.path("image").asText();
+        Rent request = wait.addTo(wish.command(desk.folder(), terminal.err()::println));
+        String image = request.image();
         String line = ContainerImages.start(desk.folder(), image)
                 .line(command.isEmpty() ? null : RemoteCommand.line(spec, command), entrypoint)
                 .orElseThrow(

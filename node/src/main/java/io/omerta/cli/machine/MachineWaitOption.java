@@ -1,7 +1,7 @@
 package io.omerta.cli.machine;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.Quantities;
+import io.omerta.node.api.VmRequests.Rent;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -14,7 +14,7 @@ final class MachineWaitOption {
                     "If all matching VMs are taken, wait so long for one, in the queue of providers that have turns.")
     private @Nullable String time;
 
-    ObjectNode addTo(ObjectNode request) {
-        return time == null ? request : request.put("wait_seconds", Quantities.seconds("--wait", time));
+    Rent addTo(Rent request) {
+        return time == null ? request : request.waiting(Quantities.seconds("--wait", time));
     }
 }

@@ -1,13 +1,11 @@
 package io.omerta.cli.machine;
 
-import com.fasterxml.jackson.databind.node.ArrayNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.Quantities;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.Wish;
-import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.PeerNames;
 import io.omerta.node.wallet.Amount;
@@ -133,36 +131,38 @@ public final class MachineWishOptions {
         }
     }
 
-    public ObjectNode command(NodeFolder folder, Consumer<String> warn) {
+    public Rent command(NodeFolder folder, Consumer<String> warn) {
         if (isImageOfAnotherVersion(folder)) {
             warn.accept("the image \"" + image + "\" was made by another version, and may lack what programs need: run"
                     + " \"omerta machine image make\", and then add your own images again");
         }
         PeerNames names = folder.names();
-        ObjectNode command = DeskClient.command("request")
-                .put("image", image)
-                .put("architecture", architecture)
-                .put("cpus", cpus)
-                .put("memory_bytes", bytes("--memory", memory))
-                .put("scratch_bytes", disk.isEmpty() ? 0 : bytes("--disk", disk))
-                .put("seconds", seconds(time, hours))
-                .put("network", network);
-        if (userData != null) {
-            command.put("user_data", userData(userData));
-        }
-        ArrayNode providers = command.putArray("from");
-        from.forEach(provider -> providers.add(names.idOf(provider).orElse(provider)));
-        ArrayNode places = command.putArray("allow");
-        allow.forEach(places::add);
-        if (!priceMax.isEmpty()) {
-            try {
-                command.put("micros_per_hour_max", Amount.micros(priceMax));
-            } catch (IllegalArgumentException e) {
-                throw new InvalidInputException("--price-max: " + e.getMessage());
-            }
-        }
+        Rent request = new Rent(
+                image,
+                cpus,
+                bytes("--memory", memory),
+                disk.isEmpty() ? 0 : bytes("--disk", disk),
+                seconds(time, hours),
+                microsPerHourMax(),
+                network,
+                architecture,
+                userData == null ? "" : userData(userData),
+                from.stream()
+                        .map(provider -> names.idOf(provider).orElse(provider))
+                        .toList(),
+                allow,
+                false,
+                0);
         ContainerImages.pullIfMissing(folder, image, architecture, warn);
-        return command;
+        return request;
+    }
+
+    private long microsPerHourMax() {
+        try {
+            return priceMax.isEmpty() ? Long.MAX_VALUE : Amount.micros(priceMax);
+        } catch (IllegalArgumentException e) {
+            throw new InvalidInputException("--price-max: " + e.getMessage());
+        }
     }
 
     /** The size of a VM's memory or disk, rounded up to whole MiB. */

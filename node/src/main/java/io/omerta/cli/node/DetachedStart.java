@@ -42,7 +42,7 @@ record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal termi
         Path log = log(folder);
         try {
             Process process = spawn(folder, node.passphrase());
-            boolean ready = await(process, START_SECONDS, () -> listens(folder.socket()));
+            boolean ready = await(process, START_SECONDS, () -> listens(folder.machineSocket()));
             if (ready && (folder.wasInvited() || config.get(ConfigKey.MACHINES) == ConfigKey.MachineKind.QEMU)) {
                 ready = await(process, JOIN_SECONDS, () -> canRent(folder.machineSocket()));
             }
@@ -119,11 +119,15 @@ record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal termi
     }
 
     private boolean await(Process process, long seconds, BooleanSupplier condition) throws InterruptedException {
-        for (int tenth = 1; tenth <= seconds * 10 && !process.waitFor(100, TimeUnit.MILLISECONDS); tenth++) {
+        long began = System.nanoTime();
+        boolean hasTold = false;
+        while (System.nanoTime() - began < TimeUnit.SECONDS.toNanos(seconds)
+                && !process.waitFor(100, TimeUnit.MILLISECONDS)) {
             if (condition.getAsBoolean()) {
                 return true;
             }
-            if (tenth == 100) {
+            if (!hasTold && System.nanoTime() - began > TimeUnit.SECONDS.toNanos(10)) {
+                hasTold = true;
                 terminal.err().println("waiting up to " + seconds + " s for the node to start and reach its network");
             }
         }

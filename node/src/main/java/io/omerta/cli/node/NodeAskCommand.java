@@ -8,8 +8,10 @@ import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.api.NoAnswerException;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.provider.Hosting;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
@@ -115,7 +117,9 @@ final class NodeAskCommand implements Callable<Integer> {
         }
         if (!spec.positionalParameters().isEmpty()) {
             String argument = spec.positionalParameters().get(0).getValue();
-            if (argument != null) {
+            if (argument != null && question == NodeQuestion.CHAIN) {
+                request.put(question.argument(), blocks(argument));
+            } else if (argument != null) {
                 request.put(question.argument(), argument);
             }
         }
@@ -137,6 +141,13 @@ final class NodeAskCommand implements Callable<Integer> {
         return (isStillCalling ? CliExit.TRY_AGAIN : CliExit.HELD).code();
     }
 
+    private static int blocks(String text) {
+        if (!text.matches("[0-9]{1,9}")) {
+            throw new InvalidInputException("a number of blocks is from 1 to 100, not \"" + text + "\"");
+        }
+        return Integer.parseInt(text);
+    }
+
     /** The node drains by itself; this only shows how far it is. */
     private void drain() throws InterruptedException {
         ObjectNode request = JSON.createObjectNode().put("command", "drain");
@@ -151,7 +162,7 @@ final class NodeAskCommand implements Callable<Integer> {
             }
             Thread.sleep(500);
             try {
-                state = AdminSocket.ask(node.folder().socket(), request);
+                state = DeskClient.ask(node.folder().machineSocket(), request);
             } catch (IOException stopped) {
                 return;
             }
@@ -178,11 +189,14 @@ final class NodeAskCommand implements Callable<Integer> {
      */
     static JsonNode answer(NodeFolder folder, JsonNode request) {
         try {
-            JsonNode answer = AdminSocket.ask(folder.socket(), request);
-            if (answer.has("error")) {
-                throw new InvalidInputException(answer.path("error").asText());
+            return DeskClient.ask(folder.machineSocket(), request);
+        } catch (RentException e) {
+            if (String.valueOf(e.getMessage()).startsWith("this node knows no command")) {
+                return ofOlderNode(folder, request);
             }
-            return answer;
+            throw new InvalidInputException(String.valueOf(e.getMessage()));
+        } catch (NoAnswerException e) {
+            throw new InvalidInputException(folder.root() + ": " + e.getMessage(), e);
         } catch (IOException e) {
             folder.requireNode();
             if (folder.isInUse()) {
@@ -195,6 +209,22 @@ final class NodeAskCommand implements Callable<Integer> {
                     folder.root() + ": no node runs here; start it with \"omerta node start --data " + folder.root()
                             + "\"",
                     e);
+        }
+    }
+
+    /** A node that has run since before an upgrade from release 0.5 can still be stopped, at a socket that only it has. */
+    private static JsonNode ofOlderNode(NodeFolder folder, JsonNode request) {
+        String older = folder.root()
+                + ": the node runs an older release; restart it with \"omerta node stop\" and \"omerta node start\"";
+        if (!request.path("command").asText().equals("stop")) {
+            throw new InvalidInputException(older);
+        }
+        try {
+            JsonNode unused = DeskClient.ask(folder.machineSocket().resolveSibling("socket"), request);
+            return JSON.createObjectNode().put("stopped", true);
+        } catch (IOException e) {
+            throw new InvalidInputException(
+                    folder.root() + ": the node runs an older release, and does not answer; end its process", e);
         }
     }
 

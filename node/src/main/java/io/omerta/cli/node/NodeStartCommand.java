@@ -1,21 +1,22 @@
 package io.omerta.cli.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.process.LibraryLogging;
 import io.omerta.cli.process.OpenJars;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.NodeRequests;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogLevel;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.InvalidIdentityException;
-import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.page.OwnerPage;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.RunningNode;
@@ -94,15 +95,13 @@ final class NodeStartCommand implements Callable<Integer> {
     /** The log of a detached node is out of sight. */
     private void warnIfEmulated(NodeFolder folder) {
         try {
-            for (JsonNode warning : AdminSocket.ask(
-                            folder.socket(),
-                            JsonNodeFactory.instance.objectNode().put("command", "status"))
+            for (JsonNode warning : DeskClient.ask(folder.machineSocket(), new NodeRequests.Status())
                     .path("warnings")) {
                 if (warning.asText().startsWith("VMs are emulated")) {
                     terminal.err().println("warning: " + warning.asText());
                 }
             }
-        } catch (IOException stopped) {
+        } catch (IOException | RentException stopped) {
             // The reason has been printed.
         }
     }

@@ -1,10 +1,11 @@
 package io.omerta.cli.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.api.NodeRequests;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.FileTrouble;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
@@ -43,12 +44,11 @@ record PageStart(NodeFolder folder) {
     /** Empty if no node answers. */
     Optional<Outcome> ask() {
         try {
-            JsonNode answer = AdminSocket.ask(folder.socket(), DeskClient.command("page"));
-            String error = answer.path("error").asText();
-            return Optional.of(
-                    answer.has("address")
-                            ? new Outcome(Stage.RUNNING, answer.path("address").asText())
-                            : new Outcome(error.contains("knows no command") ? Stage.OLDER : Stage.FAILED, error));
+            JsonNode answer = DeskClient.ask(folder.machineSocket(), new NodeRequests.Page());
+            return Optional.of(new Outcome(Stage.RUNNING, answer.path("address").asText()));
+        } catch (RentException e) {
+            String error = String.valueOf(e.getMessage());
+            return Optional.of(new Outcome(error.contains("knows no command") ? Stage.OLDER : Stage.FAILED, error));
         } catch (IOException stopped) {
             return Optional.empty();
         }
@@ -65,7 +65,8 @@ record PageStart(NodeFolder folder) {
                 return new Outcome(Stage.NEW, "");
             }
             folder.requireNode();
-            Path lock = Files.createDirectories(folder.socket().getParent()).resolve("starting");
+            Path lock =
+                    Files.createDirectories(folder.machineSocket().getParent()).resolve("starting");
             // Of two commands at once, the second finds the node that the first has started.
             try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     FileLock unused = channel.lock()) {

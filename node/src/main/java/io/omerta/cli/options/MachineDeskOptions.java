@@ -1,7 +1,8 @@
 package io.omerta.cli.options;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.NoAnswerException;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
@@ -66,7 +67,7 @@ public final class MachineDeskOptions {
     }
 
     /** Rents a machine which the node gives back after its use, or when this program ends in whatever way, unless it is kept. */
-    public int borrow(ObjectNode request, Consumer<String> say, Use use) throws InterruptedException {
+    public int borrow(Rent request, Consumer<String> say, Use use) throws InterruptedException {
         return withClient(folder(), client -> use.of(client.borrow(request, once(say))));
     }
 
@@ -84,6 +85,8 @@ public final class MachineDeskOptions {
         DeskClient client;
         try {
             client = DeskClient.open(folder.machineSocket());
+        } catch (NoAnswerException e) {
+            throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new NodeRefusedException(
                     folder.isInUse()
@@ -93,7 +96,7 @@ public final class MachineDeskOptions {
         }
         try (client) {
             return talk.with(client);
-        } catch (RentException e) {
+        } catch (RentException | NoAnswerException e) {
             throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new NodeRefusedException("the node has stopped, or was told to stop", e);

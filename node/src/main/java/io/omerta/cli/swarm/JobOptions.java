@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.machine.MachineWishOptions;
 import io.omerta.cli.machine.RemoteCommand;
+import io.omerta.node.api.Binding;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.swarm.JobOrder;
@@ -221,7 +222,7 @@ final class JobOptions {
                 .put("machines", machines)
                 .put("tries", tries == null ? JobOrder.DEFAULT_TRIES : tries)
                 .put("away", detached);
-        ObjectNode machine = wish.command(node, warn);
+        ObjectNode machine = Binding.write(wish.command(node, warn));
         if (!machine.path("network").asText().isEmpty()) {
             throw new InvalidInputException("--network: the VMs of a job have a network of their own, and join no"
                     + " other; leave it out, or rent each VM with \"omerta machine request --network\"");

@@ -131,7 +131,7 @@ final class StandInDesk implements AutoCloseable {
                         .put("credits_at_most", "0.5")
                         .put("settled", true);
             }
-            case "find", "connect" -> {
+            case "find", "connect_port" -> {
                 return done.put("error", "the connection broke");
             }
             case "release" -> machines.remove(command.path("id").asText());

@@ -19,8 +19,7 @@ class MachineWishOptionsTest {
     private long seconds(String... arguments) {
         return CommandLine.populateCommand(new MachineWishOptions(), arguments)
                 .command(new NodeFolder(folder), warning -> {})
-                .path("seconds")
-                .asLong();
+                .seconds();
     }
 
     @Test

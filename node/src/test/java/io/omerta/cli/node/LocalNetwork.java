@@ -11,8 +11,8 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.ShortPeerId;
-import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.RunningNode;
 import io.omerta.protocol.peer.ProtocolV3;
@@ -130,8 +130,8 @@ final class LocalNetwork implements AutoCloseable {
     /** The JSON answer to a command without arguments; a missing node if the node does not answer. */
     JsonNode ask(String name, String command) {
         try {
-            return AdminSocket.ask(
-                    folder(name).socket(), JSON.createObjectNode().put("command", command));
+            return DeskClient.ask(
+                    folder(name).machineSocket(), JSON.createObjectNode().put("command", command));
         } catch (IOException notRunning) {
             return JSON.missingNode();
         }

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
@@ -163,8 +163,7 @@ class MembersIT {
             network.run("ann", line.split(" ")).refused(both);
         }
         try (DeskClient desk = DeskClient.open(network.folder("ann").machineSocket())) {
-            ObjectNode request = DeskClient.command("request");
-            request.putArray("from").add("bob");
+            Rent request = Rent.USUAL.withFrom(List.of("bob"));
             String why = assertThrows(RentException.class, () -> desk.ask(request, line -> {}))
                     .getMessage();
             assertTrue(why.contains(network.shortId("new")), why);

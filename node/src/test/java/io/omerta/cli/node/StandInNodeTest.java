@@ -8,7 +8,8 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.api.OwnerServer;
+import io.omerta.node.api.StandInServer;
 import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -49,7 +50,7 @@ class StandInNodeTest {
     }
 
     /** Answers everything with a job of four tasks that is ended: 0 never came to its end, 1 was given up, 2 and 3 are done. */
-    private AdminSocket endedJob() throws IOException {
+    private OwnerServer endedJob() throws IOException {
         Path results = Files.createDirectories(temporary.resolve("results"));
         for (int task = 2; task <= 3; task++) {
             Files.writeString(results.resolve(task + ".out"), "of " + task + "\n");
@@ -60,7 +61,7 @@ class StandInNodeTest {
                 {"done": {"id": "abc", "state": "ended", "tasks": 4, "results": "%s", "lines": ["the sum is used up"],
                  "ends": [{"task": 3}, {"task": 1, "given_up": true}, {"task": 2}]}}"""
                         .formatted(results));
-        return AdminSocket.open(folder.machineSocket(), request -> {
+        return StandInServer.ofLines(folder.machineSocket(), request -> {
             order.compareAndSet(null, request);
             return answer;
         });
@@ -68,7 +69,7 @@ class StandInNodeTest {
 
     @Test
     void resultsBehindATaskThatNeverEndedAreBroughtOut() throws IOException {
-        try (AdminSocket unused = endedJob()) {
+        try (OwnerServer unused = endedJob()) {
             assertEquals(2, run("swarm", "results", "abc"));
             assertEquals("of 2\nof 3\n", transcript.out());
             assertEquals(
@@ -85,7 +86,7 @@ class StandInNodeTest {
 
     @Test
     void aTextForEachTaskThatIsTheSameForAllIsWarnedOf() throws IOException {
-        try (AdminSocket unused = endedJob()) {
+        try (OwnerServer unused = endedJob()) {
             run("swarm", "run", "--count", "4", "--each", "part-{n}", "--", "cat");
             assertTrue(transcript.err().contains("--each has no {i}"), transcript.err());
 
@@ -100,7 +101,8 @@ class StandInNodeTest {
         for (int task : List.of(1, 2, 10)) {
             Files.writeString(out.resolve(task + ".out"), "earlier");
         }
-        try (AdminSocket unused = endedJob()) {
+
+        try (OwnerServer unused = endedJob()) {
             assertEquals(3, run("swarm", "results", "abc", "--out", out.toString()));
             assertTrue(transcript.err().contains("holds results of another job"), transcript.err());
             assertEquals(3, run("swarm", "run", "--count", "1", "--out", out.toString(), "--", "true"));
@@ -124,7 +126,7 @@ class StandInNodeTest {
                 StandardCharsets.UTF_8);
         Terminal terminal = new Terminal(
                 new Terminal.Channel(full, false, false), transcript.terminal().err(), 80);
-        try (AdminSocket unused = endedJob()) {
+        try (OwnerServer unused = endedJob()) {
             assertEquals(
                     3,
                     Omerta.run(
@@ -140,7 +142,7 @@ class StandInNodeTest {
 
     @Test
     void aTaskThatWasGivenUpIsNotDone() throws IOException {
-        try (AdminSocket unused = endedJob()) {
+        try (OwnerServer unused = endedJob()) {
             assertEquals(0, run("swarm", "end", "abc"));
             assertEquals(
                     "job abc is over: 2 of 4 tasks are done", transcript.out().strip());
@@ -149,7 +151,7 @@ class StandInNodeTest {
 
     @Test
     void aJobThatEndsBeforeItIsDetachedIsNoSuccess() throws IOException {
-        try (AdminSocket unused = endedJob()) {
+        try (OwnerServer unused = endedJob()) {
             assertEquals(2, run("swarm", "run", "--count", "4", "--detach", "--", "true"));
             assertTrue(transcript.err().contains("the sum is used up"), transcript.err());
         }
@@ -159,7 +161,7 @@ class StandInNodeTest {
     void theWordsOfACommandReachTheMachineAsTheyWereTyped() throws IOException {
         Path data = Files.writeString(temporary.resolve("data.json"), "{\"a\": 1}");
         Path options = Files.writeString(temporary.resolve("options"), "--count 4 --detach");
-        try (AdminSocket unused = endedJob()) {
+        try (OwnerServer unused = endedJob()) {
             run("swarm", "run", "@" + options, "curl", "--", "-d", "@" + data, "@@x", "--");
             assertEquals(
                     "'curl' '-d' '@" + data + "' '@@x' '--'",
@@ -171,8 +173,8 @@ class StandInNodeTest {
     @Test
     void aPaymentWhoseNodeFallsSilentIsNotCalledRefused() throws IOException {
         JsonNode signing = JSON.createObjectNode().put("session", "ab").put("state", "signing");
-        try (AdminSocket unused = AdminSocket.open(folder.socket(), request -> {
-            Files.delete(folder.socket());
+        try (OwnerServer unused = StandInServer.open(folder.machineSocket(), (request, client) -> {
+            Files.delete(folder.machineSocket());
             return signing;
         })) {
             assertEquals(2, run("node", "pay", "anna", "5"));
@@ -183,7 +185,7 @@ class StandInNodeTest {
     @Test
     void aPaymentThatWaitsIsNotCalledPaid() throws IOException {
         JsonNode waiting = JSON.createObjectNode().put("state", "waiting").put("why", "it does not count yet");
-        try (AdminSocket unused = AdminSocket.open(folder.socket(), request -> waiting)) {
+        try (OwnerServer unused = StandInServer.open(folder.machineSocket(), (request, client) -> waiting)) {
             assertEquals(2, run("node", "pay", "anna", "5"));
             assertTrue(transcript.out().contains("it does not count yet; do not pay again"), transcript.out());
             assertTrue(transcript.out().startsWith("not paid yet"), transcript.out());

@@ -3,8 +3,11 @@ package io.omerta.cli.swarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.api.JobRequests;
+import io.omerta.node.api.OwnerServer;
+import io.omerta.node.api.StandInServer;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.rent.socket.MachineDesk;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
@@ -24,12 +27,11 @@ class JobHoldIT {
     private final BlockingQueue<String> heard = new LinkedBlockingQueue<>();
 
     /** A node that holds every job. Closing it interrupts the read, so only a client's leaving counts as a release. */
-    private MachineDesk startNode() throws IOException {
-        MachineDesk desk = MachineDesk.open(folder.resolve("desk"));
-        desk.serves((request, client) -> {
+    private OwnerServer startNode() throws IOException {
+        return StandInServer.open(folder.resolve("desk"), (request, client) -> {
             try (SocketChannel channel = client.channel()) {
                 client.done(
-                        MachineDesk.JSON.createObjectNode().put("id", "3f2a").put("held", true));
+                        JsonNodeFactory.instance.objectNode().put("id", "3f2a").put("held", true));
                 heard.add((request.path("command").asText() + " "
                                 + request.path("id").asText())
                         .strip());
@@ -42,16 +44,15 @@ class JobHoldIT {
             heard.add("released");
             return null;
         });
-        return desk;
     }
 
     @Test
     void aJobIsHeldAgainAfterEachRestartOfTheNodeUntilItsCommandEnds() throws Exception {
         Path socket = folder.resolve("desk");
-        MachineDesk node = startNode();
+        OwnerServer node = startNode();
         try (DeskClient first = DeskClient.open(socket)) {
-            JsonNode job = first.ask(DeskClient.command("job_submit"), line -> {});
-            assertEquals("job_submit", heard.take());
+            JsonNode job = first.ask(new JobRequests.HoldJob("3f"), line -> {});
+            assertEquals("job_hold 3f", heard.take());
             try (JobHold unused = new JobHold(socket, first, job)) {
                 for (int restart = 0; restart < 2; restart++) {
                     node.close();

@@ -9,7 +9,8 @@ import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.api.OwnerServer;
+import io.omerta.node.api.StandInServer;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.swarm.JobFolder;
 import io.omerta.node.swarm.JobPolicy;
@@ -35,7 +36,7 @@ class SwarmCommandsTest {
 
     private final List<JsonNode> requests = new CopyOnWriteArrayList<>();
     private Transcript said;
-    private AdminSocket node;
+    private OwnerServer node;
     private JsonNode answer;
 
     private int run(String line) {
@@ -66,7 +67,7 @@ class SwarmCommandsTest {
      "providers": [{"provider": "00112233aabbccdd", "tasks": 1, "failures": 2, "median_seconds": 1.5, "credits": "0.2"}],
      "ends": [{"task": 0, "problem": "--output b matches nothing", "provider": "00112233aabbccdd", "argument": "a, b"}]}}"""
                                 .formatted(folder));
-        node = AdminSocket.open(new NodeFolder(folder.resolve("node")).machineSocket(), request -> {
+        node = StandInServer.ofLines(new NodeFolder(folder.resolve("node")).machineSocket(), request -> {
             requests.add(request);
             return answer;
         });
@@ -131,7 +132,7 @@ class SwarmCommandsTest {
                 new JsonMapper()
                         .readTree(
                                 """
-                {"command": "job_retry", "id": "abc", "line": "./fixed", "plan": {"task_seconds": 60},
+                {"command": "job_retry", "id": "abc", "stored_inputs": false, "line": "./fixed", "plan": {"task_seconds": 60},
                  "machine": {"memory_bytes": 1073741824, "from": ["ann"]}, "out": "%s/got"}"""
                                         .formatted(folder)),
                 requests.get(1));
@@ -177,7 +178,7 @@ class SwarmCommandsTest {
                 .put("waiting_for", "00112233aabbccdd ann is not connected");
         write("node/names", "00112233aabbccdd ann\n");
         node.close();
-        node = AdminSocket.open(
+        node = StandInServer.ofLines(
                 new NodeFolder(folder.resolve("node")).machineSocket(),
                 request -> requests.add(request) && requests.size() < 3 ? waiting : answer);
         run("swarm results abc --out ~/got");

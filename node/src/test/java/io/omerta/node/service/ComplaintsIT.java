@@ -6,11 +6,14 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
+import io.omerta.node.api.NoAnswerException;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.protocol.chain.Parsed;
 import io.omerta.protocol.risk.ComplaintList;
 import io.omerta.protocol.risk.ComplaintMessage;
@@ -198,11 +201,21 @@ class ComplaintsIT {
         return transcript;
     }
 
+    private static boolean isReady(RunningNode node) throws IOException {
+        try {
+            return DeskClient.ask(node.folder().machineSocket(), new VmRequests.Version())
+                    .path("ready")
+                    .asBoolean();
+        } catch (NoAnswerException notYet) {
+            return false;
+        }
+    }
+
     /** Waits until the node serves its owner, and has two admitted providers that it can pay. */
     private static List<JsonNode> offers(RunningNode node) {
         try {
             while (true) {
-                if (Files.exists(node.folder().machineSocket())) {
+                if (isReady(node)) {
                     List<JsonNode> offers = new RentedMachines(node.folder().machineSocket())
                             .offers()
                             .valueStream()

@@ -11,6 +11,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Commands;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
@@ -18,8 +19,8 @@ import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.mesh.MeshStatus;
-import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.protocol.chain.Checkpoint;
 import io.omerta.protocol.chain.PeerHead;
 import io.omerta.protocol.session.SessionCommand;
@@ -276,13 +277,14 @@ class RunningNodeTest {
 
     private static void pay(RunningNode payer, RunningNode payee, String credits) {
         JsonNode answer = new NodeAdmin(payer)
-                .answer(request("pay").put("peer", payee.peerId().toHex()).put("amount", credits));
+                .answer(Commands.read(
+                        request("pay").put("peer", payee.peerId().toHex()).put("amount", credits)));
         assertEquals("paid", answer.path("state").asText(), answer::toString);
     }
 
     private static void awaitCredits(RunningNode node, String credits) throws InterruptedException {
         TestNodes.await(() -> new NodeAdmin(node)
-                .answer(request("wallet"))
+                .answer(Commands.read(request("wallet")))
                 .path("free_credits")
                 .asText()
                 .equals(credits));
@@ -347,13 +349,14 @@ class RunningNodeTest {
                                 ConfigKey.HTTP,
                                 Optional.of(new InetSocketAddress(InetAddress.getLoopbackAddress(), port))),
                 0)) {
-            JsonNode status = AdminSocket.ask(folder.socket(), new JsonMapper().readTree("{\"command\":\"status\"}"));
+            JsonNode status =
+                    DeskClient.ask(folder.machineSocket(), new JsonMapper().readTree("{\"command\":\"status\"}"));
             assertEquals(node.peerId().toHex(), status.path("peer").asText());
             assertEquals("no peer is connected", status.path("troubles").path(0).asText());
             assertEquals(
                     "rwx------",
                     PosixFilePermissions.toString(
-                            Files.getPosixFilePermissions(folder.socket().getParent())));
+                            Files.getPosixFilePermissions(folder.machineSocket().getParent())));
             assertEquals("200 ok\n", get(port, "healthz"));
             assertEquals("503 no peer is connected\n", get(port, "readyz"));
             Set<String> documented = metricsIn(Files.readString(Path.of("docs", "monitoring.md")));

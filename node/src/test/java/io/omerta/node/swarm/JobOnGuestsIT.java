@@ -13,7 +13,6 @@ import io.omerta.node.devnet.Devnet;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.machine.ImageStore;
-import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
@@ -352,7 +351,7 @@ class JobOnGuestsIT {
     }
 
     private double credits(int node, String kind) throws IOException {
-        return Double.parseDouble(AdminSocket.ask(nodes.get(node).socket(), DeskClient.command("wallet"))
+        return Double.parseDouble(DeskClient.ask(nodes.get(node).machineSocket(), DeskClient.command("wallet"))
                 .required(kind + "_credits")
                 .asText());
     }

@@ -12,7 +12,8 @@ import io.omerta.cli.Omerta;
 import io.omerta.cli.SmallScenario;
 import io.omerta.cli.Transcript;
 import io.omerta.cli.process.ThisProgram;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.api.OwnerServer;
+import io.omerta.node.api.StandInServer;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.service.NodeFolder;
 import java.io.IOException;
@@ -101,7 +102,7 @@ class SweepJobIT {
         ShellFleet fleet = new ShellFleet(folder.resolve("vms"));
         fleet.add(1, 2);
         try (Jobs jobs = Jobs.open(folder.resolve("jobs"), order -> fleet, System.err::println);
-                AdminSocket unused = AdminSocket.open(
+                OwnerServer unused = StandInServer.ofLines(
                         new NodeFolder(folder.resolve("node")).machineSocket(), request -> answer(jobs, request))) {
             omerta("swarm run --data ~/node --file ~/job.yaml --image small --count 2");
         }

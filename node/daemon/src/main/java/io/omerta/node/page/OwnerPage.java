@@ -3,8 +3,11 @@ package io.omerta.node.page;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.Commands;
+import io.omerta.node.api.NoAnswerException;
+import io.omerta.node.api.NodeRequests;
 import io.omerta.node.login.LoginStart;
-import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
@@ -70,7 +73,7 @@ public final class OwnerPage implements Closeable {
         });
         calls.put("take_back", call -> takeBack());
         calls.put("lending", call -> ask(command("lending")));
-        calls.put("lend", call -> ask(command("lend").set("form", call.body())));
+        calls.put("lend", call -> ask(Commands.write(Binding.read(call.body(), NodeRequests.Lend.class))));
         calls.put("invite", call -> ask(with(call, "invite", "address", "open_port")));
         calls.put("connect", call -> ask(with(call, "connect", "address")));
         calls.put("admit", call -> ask(with(call, "admit", "peer", "no_grant")));
@@ -115,7 +118,7 @@ public final class OwnerPage implements Closeable {
     }
 
     private JsonNode backup(Call call) throws IOException, InterruptedException {
-        Path scratch = Files.createTempDirectory(folder.socket().getParent(), "backup");
+        Path scratch = Files.createTempDirectory(folder.machineSocket().getParent(), "backup");
         try {
             Path file = scratch.resolve("backup");
             backupWarnings = backups.write(file, call.text("passphrase"));
@@ -128,11 +131,11 @@ public final class OwnerPage implements Closeable {
 
     private JsonNode ask(JsonNode request) {
         try {
-            JsonNode answer = AdminSocket.ask(folder.socket(), request);
-            if (answer.has("error")) {
-                throw new NodeRefusedException(answer.path("error").asText());
-            }
-            return answer;
+            return DeskClient.ask(folder.machineSocket(), request);
+        } catch (RentException e) {
+            throw new NodeRefusedException(String.valueOf(e.getMessage()));
+        } catch (NoAnswerException e) {
+            throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
             throw new NodeRefusedException("the node is starting or stopping; try again in a moment", e);
         }

@@ -135,7 +135,7 @@ final class PageJobs {
         if (outcome(job).path("done").asInt() > ENDS_MAX) {
             throw new RentException("the page downloads the results of up to " + ENDS_MAX + " tasks; " + instead);
         }
-        Path table = Files.createTempFile(folder.socket().getParent(), "tasks", ".csv");
+        Path table = Files.createTempFile(folder.machineSocket().getParent(), "tasks", ".csv");
         try {
             synchronized (downloading) {
                 archive(view(job.path("id").asText(), 0), table, instead).write(call.download());

@@ -1,7 +1,8 @@
 package io.omerta.node.rent;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.VmRequests;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.rent.consumer.RentingSteps;
 import io.omerta.node.rent.shell.Foreground;
 import io.omerta.node.rent.shell.MachineLine;
@@ -82,9 +83,9 @@ public final class RentedMachines implements AutoCloseable {
 
     /** The most that an hour would cost of a machine that is rented now. */
     public long microsPerHourMax(Wish wish) throws IOException {
-        ObjectNode command = DeskClient.command("offers");
-        command.set("wish", DeskClient.request(wish));
-        return DeskClient.ask(socket, command).path("micros_per_hour_max").asLong(wish.microsPerHourMax());
+        return DeskClient.ask(socket, new VmRequests.Offers(Rent.of(wish)))
+                .path("micros_per_hour_max")
+                .asLong(wish.microsPerHourMax());
     }
 
     /**
@@ -97,7 +98,7 @@ public final class RentedMachines implements AutoCloseable {
     public String rent(Wish wish, Consumer<String> say) throws IOException {
         List<String> locked = new ArrayList<>();
         try (DeskClient client = DeskClient.open(socket)) {
-            JsonNode machine = client.borrow(DeskClient.request(wish), line -> {
+            JsonNode machine = client.borrow(Rent.of(wish), line -> {
                 RentingSteps.locked(line).ifPresent(locked::add);
                 say.accept(line);
             });

@@ -1,9 +1,10 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.api.NodeRequests;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.mesh.Obstacle;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -23,16 +24,14 @@ public record ConnectionFinding(String what, String detail, String remedy) {
     public static List<ConnectionFinding> ask(NodeFolder folder) {
         List<ConnectionFinding> findings = new ArrayList<>();
         try {
-            AdminSocket.ask(
-                            folder.socket(),
-                            JsonNodeFactory.instance.objectNode().put("command", "connection"))
+            DeskClient.ask(folder.machineSocket(), new NodeRequests.Connection())
                     .path("findings")
                     .forEach(each -> findings.add(new ConnectionFinding(
                             each.path("what").asText(),
                             each.path("detail").asText(),
                             each.path("remedy").asText())));
             return findings;
-        } catch (IOException stopped) {
+        } catch (IOException | RentException stopped) {
             return List.of();
         }
     }

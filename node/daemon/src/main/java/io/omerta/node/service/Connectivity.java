@@ -1,9 +1,9 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.NodeRequests;
 import io.omerta.node.config.ConfigFile;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
@@ -125,14 +125,13 @@ final class Connectivity implements AutoCloseable {
     /**
      * The addresses for an invite.
      *
-     * @param request may have an {@code address} and {@code open_port}
      * @param notes gets what the inviter should know about them
      */
-    List<BootstrapPeer> inviteAddresses(JsonNode request, ObjectNode notes) {
-        String address = request.path("address").asText();
+    List<BootstrapPeer> inviteAddresses(NodeRequests.NewInvite request, ObjectNode notes) {
+        String address = request.address();
         List<BootstrapPeer> given = address.isEmpty() ? List.of() : List.of(parse(address, mesh.port()));
         given.forEach(peer -> resolve(peer).forEach(each -> own.add(Origin.INVITE, each.getAddress())));
-        if (request.path("open_port").asBoolean()) {
+        if (request.openPort()) {
             synchronized (this) {
                 ConfigFile.enable(folder.config(), ConfigKey.MAP_PORT);
                 mapPort(true);

@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Request;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.GuardedClock;
 import io.omerta.node.peer.LivePeer;
@@ -11,7 +12,6 @@ import io.omerta.node.udp.UdpMesh;
 import io.omerta.protocol.peer.Peer;
 import java.io.IOException;
 import java.util.List;
-import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 
@@ -71,8 +71,8 @@ interface LedgerServices {
 
     Admissions admissions(RunningNode node);
 
-    /** Answers a command of the owner that depends on the ledger; empty for any other. */
-    Optional<JsonNode> answer(RunningNode node, String command, JsonNode request);
+    /** Answers one of the {@link io.omerta.node.api.LedgerRequests}. */
+    JsonNode answer(RunningNode node, Request request);
 
     /** Adds fields to the answer of {@code status}. */
     void describe(RunningNode node, ObjectNode status);

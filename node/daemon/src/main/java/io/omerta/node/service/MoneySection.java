@@ -1,7 +1,7 @@
 package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.ops.StatusPage;
 import io.omerta.node.wallet.AccountJson;
 import java.util.List;
@@ -14,7 +14,7 @@ final class MoneySection {
     private MoneySection() {}
 
     static void addTo(StatusPage page, NodeAdmin admin, JsonNode status) {
-        JsonNode earnings = ask(admin, "earnings");
+        JsonNode earnings = admin.answer(new LedgerRequests.Earned());
         page.heading("Credits")
                 .table(
                         List.of("Earned by lending", "Hours lent", "Spent on rentals", "Hours rented"),
@@ -27,7 +27,7 @@ final class MoneySection {
         if (!earnings.path("has_money").asBoolean()) {
             page.paragraph("This network has no money.");
         } else if (status.path("protocol").asText().equals("v3")) {
-            addV3(page, ask(admin, "wallet"), status);
+            addV3(page, admin.answer(new LedgerRequests.Wallet(false, false)), status);
         } else {
             page.table(
                             List.of("Grants and gifts received", "Gifts given"),
@@ -35,7 +35,9 @@ final class MoneySection {
                             "")
                     .table(
                             List.of("Free", "Locked", "Not yet confirmed"),
-                            List.of(row(ask(admin, "wallet"), "free_credits locked_credits incoming_credits")),
+                            List.of(row(
+                                    admin.answer(new LedgerRequests.Wallet(false, false)),
+                                    "free_credits locked_credits incoming_credits")),
                             "");
         }
         page.heading("Recent rentals")
@@ -47,10 +49,6 @@ final class MoneySection {
                                 .map(MoneySection::rental)
                                 .toList(),
                         "None yet.");
-    }
-
-    private static JsonNode ask(NodeAdmin admin, String command) {
-        return admin.answer(JsonNodeFactory.instance.objectNode().put("command", command));
     }
 
     private static List<String> rental(JsonNode rental) {

@@ -4,6 +4,11 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.LedgerRequests;
+import io.omerta.node.api.NodeRequests;
+import io.omerta.node.api.Request;
+import io.omerta.node.api.Routes;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
@@ -11,7 +16,6 @@ import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.mesh.MeshStatus;
 import io.omerta.node.mesh.NatStatus;
-import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.relay.RelayStatus;
 import io.omerta.protocol.chain.Block;
@@ -23,28 +27,30 @@ import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
-import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** What the owner of a running node can ask of it. */
-final class NodeAdmin implements AdminSocket.Handler {
+final class NodeAdmin {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int BLOCKS_MAX = 100;
-    private static final int BLOCKS_USUAL = 10;
 
     static final Supplier<String> NO_PAGE = () -> {
         throw new NodeRefusedException("the program that runs this node serves no page; use \"omerta node start\"");
     };
 
     private final RunningNode node;
-    private final Supplier<String> page;
+
+    private final Map<Class<? extends Request>, Function<Request, JsonNode>> answers = new HashMap<>();
     private final long sinceNanos = System.nanoTime();
 
     NodeAdmin(RunningNode node) {
@@ -53,54 +59,61 @@ final class NodeAdmin implements AdminSocket.Handler {
 
     NodeAdmin(RunningNode node, Supplier<String> page) {
         this.node = node;
-        this.page = page;
+
+        on(NodeRequests.Status.class, request -> status());
+        on(NodeRequests.Peers.class, request -> peers(node.peerVersions()));
+        on(NodeRequests.Connect.class, request -> node.connectivity().connect(request.address()));
+        on(NodeRequests.Connection.class, request -> node.connectivity().report());
+        on(NodeRequests.Nat.class, request -> nat());
+        on(NodeRequests.Relay.class, request -> relay());
+        on(NodeRequests.Ping.class, request -> ping(request.peer()));
+        on(NodeRequests.Tx.class, request -> sessions(request.session()));
+        on(NodeRequests.Blocks.class, request -> chain(request.blocks()));
+        on(NodeRequests.Trust.class, request -> trust(request.peer()));
+        on(NodeRequests.Admit.class, this::admit);
+        on(NodeRequests.Expel.class, this::expel);
+        on(NodeRequests.Handover.class, request -> handOver(request.peer()));
+        on(NodeRequests.MemberList.class, request -> new NodeMembers(node).table());
+        on(NodeRequests.NewInvite.class, this::invite);
+        on(NodeRequests.Name.class, request -> JSON.createObjectNode()
+                .put("peer", new PeerLookup(node).rename(request.peer())));
+        on(NodeRequests.Rekey.class, this::rekey);
+        on(NodeRequests.Drain.class, request -> drain(request.on()));
+        on(NodeRequests.Page.class, request -> JSON.createObjectNode().put("address", page.get()));
+        on(NodeRequests.Owner.class, request -> new OwnerCommands(node).facts());
+        on(NodeRequests.LendingForm.class, request -> new Lending(node).read());
+        on(NodeRequests.Lend.class, request -> new OwnerCommands(node).lend(Binding.write(request)));
+        on(NodeRequests.Reload.class, request -> reload());
+        on(NodeRequests.Stop.class, request -> stop());
+        V3Commands.requests().forEach(type -> on(type, this::askLedger));
     }
 
-    @Override
-    public JsonNode answer(JsonNode request) {
-        String command = request.path("command").asText();
-        if (command.equals("pay")) {
+    private <R extends Request> void on(Class<R> type, Function<R, JsonNode> answer) {
+        answers.put(type, request -> answer.apply(type.cast(request)));
+    }
+
+    Routes routes() {
+        Routes routes = new Routes();
+        answers.keySet().forEach(type -> routes.prompt(type, this::answer));
+        return routes;
+    }
+
+    JsonNode answer(Request request) {
+        return Objects.requireNonNull(answers.get(request.getClass())).apply(request);
+    }
+
+    private JsonNode askLedger(Request request) {
+        if (request instanceof LedgerRequests.Pay) {
             node.access().requireIn();
         }
-        return switch (command) {
-            case "status" -> status();
-            case "peers" -> peers(node.peerVersions());
-            case "connect" -> node.connectivity()
-                    .connect(request.path("address").asText());
-            case "connection" -> node.connectivity().report();
-            case "nat" -> nat();
-            case "relay" -> relay();
-            case "ping" -> ping(request.path("peer").asText());
-            case "tx" -> sessions(request.path("session").asText());
-            case "chain" -> chain(count(request.path("blocks").asText("" + BLOCKS_USUAL)));
-            case "trust" -> trust(request.path("peer").asText());
-            case "admit" -> admit(request);
-            case "expel" -> expel(request);
-            case "handover" -> handOver(request.path("peer").asText());
-            case "members" -> new NodeMembers(node).table();
-            case "invite" -> invite(
-                    request, Duration.ofHours(request.path("hours").asLong(168)));
-            case "name" -> JSON.createObjectNode()
-                    .put(
-                            "peer",
-                            new PeerLookup(node).rename(request.path("peer").asText()));
-            case "rekey" -> rekey(request);
-            case "drain" -> drain(request.path("on"));
-            case "page" -> JSON.createObjectNode().put("address", page.get());
-            case "owner" -> new OwnerCommands(node).facts();
-            case "lending" -> new Lending(node).read();
-            case "lend" -> new OwnerCommands(node).lend(request.path("form"));
-            case "reload" -> reload();
-            case "stop" -> {
-                ObjectNode answer = JSON.createObjectNode().put("stopped", true);
-                int machines = node.machines();
-                node.stop();
-                yield machines == 0 ? answer : answer.put("machines_ended", machines);
-            }
-            default -> node.ledger()
-                    .answer(node, command, request)
-                    .orElseThrow(() -> new NodeRefusedException("this node knows no command \"" + command + "\""));
-        };
+        return node.ledger().answer(node, request);
+    }
+
+    private ObjectNode stop() {
+        ObjectNode answer = JSON.createObjectNode().put("stopped", true);
+        int machines = node.machines();
+        node.stop();
+        return machines == 0 ? answer : answer.put("machines_ended", machines);
     }
 
     ObjectNode status() {
@@ -244,34 +257,24 @@ final class NodeAdmin implements AdminSocket.Handler {
                 : answer;
     }
 
-    private synchronized ObjectNode admit(JsonNode request) {
+    private synchronized ObjectNode admit(NodeRequests.Admit request) {
         Set<PeerId> peers = new LinkedHashSet<>();
         PeerLookup lookup = new PeerLookup(node);
-        peers.add(lookup.findNewcomer(request.path("peer").asText()));
-        request.path("more_peers").forEach(text -> peers.add(lookup.findNewcomer(text.asText())));
-        return node.admissions()
-                .admit(
-                        List.copyOf(peers),
-                        request.path("undo").asBoolean(),
-                        !request.path("no_grant").asBoolean());
+        peers.add(lookup.findNewcomer(request.peer()));
+        request.morePeers().forEach(text -> peers.add(lookup.findNewcomer(text)));
+        return node.admissions().admit(List.copyOf(peers), request.undo(), !request.noGrant());
     }
 
-    private synchronized ObjectNode expel(JsonNode request) {
-        List<String> peers = new ArrayList<>();
-        request.path("peers").forEach(text -> peers.add(text.asText()));
-        return new StewardCommands(node)
-                .expel(peers, request.path("drop_unlisted").asBoolean());
+    private synchronized ObjectNode expel(NodeRequests.Expel request) {
+        return new StewardCommands(node).expel(request.peers(), request.dropUnlisted());
     }
 
     private synchronized ObjectNode handOver(String successor) {
         return new StewardCommands(node).handOver(successor);
     }
 
-    private synchronized ObjectNode rekey(JsonNode request) {
-        return new NodeRekey(node)
-                .rekey(
-                        request.path("key").asText(),
-                        request.path("abandon_lost_heads").asBoolean());
+    private synchronized ObjectNode rekey(NodeRequests.Rekey request) {
+        return new NodeRekey(node).rekey(request.key(), request.abandonLostHeads());
     }
 
     private ObjectNode sessions(String session) {
@@ -293,14 +296,10 @@ final class NodeAdmin implements AdminSocket.Handler {
         return answer;
     }
 
-    private static int count(String text) {
-        if (!text.matches("[0-9]{1,9}")) {
-            throw new NodeRefusedException("a number of blocks is from 1 to " + BLOCKS_MAX + ", not \"" + text + "\"");
-        }
-        return Integer.parseInt(text);
-    }
-
     private ObjectNode chain(int count) {
+        if (count < 0) {
+            throw new NodeRefusedException("a number of blocks is from 1 to " + BLOCKS_MAX + ", not " + count);
+        }
         Chain chain = node.look(peer -> peer.chain());
         ObjectNode answer = JSON.createObjectNode();
         answer.put("height", chain.height())
@@ -319,7 +318,8 @@ final class NodeAdmin implements AdminSocket.Handler {
         return answer;
     }
 
-    private ObjectNode invite(JsonNode request, Duration validity) {
+    private ObjectNode invite(NodeRequests.NewInvite request) {
+        Duration validity = Duration.ofHours(request.hours());
         if (node.access().get().lacksPresentKey()) {
             throw new NodeRefusedException(
                     node.access()
@@ -367,10 +367,9 @@ final class NodeAdmin implements AdminSocket.Handler {
         return answer;
     }
 
-    /** @param on missing to ask only */
-    private ObjectNode drain(JsonNode on) {
-        if (on.isBoolean()) {
-            node.providing().drain(on.asBoolean());
+    private ObjectNode drain(@Nullable Boolean on) {
+        if (on != null) {
+            node.providing().drain(on);
         }
         return JSON.createObjectNode()
                 .put("draining", node.providing().isDraining())

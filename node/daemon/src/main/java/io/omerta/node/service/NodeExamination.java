@@ -1,7 +1,8 @@
 package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.api.NoAnswerException;
+import io.omerta.node.api.NodeRequests;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
@@ -9,8 +10,9 @@ import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.Identity;
 import io.omerta.node.link.AddressText;
-import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.peer.LivePeer;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.store.FileJournal;
 import java.io.IOException;
 import java.net.BindException;
@@ -137,8 +139,9 @@ public final class NodeExamination {
     /** Whether a node answers here: one that tries again and again to start has the folder, too. */
     private boolean runs() {
         try {
-            JsonNode unused = AdminSocket.ask(
-                    folder.socket(), JsonNodeFactory.instance.objectNode().put("command", "status"));
+            JsonNode unused = DeskClient.ask(folder.machineSocket(), new NodeRequests.Alive());
+            return true;
+        } catch (RentException | NoAnswerException olderOrBusy) {
             return true;
         } catch (IOException none) {
             return false;

@@ -122,11 +122,6 @@ public record NodeFolder(Path root) {
     }
 
     /** The socket by which the running node is asked; its folder is its owner's alone. */
-    public Path socket() {
-        return root.resolve("admin").resolve("socket");
-    }
-
-    /** The socket by which the running node is asked about machines. */
     public Path machineSocket() {
         return root.resolve("admin").resolve("machines");
     }

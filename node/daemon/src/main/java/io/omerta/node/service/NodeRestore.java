@@ -3,9 +3,13 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.LedgerRequests;
+import io.omerta.node.api.NodeRequests;
+import io.omerta.node.api.Request;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.FileTrouble;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.RestoreText;
@@ -165,19 +169,24 @@ final class NodeRestore {
     }
 
     private static Optional<String> ofRunning(NodeFolder folder) throws IOException {
-        for (JsonNode trouble : ask(folder, "status").path("troubles")) {
+        for (JsonNode trouble : ask(folder, new NodeRequests.Status()).path("troubles")) {
             if (trouble.asText().equals(ChainRecovery.State.BLOCKS_MISSING.meaning())
                     && folder.networkTerms().metered() != null) {
                 return Optional.of("this node signs nothing: " + trouble.asText()
                         + ". It runs an older program; restart it with this one");
             }
         }
-        return Optional.ofNullable(ask(folder, "restore").get("waiting")).map(JsonNode::asText);
+        return Optional.ofNullable(
+                        ask(folder, new LedgerRequests.Restore(false)).get("waiting"))
+                .map(JsonNode::asText);
     }
 
-    private static JsonNode ask(NodeFolder folder, String command) throws IOException {
-        return AdminSocket.ask(
-                folder.socket(), JsonNodeFactory.instance.objectNode().put("command", command));
+    private static JsonNode ask(NodeFolder folder, Request request) throws IOException {
+        try {
+            return DeskClient.ask(folder.machineSocket(), request);
+        } catch (RentException e) {
+            throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
+        }
     }
 
     private static boolean isCopy(NodeFolder folder) {

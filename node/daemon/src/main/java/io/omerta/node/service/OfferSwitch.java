@@ -1,7 +1,8 @@
 package io.omerta.node.service;
 
+import io.omerta.node.api.NodeRequests;
 import io.omerta.node.file.FileTrouble;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
@@ -16,8 +17,8 @@ public record OfferSwitch(NodeFolder folder) {
     public void resume() {
         set(false);
         try {
-            AdminSocket.ask(folder.socket(), DeskClient.command("drain").put("on", false));
-        } catch (IOException stopped) {
+            DeskClient.ask(folder.machineSocket(), new NodeRequests.Drain(false));
+        } catch (IOException | RentException stopped) {
             // A drain does not outlast its node.
         }
     }

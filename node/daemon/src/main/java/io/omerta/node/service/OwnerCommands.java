@@ -7,7 +7,7 @@ import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.InvalidFieldsException;
 import io.omerta.node.rent.provider.OfferPause;
 
-/** The commands of the admin socket that only the owner's page sends. */
+/** The commands that only the owner's page sends. */
 final class OwnerCommands {
     private final RunningNode node;
 

@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import io.omerta.node.api.OwnerServer;
+import io.omerta.node.api.Routes;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
@@ -10,7 +12,6 @@ import io.omerta.node.identity.Identity;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.link.LinkListener;
 import io.omerta.node.mesh.MeshStatus;
-import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.ops.EventLog;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.ReturnGate;
@@ -187,7 +188,10 @@ public final class RunningNode implements AutoCloseable {
             opened(new NameExchange(mesh, names, providing::unknownNames, log)
                     .start(identity.peerId(), config.get(ConfigKey.NAME), neighbours));
             config.get(ConfigKey.HTTP).ifPresent(where -> opened(NodeHttp.open(where, registry, this)));
-            opened(AdminSocket.open(folder.socket(), new NodeAdmin(this, page)));
+            Routes admin = new NodeAdmin(this, page).routes();
+            OwnerServer server = OwnerServer.open(folder.machineSocket(), admin);
+            office.answerOn(server);
+            opened(() -> server.withdraw(admin));
             providing.follow(access);
             var unused = acting.thenRun(() -> serveMachines(true, isCopy));
             CompletableFuture.delayedExecutor(ALONE_SECONDS, TimeUnit.SECONDS).execute(() -> {
@@ -259,9 +263,9 @@ public final class RunningNode implements AutoCloseable {
     private void serveMachines(boolean acts, boolean isCopy) {
         try {
             if (acts) {
-                office.serve(mesh, peer, identity.peerId(), folder().machineSocket());
+                office.serve(mesh, peer, identity.peerId());
             } else {
-                office.serveEarly(mesh, peer, identity.peerId(), folder().machineSocket(), isCopy);
+                office.serveEarly(mesh, peer, identity.peerId(), isCopy);
             }
         } catch (IOException e) {
             ended.end(NodeRefusedException.of(FileTrouble.describe(e), e, FileTrouble.isPassing(e)));

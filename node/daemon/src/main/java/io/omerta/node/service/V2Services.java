@@ -2,6 +2,9 @@ package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.Commands;
+import io.omerta.node.api.Request;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.peer.LivePeer;
@@ -110,7 +113,13 @@ final class V2Services implements LedgerServices {
     }
 
     @Override
-    public Optional<JsonNode> answer(RunningNode node, String command, JsonNode request) {
+    public JsonNode answer(RunningNode node, Request request) {
+        return answer(node, Commands.name(request), Binding.write(request))
+                .orElseThrow(() ->
+                        new NodeRefusedException("this node knows no command \"" + Commands.name(request) + "\""));
+    }
+
+    private Optional<JsonNode> answer(RunningNode node, String command, JsonNode request) {
         if (changesWhatABaseFixes(command, request)) {
             V2BaseWatch.requireNoBase(node);
         }

@@ -1,29 +1,42 @@
 package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import java.util.Optional;
+import io.omerta.node.api.LedgerRequests;
+import io.omerta.node.api.Request;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.function.BiFunction;
 
-/** The owner's commands that protocol v3 answers in its own way. */
+/** The owner's requests that protocol v3 answers in its own way. */
 final class V3Commands {
+    private static final Map<Class<? extends Request>, BiFunction<RunningNode, Request, JsonNode>> ANSWERS =
+            Map.ofEntries(
+                    on(LedgerRequests.Pay.class, (node, request) -> new V3Payments(node).pay(request)),
+                    on(LedgerRequests.Payment.class, (node, request) -> new V3Payments(node)
+                            .payment(request.session())),
+                    on(LedgerRequests.Earned.class, (node, request) -> Earnings.of(node)),
+                    on(LedgerRequests.Wallet.class, (node, request) -> new V3Wallet(node).answer(request)),
+                    on(LedgerRequests.Witnesses.class, (node, request) -> new V3Witnesses(node).answer(request)),
+                    on(LedgerRequests.Supply.class, (node, request) -> new V3Supply(node).supply(request)),
+                    on(LedgerRequests.Audit.class, (node, request) -> new V3Supply(node).audit(request)),
+                    on(LedgerRequests.Grace.class, (node, request) -> new V3Supply(node).grace(request)),
+                    on(LedgerRequests.Carry.class, (node, request) -> new V3Supply(node).carry()),
+                    on(LedgerRequests.Restore.class, (node, request) -> new V3Restore(node).answer(request)),
+                    on(LedgerRequests.Migrate.class, V3Migration::answer));
+
     private V3Commands() {}
 
-    /** Empty for any other command. */
-    static Optional<JsonNode> answer(RunningNode node, String command, JsonNode request) {
-        return Optional.ofNullable(
-                switch (command) {
-                    case "pay" -> new V3Payments(node).pay(request);
-                    case "payment" -> new V3Payments(node)
-                            .payment(request.path("session").asText());
-                    case "earnings" -> Earnings.of(node);
-                    case "wallet" -> new V3Wallet(node).answer(request);
-                    case "witnesses" -> new V3Witnesses(node).answer(request);
-                    case "supply" -> new V3Supply(node).supply(request);
-                    case "audit" -> new V3Supply(node).audit(request);
-                    case "grace" -> new V3Supply(node).grace(request);
-                    case "carry" -> new V3Supply(node).carry();
-                    case "restore" -> new V3Restore(node).answer(request);
-                    case "migrate" -> V3Migration.answer(node, request);
-                    default -> null;
-                });
+    private static <R extends Request> Map.Entry<Class<R>, BiFunction<RunningNode, Request, JsonNode>> on(
+            Class<R> type, BiFunction<RunningNode, R, JsonNode> answer) {
+        return Map.entry(type, (node, request) -> answer.apply(node, type.cast(request)));
+    }
+
+    static Set<Class<? extends Request>> requests() {
+        return ANSWERS.keySet();
+    }
+
+    static JsonNode answer(RunningNode node, Request request) {
+        return Objects.requireNonNull(ANSWERS.get(request.getClass())).apply(node, request);
     }
 }

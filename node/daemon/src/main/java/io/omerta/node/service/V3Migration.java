@@ -1,8 +1,8 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.migration.Carried;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.udp.UdpMesh;
@@ -20,6 +20,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /** What a node of protocol v3 still does because its network comes from v2: it publishes what it has carried, and lets the steward settle differences. */
 final class V3Migration {
@@ -91,21 +92,21 @@ final class V3Migration {
 
     // ---- The owner's command
 
-    static ObjectNode answer(RunningNode node, JsonNode request) {
+    static ObjectNode answer(RunningNode node, LedgerRequests.Migrate request) {
         return node.v3()
                 .migration()
                 .orElseThrow(() -> new NodeRefusedException(
                         "this network was created with protocol v3, so there is nothing to move or to settle"))
-                .settle(request);
+                .settle(request.settle());
     }
 
-    private ObjectNode settle(JsonNode request) {
-        if (!request.has("settle")) {
+    private ObjectNode settle(@Nullable String text) {
+        if (text == null) {
             throw new NodeRefusedException(
                     "this network has moved to protocol v3 already, on " + day(base.takenSeconds())
                             + ", so nothing was changed; \"omerta node status\" compares the old balance with the new one");
         }
-        String text = request.path("settle").asText();
+
         int equals = text.indexOf('=');
         if (equals < 0) {
             throw new NodeRefusedException(

@@ -1,9 +1,9 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.TransferText;
@@ -18,6 +18,7 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.nio.charset.StandardCharsets;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.UUID;
 
@@ -35,16 +36,15 @@ final class V3Payments {
         this.ledger = node.v3().ledger();
     }
 
-    ObjectNode pay(JsonNode request) {
-        if (request.path("from_reserve").asBoolean()
-                || request.path("covers_split").asBoolean()) {
+    ObjectNode pay(LedgerRequests.Pay request) {
+        if (request.fromReserve() || request.coversSplit()) {
             throw new NodeRefusedException(
                     NOT_PAID
                             + "protocol v3 has no reserve; leave out --from-reserve and --covers-split to pay from this node's own money");
         }
-        PeerId payee = new PeerLookup(node).find(request.path("peer").asText());
-        long micros = NodeMoney.amountToPay(request.path("amount").asText());
-        String id = request.path("id").asText(UUID.randomUUID().toString());
+        PeerId payee = new PeerLookup(node).find(request.peer());
+        long micros = NodeMoney.amountToPay(request.amount());
+        String id = Objects.requireNonNullElse(request.id(), UUID.randomUUID().toString());
         Hash session = new Sha256Hasher().hash(REQUEST, ByteString.of(id.getBytes(StandardCharsets.UTF_8)));
         boolean isRepeated = ledger.read(own -> own.readings().isSigned(session));
         if (!isRepeated) {

@@ -1,8 +1,8 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.wallet.RestoreText;
 import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.v3.exchange.Download;
@@ -95,9 +95,9 @@ final class V3Restore {
     }
 
     /** The admin command: says what the node waits for, after the owner's confirmation if the request has one. */
-    ObjectNode answer(JsonNode request) {
+    ObjectNode answer(LedgerRequests.Restore request) {
         ObjectNode answer = JsonNodeFactory.instance.objectNode();
-        if (request.path("confirm").asBoolean()) {
+        if (request.confirm()) {
             Optional<String> unheard =
                     read(ledger -> ledger.office().dutiesWait() ? Optional.of(unheard(ledger)) : Optional.empty());
             answer.put("confirmed", unheard.isPresent());

@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Request;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.peer.LiveLedger;
@@ -129,8 +130,8 @@ final class V3Services implements LedgerServices {
     }
 
     @Override
-    public Optional<JsonNode> answer(RunningNode node, String command, JsonNode request) {
-        return V3Commands.answer(node, command, request);
+    public JsonNode answer(RunningNode node, Request request) {
+        return V3Commands.answer(node, request);
     }
 
     @Override

@@ -1,9 +1,9 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.members.MemberCommand;
@@ -29,22 +29,29 @@ final class V3Supply {
         this.ledger = node.v3().ledger();
     }
 
-    ObjectNode supply(JsonNode request) {
-        boolean setsReserve = request.path("reserve").asText().equalsIgnoreCase("all")
-                || NodeSupply.amount(request, "reserve", 0) > 0;
-        if (setsReserve || request.has("target") || request.has("portion")) {
+    ObjectNode supply(LedgerRequests.Supply request) {
+        String reserve = request.reserve();
+        String grant = request.grant();
+        boolean setsReserve = reserve != null && (reserve.equalsIgnoreCase("all") || micros("reserve", reserve) > 0);
+        if (setsReserve || request.target() != null || request.portion() != null) {
             throw new NodeRefusedException("nothing was changed: " + NO_RESERVE
                     + "; leave out --reserve, --target and --portion. The steward raises the grant with --grant");
         }
-        if (request.has("grant")) {
-            raise(NodeSupply.amount(request, "grant", 0));
+        if (grant != null) {
+            raise(micros("grant", grant));
         }
         ObjectNode answer = grants();
-        return request.has("reserve")
-                        || request.has("received")
-                        || request.path("confirm").asBoolean()
+        return reserve != null || request.received() != null || request.confirm()
                 ? answer.put("note", "--reserve, --received and --confirm are not needed: " + NO_RESERVE)
                 : answer;
+    }
+
+    private static long micros(String option, String credits) {
+        try {
+            return Amount.micros(credits);
+        } catch (IllegalArgumentException e) {
+            throw new NodeRefusedException("--" + option + ": " + e.getMessage(), e);
+        }
     }
 
     /** Also for the same amount, which completes admissions that a restore of the steward has lost. */
@@ -110,8 +117,8 @@ final class V3Supply {
     }
 
     /** The ledger itself caps each grant, so what is left to audit is whom the stewards have given one. */
-    ObjectNode audit(JsonNode request) {
-        PeerId steward = new PeerLookup(node).find(request.path("peer").asText());
+    ObjectNode audit(LedgerRequests.Audit request) {
+        PeerId steward = new PeerLookup(node).find(request.peer());
         Membership list = members.membership();
         Map<PeerId, Long> received = receivedMicros();
         List<PeerId> unknown = received.keySet().stream()
@@ -148,9 +155,9 @@ final class V3Supply {
         return answer;
     }
 
-    ObjectNode grace(JsonNode request) {
+    ObjectNode grace(LedgerRequests.Grace request) {
         String period = node.peer().terms().grace().text();
-        if (request.path("days").asInt() != node.peer().terms().grace().days()) {
+        if (request.days() != node.peer().terms().grace().days()) {
             throw new NodeRefusedException("this network already has a grace period (" + period
                     + "), and payments rely on it; another period needs a new network");
         }

@@ -1,9 +1,9 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.wallet.AccountJson;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.WalletText;
@@ -33,7 +33,7 @@ final class V3Wallet {
         this.node = node;
     }
 
-    ObjectNode answer(JsonNode request) {
+    ObjectNode answer(LedgerRequests.Wallet request) {
         Map<Hash, Long> signed = new NodeMoney(node).signed();
         List<PeerId> listed = new NodeMembers(node).membership().listed();
         Reading reading = node.v3().ledger().readSynced(ledger -> {
@@ -51,7 +51,7 @@ final class V3Wallet {
         Earnings.putPaidRentals(answer, reading.earnings());
         Earnings.addFreeHours(answer, node);
         answer.put("risked_on_strangers_at_most", Amount.text(reading.allowanceMicros()));
-        if (request.path("spend_disputed").asBoolean()) {
+        if (request.spendDisputed()) {
             answer.put(
                     "note",
                     "--spend-disputed has no meaning in protocol v3, where all income that counts can be spent");

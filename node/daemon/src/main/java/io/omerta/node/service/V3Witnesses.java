@@ -1,9 +1,9 @@
 package io.omerta.node.service;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.wallet.LedgerText;
 import io.omerta.protocol.members.MemberCommand;
@@ -30,24 +30,22 @@ final class V3Witnesses {
         this.ledger = node.v3().ledger();
     }
 
-    ObjectNode answer(JsonNode request) {
+    ObjectNode answer(LedgerRequests.Witnesses request) {
         PeerLookup lookup = new PeerLookup(node);
-        List<PeerId> named = request.path("peers")
-                .valueStream()
-                .map(JsonNode::asText)
+        List<PeerId> named = request.peers().stream()
                 .map(text -> lookup.isSelf(text) ? node.peerId() : lookup.find(text))
                 .distinct()
                 .toList();
-        boolean abandons = request.path("abandon_lost_heads").asBoolean();
+        boolean abandons = request.abandonLostHeads();
         if (named.isEmpty() && !abandons) {
             return describe(JsonNodeFactory.instance.objectNode());
         }
         members.requireSignable(new MemberCommand.SetWitnesses(List.of()), UNCHANGED);
         List<PeerId> next = named.isEmpty()
                 ? withSteward(listedOf(present()))
-                : request.path("replace").asBoolean() ? replacing(named) : withSteward(named);
+                : request.replace() ? replacing(named) : withSteward(named);
         requireFit(next);
-        List<PeerId> spares = request.path("replace").asBoolean()
+        List<PeerId> spares = request.replace()
                 ? present().stream()
                         .filter(peer -> !named.contains(peer) && !next.contains(peer))
                         .toList()

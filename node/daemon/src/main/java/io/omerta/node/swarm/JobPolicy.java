@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Default;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -16,7 +17,12 @@ import java.util.stream.Stream;
  * @param repeatFailed whether a failed task may run again at another provider
  * @param repeatSlow whether an idle VM may run a copy of the slowest task
  */
-public record JobPolicy(boolean queue, boolean defaultTries, double verify, boolean repeatFailed, boolean repeatSlow) {
+public record JobPolicy(
+        @Default boolean queue,
+        @Default boolean defaultTries,
+        @Default double verify,
+        @Default boolean repeatFailed,
+        @Default boolean repeatSlow) {
     /** The policy of a job that was stored without one. */
     public static final JobPolicy NONE = of(MissingNode.getInstance());
 

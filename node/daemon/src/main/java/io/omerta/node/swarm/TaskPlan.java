@@ -1,9 +1,11 @@
 package io.omerta.node.swarm;
 
+import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Default;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -23,16 +25,16 @@ import java.util.TreeMap;
  * @param cacheInputs whether providers are asked to keep the inputs for later VMs and jobs
  */
 public record TaskPlan(
-        boolean ownFolder,
-        List<String> outputs,
-        long outputBytesMax,
-        Map<String, String> environment,
-        String setup,
-        List<String> arguments,
-        String checkpoint,
-        long checkpointSeconds,
-        long taskSeconds,
-        boolean cacheInputs) {
+        @Default boolean ownFolder,
+        @Default List<String> outputs,
+        @Default("" + (1L << 30)) long outputBytesMax,
+        @Default @JsonProperty("env") Map<String, String> environment,
+        @Default String setup,
+        @Default List<String> arguments,
+        @Default String checkpoint,
+        @Default("120") long checkpointSeconds,
+        @Default long taskSeconds,
+        @Default boolean cacheInputs) {
     /** A bare command. */
     public static final TaskPlan NONE = of(MissingNode.getInstance());
 

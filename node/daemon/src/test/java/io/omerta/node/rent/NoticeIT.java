@@ -8,7 +8,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.VmRequests.Reclaim;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.rent.api.TakeBack;
 import io.omerta.node.rent.consumer.Members;
@@ -21,7 +21,6 @@ import io.omerta.node.rent.payment.Payment.Stage;
 import io.omerta.node.rent.provider.Departure;
 import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.rent.provider.Reclaimed;
-import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.rental.Notice.Reason;
 import io.omerta.protocol.rental.Occupancy;
@@ -98,10 +97,6 @@ class NoticeIT {
         });
     }
 
-    private static ObjectNode request() {
-        return DeskClient.command("take_back");
-    }
-
     @Test
     void aConsumerThatIgnoresTheNoticeLosesItsVmAndPaysNothingAfterIt() throws Exception {
         try (RentingPair pair = rent(RentingPair.offer(RentingPair.PRICE, true))) {
@@ -140,19 +135,18 @@ class NoticeIT {
     void theOwnerEndsOneConsumersVmByNameAndSeesWhatHappened() throws Exception {
         try (RentingPair pair = rent(FREE)) {
             TakeBack command = takeBack(pair, folder);
-            for (ObjectNode wrong : List.of(
-                    request().put("consumer", "lab"),
-                    request().put("consumer", ""),
-                    request().put("vm", "zz"),
-                    request().put("seconds", -1),
-                    request().put("seconds", "soon"))) {
+            for (Reclaim wrong : List.of(
+                    new Reclaim(null, "lab", null),
+                    new Reclaim(null, "", null),
+                    new Reclaim("zz", null, null),
+                    new Reclaim(null, null, -1L))) {
                 assertThrows(RentException.class, () -> command.answer(wrong, line -> {}), wrong::toString);
             }
             assertFalse(new OfferPause(folder).isOn());
             assertEquals(List.of(), heard);
 
             List<String> lines = new ArrayList<>();
-            JsonNode answer = command.answer(request().put("consumer", "ann").put("seconds", 90), line -> {
+            JsonNode answer = command.answer(new Reclaim(null, "ann", 90L), line -> {
                 lines.add(line);
                 release(pair);
             });
@@ -173,7 +167,7 @@ class NoticeIT {
                     Note.refusal("it rents out no VMs").encode());
 
             JsonNode answer =
-                    takeBack(pair, Files.createFile(folder.resolve("file"))).answer(request(), line -> {});
+                    takeBack(pair, Files.createFile(folder.resolve("file"))).answer(Reclaim.ALL, line -> {});
 
             assertEquals("unheard", answer.at("/machines/0/outcome").asText());
             assertTrue(answer.path("paused").asBoolean(), "or its job would rent the next VM at once");

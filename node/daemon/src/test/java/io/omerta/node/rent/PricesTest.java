@@ -6,6 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.Image;
@@ -17,7 +20,6 @@ import io.omerta.node.rent.consumer.WishReader;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.rent.payment.Payment;
-import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.Preference;
 import io.omerta.node.swarm.ProviderRecords;
@@ -228,7 +230,9 @@ class PricesTest {
 
         assertEquals(
                 List.of(meant),
-                new WishReader(tenant).read(MachineDesk.JSON.readTree(request)).from());
+                new WishReader(tenant)
+                        .read(Binding.read(new JsonMapper().readTree(request), Rent.class))
+                        .from());
     }
 
     @Test

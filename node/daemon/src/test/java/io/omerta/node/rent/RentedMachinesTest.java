@@ -4,10 +4,12 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.api.OwnerServer;
+import io.omerta.node.api.Routes;
+import io.omerta.node.api.StandInServer;
 import io.omerta.node.machine.MachineSize;
-import io.omerta.node.ops.AdminSocket;
-import io.omerta.node.rent.socket.MachineDesk;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
 import java.nio.file.Path;
@@ -26,7 +28,7 @@ class RentedMachinesTest {
         Thread renter = Thread.currentThread();
         Path socket = folder.resolve("desk");
         List<String> released = new CopyOnWriteArrayList<>();
-        MachineDesk.Handler node = (request, client) -> {
+        Routes.Lasting<JsonNode> node = (request, client) -> {
             switch (request.path("command").asText()) {
                 case "request" -> client.line("locked; the machine abc boots");
                 case "keep" -> {
@@ -38,9 +40,8 @@ class RentedMachinesTest {
             return new JsonMapper().createObjectNode().put("id", "abc").put("lent", true);
         };
         Wish wish = new Wish(List.of(), "small", new MachineSize(1, 256 << 20), 60, 1, List.of(), "");
-        try (MachineDesk desk = MachineDesk.open(socket);
+        try (OwnerServer unusedNode = StandInServer.open(socket, node);
                 RentedMachines machines = new RentedMachines(socket)) {
-            desk.serves(node);
 
             assertThrows(ClosedByInterruptException.class, () -> machines.rent(wish, line -> {}));
 
@@ -55,7 +56,7 @@ class RentedMachinesTest {
         Semaphore asked = new Semaphore(0);
         Semaphore released = new Semaphore(0);
         Path socket = folder.resolve("admin/desk");
-        AdminSocket.Handler node = request -> {
+        Routes.Lasting<JsonNode> node = (request, client) -> {
             if (request.path("command").asText().equals("release")) {
                 released.release();
                 return new JsonMapper().createObjectNode();
@@ -66,7 +67,7 @@ class RentedMachinesTest {
             }
             throw new RentException("it is gone");
         };
-        try (AdminSocket unused = AdminSocket.open(socket, node);
+        try (OwnerServer unused = StandInServer.open(socket, node);
                 RentedMachines machines = new RentedMachines(socket)) {
             FutureTask<RentException> waiting =
                     new FutureTask<>(() -> assertThrows(RentException.class, () -> machines.read("silent", "a", 1)));

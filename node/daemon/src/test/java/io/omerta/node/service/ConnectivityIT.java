@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.api.Commands;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.HostClock;
@@ -31,10 +32,10 @@ class ConnectivityIT {
 
     private static JsonNode invite(RunningNode node, String address) {
         return new NodeAdmin(node)
-                .answer(JsonNodeFactory.instance
+                .answer(Commands.read(JsonNodeFactory.instance
                         .objectNode()
                         .put("command", "invite")
-                        .put("address", address));
+                        .put("address", address)));
     }
 
     @Test

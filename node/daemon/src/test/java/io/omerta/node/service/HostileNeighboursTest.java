@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.mesh.RawMember;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -41,8 +41,8 @@ class HostileNeighboursTest {
     }
 
     private JsonNode status() throws IOException {
-        return AdminSocket.ask(
-                folder.socket(), JsonNodeFactory.instance.objectNode().put("command", "status"));
+        return DeskClient.ask(
+                folder.machineSocket(), JsonNodeFactory.instance.objectNode().put("command", "status"));
     }
 
     private RawMember anotherName() throws IOException {

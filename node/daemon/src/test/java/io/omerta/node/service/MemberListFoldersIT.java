@@ -11,8 +11,8 @@ import io.omerta.node.config.NodeConfig;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
-import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.peer.LivePeer;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.store.FileJournal;
 import io.omerta.node.store.ShrinkingJournal;
 import io.omerta.node.swarm.ProviderRecords;
@@ -97,10 +97,10 @@ class MemberListFoldersIT {
         JsonNode stored =
                 new JsonMapper().readTree(temporary.resolve("jobs.json").toFile());
         try (RunningNode node = resume("consumer", COPIED)) {
-            JsonNode today = AdminSocket.ask(
+            JsonNode today = DeskClient.ask(
                             node.folder().machineSocket(),
                             JsonNodeFactory.instance.objectNode().put("command", "swarm_list"))
-                    .at("/done/jobs");
+                    .at("/jobs");
 
             assertEquals(4, today.size());
             for (int i = 0; i < stored.size(); i++) {

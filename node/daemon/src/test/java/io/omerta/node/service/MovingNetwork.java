@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Commands;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
@@ -169,7 +170,7 @@ final class MovingNetwork implements AutoCloseable, HostClock {
         for (int i = 0; i < fields.length; i += 2) {
             request.set((String) fields[i], JSON.valueToTree(fields[i + 1]));
         }
-        return new NodeAdmin(node(name)).answer(request);
+        return new NodeAdmin(node(name)).answer(Commands.read(request));
     }
 
     /** Returns when both have its closing. Portions from a reserve may be paid meanwhile. */

@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.api.Commands;
 import io.omerta.node.identity.InvalidIdentityException;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
@@ -40,7 +41,8 @@ class NodeBackupTest {
     private static Invite invite(RunningNode by) {
         JsonNode command =
                 JsonNodeFactory.instance.objectNode().put("command", "invite").put("address", "127.0.0.1:" + by.port());
-        return InviteLink.parse(new NodeAdmin(by).answer(command).path("invite").asText(), Instant.now());
+        return InviteLink.parse(
+                new NodeAdmin(by).answer(Commands.read(command)).path("invite").asText(), Instant.now());
     }
 
     /** A sealed backup of the running node, and its keys alone: both come back with what was signed since. */

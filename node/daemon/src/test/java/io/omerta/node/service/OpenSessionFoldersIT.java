@@ -8,7 +8,6 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
-import io.omerta.node.ops.AdminSocket;
 import io.omerta.node.peer.NetworkTerms;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
@@ -85,10 +84,10 @@ class OpenSessionFoldersIT {
                     .iterator()
                     .next();
             assertEquals("worker-0.swarm", vm.path("name").asText());
-            JsonNode job = AdminSocket.ask(
+            JsonNode job = DeskClient.ask(
                             consumer.folder().machineSocket(),
                             JsonNodeFactory.instance.objectNode().put("command", "swarm_list"))
-                    .at("/done/jobs/0");
+                    .at("/jobs/0");
             assertEquals("running", job.path("state").asText());
             assertEquals(2, job.path("tasks").asInt());
             assertEquals(vm.path("id"), job.at("/ends/0/machine"));

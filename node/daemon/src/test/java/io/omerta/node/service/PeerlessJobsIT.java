@@ -65,7 +65,7 @@ class PeerlessJobsIT {
     }
 
     private RunningNode served(RunningNode node) throws Exception {
-        await(() -> Files.exists(folder.machineSocket()));
+        assertTrue(ask("job_list", "").has("jobs"), "a request waits for the node to open its jobs");
         return node;
     }
 

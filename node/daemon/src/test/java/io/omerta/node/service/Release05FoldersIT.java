@@ -7,8 +7,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Commands;
 import io.omerta.node.host.SetClock;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.ProviderRisks;
 import io.omerta.node.swarm.TestRisks;
 import io.omerta.protocol.wire.PeerId;
@@ -105,7 +106,7 @@ class Release05FoldersIT {
                 JsonNode shown = shown("v3", "dan", "wallet");
 
                 TestNodes.await(() -> {
-                    JsonNode wallet = new NodeAdmin(dan).answer(command("wallet"));
+                    JsonNode wallet = new NodeAdmin(dan).answer(Commands.read(command("wallet")));
                     return AMOUNTS.stream()
                             .allMatch(amount -> shown.path(amount).equals(wallet.path(amount)));
                 });
@@ -141,10 +142,10 @@ class Release05FoldersIT {
     void aPaymentWithAStoredIdIsNotPaidAgain() throws IOException {
         try (RunningNode node = resume("v3", folder("v3", "ann"))) {
             new NodeAdmin(node)
-                    .answer(command("pay")
+                    .answer(Commands.read(command("pay")
                             .put("peer", "bob")
                             .put("amount", "7.5")
-                            .put("id", "invoice-1"));
+                            .put("id", "invoice-1")));
 
             assertIsAsShown(node, "v3", "ann");
         }
@@ -170,8 +171,8 @@ class Release05FoldersIT {
     @ValueSource(strings = {"v3", "v2", "migrated"})
     void jobsKeepTheirResults(String network) throws IOException {
         try (RunningNode node = resume(network, folder(network, "ann"))) {
-            JsonNode jobs = AdminSocket.ask(node.folder().machineSocket(), command("swarm_list"))
-                    .at("/done/jobs");
+            JsonNode jobs = DeskClient.ask(node.folder().machineSocket(), command("swarm_list"))
+                    .at("/jobs");
 
             String[] fields = {"id", "command", "tasks", "done"};
             assertEquals(rows(shown(network, "ann", "jobs"), any -> true, fields), rows(jobs, any -> true, fields));
@@ -183,7 +184,7 @@ class Release05FoldersIT {
 
     private void assertIsAsShown(RunningNode node, String network, String name) throws IOException {
         JsonNode shown = shown(network, name, "wallet");
-        JsonNode wallet = new NodeAdmin(node).answer(command("wallet"));
+        JsonNode wallet = new NodeAdmin(node).answer(Commands.read(command("wallet")));
         assertTrue(shown.has("free_credits"));
         AMOUNTS.forEach(amount -> assertEquals(shown.path(amount), wallet.path(amount), amount));
         assertEquals(limits(shown), limits(wallet));
@@ -193,14 +194,16 @@ class Release05FoldersIT {
                 rows(wallet.path("rentals"), any -> true, "since", "peer"));
         assertTrue(endedRentals(wallet).containsAll(endedRentals(shown)), wallet::toString);
 
-        JsonNode members = new NodeAdmin(node).answer(command("members"));
+        JsonNode members = new NodeAdmin(node).answer(Commands.read(command("members")));
         for (String field : List.of("steward", "member_list")) {
             assertEquals(shown(network, name, "members").required(field), members.path(field));
         }
         if (!network.equals("v2")) {
             assertEquals(
                     shown(network, name, "witnesses").required("witnesses").findValuesAsText("peer"),
-                    new NodeAdmin(node).answer(command("witnesses")).findValuesAsText("peer"));
+                    new NodeAdmin(node)
+                            .answer(Commands.read(command("witnesses")))
+                            .findValuesAsText("peer"));
         }
     }
 

@@ -7,7 +7,7 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.database.DiskStore;
 import io.omerta.node.database.StoreDump;
@@ -206,7 +206,7 @@ class RestoreOnV3IT {
     void aStewardThatHasOnlyItsKeyFoundsAgainOnItsOwnersWord() throws Exception {
         RunningNode alone = stewardFromItsKey();
 
-        new V3Restore(alone).answer(JsonNodeFactory.instance.objectNode().put("confirm", true));
+        new V3Restore(alone).answer(new LedgerRequests.Restore(true));
 
         net.awaitBalance(alone, annId, GRANT_MICROS);
     }

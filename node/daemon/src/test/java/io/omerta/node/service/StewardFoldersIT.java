@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.host.SetClock;
 import io.omerta.node.machine.ImageStore;
-import io.omerta.node.ops.AdminSocket;
+import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.protocol.peer.Peer;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -39,10 +39,10 @@ class StewardFoldersIT {
     void theStewardKeepsItsMoneyReserveJobAndImage() throws Exception {
         try (RunningNode node = StoredFolders.resume(folder("consumer"), clock)) {
             assertStewardIsWhole(node);
-            JsonNode job = AdminSocket.ask(
+            JsonNode job = DeskClient.ask(
                             node.folder().machineSocket(),
                             JsonNodeFactory.instance.objectNode().put("command", "swarm_list"))
-                    .at("/done/jobs/0");
+                    .at("/jobs/0");
             assertEquals("running", job.path("state").asText());
             assertEquals(
                     "task 0\n", Files.readString(Path.of(job.path("results").asText(), "0.out")));

@@ -3,6 +3,7 @@ package io.omerta.node.service;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Commands;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.ConfigKey.LogFormat;
 import io.omerta.node.config.ConfigKey.LogLevel;
@@ -122,7 +123,7 @@ final class V3Network implements AutoCloseable {
         for (int i = 0; i < fields.length; i += 2) {
             request.set((String) fields[i], JSON.valueToTree(fields[i + 1]));
         }
-        return new NodeAdmin(node).answer(request);
+        return new NodeAdmin(node).answer(Commands.read(request));
     }
 
     long balanceMicros(RunningNode at, PeerId account) {

@@ -1,8 +1,12 @@
 package io.omerta.node.rent.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Client;
+import io.omerta.node.api.Routes;
+import io.omerta.node.api.VmRequests;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.egress.PrivateNetwork;
 import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.ProgressListener;
@@ -13,6 +17,7 @@ import io.omerta.node.rent.consumer.Members;
 import io.omerta.node.rent.consumer.RankedOffer;
 import io.omerta.node.rent.consumer.Rental;
 import io.omerta.node.rent.consumer.Rented;
+import io.omerta.node.rent.consumer.Tenancy;
 import io.omerta.node.rent.consumer.WishReader;
 import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.offer.Offer;
@@ -20,7 +25,6 @@ import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.rent.provider.ProviderService;
-import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.ProviderRisks;
 import io.omerta.node.tunnel.Tunnels;
 import io.omerta.node.wallet.Amount;
@@ -36,7 +40,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** The owner's commands about machines. */
-final class DeskCommands implements MachineDesk.Handler {
+final class DeskCommands {
     private static final String LOST =
             "there is no VM: its lock still waits for witnesses, or its session was lost when a backup"
                     + " was restored; \"omerta node wallet\" shows what it has cost";
@@ -70,67 +74,75 @@ final class DeskCommands implements MachineDesk.Handler {
         this.members = members;
     }
 
-    @Override
-    public @Nullable JsonNode answer(JsonNode request, MachineDesk.Client client) throws IOException {
-        String command = request.path("command").asText();
-        String id = request.path("id").asText().toLowerCase(Locale.ROOT);
-        return switch (command) {
-            case "offers" -> offers(request.path("wish"));
-            case "request" -> {
-                rent(request, client);
-                yield null;
-            }
-            case "keep" -> {
-                tenant.rentals().keep(tenant.rentals().find(id));
-                yield object();
-            }
-            case "extend" -> extend(tenant.rentals().tenancy(id).rented, request, client);
-            case "list" -> list();
-            case "release" -> release(id);
-            case "console" -> object().put(
-                            "text", tenant.console(tenant.rentals().find(id)));
-            case "forward" -> object().put(
-                            "port",
-                            tenant.rentals()
-                                    .tenancy(id)
-                                    .forward(port(request, "local_port", 0), port(request, "machine_port", 1)));
-            case "close_forward" -> {
-                tenant.rentals().tenancy(id).closeForward(port(request, "local_port", 1));
-                yield object();
-            }
-            case "find" -> rented(tenant.rentals().tenancy(id).rented);
-            case "connect" -> {
-                connections.open(tenant.rentals().tenancy(id), port(request, "machine_port", 1), request, client);
-                yield null;
-            }
-            case "end_input" -> connections.endInput(request);
-            case "ended" -> connections.ended(request);
-            case "fetch_image" -> {
-                tenant.imageChoice()
-                        .fetchSmall(wishes.provider(request.path("provider").asText()), client);
-                yield object();
-            }
-            case "take_back" -> new TakeBack(provider.get(), pause, members).answer(request, client);
-            case "rented_out" -> rentedOut();
-            case "provider" -> members.identify(
-                    object().put(
-                                    "provider",
-                                    wishes.provider(request.path("name").asText())
-                                            .toHex()),
-                    "provider");
-            default -> throw new RentException("this node knows no command \"" + command + "\"");
-        };
+    Routes routes() {
+        return new Routes()
+                .prompt(VmRequests.Offers.class, request -> offers(request.wish()))
+                .lasting(Rent.class, (request, client) -> {
+                    rent(request, client);
+                    return null;
+                })
+                .prompt(VmRequests.Keep.class, request -> {
+                    tenant.rentals().keep(find(request.id()));
+                    return object();
+                })
+                .lasting(
+                        VmRequests.Extend.class,
+                        (request, client) -> extend(tenancy(request.id()).rented, request, client))
+                .prompt(VmRequests.ListVms.class, request -> list())
+                .prompt(VmRequests.Release.class, request -> release(request.id()))
+                .prompt(VmRequests.Console.class, request -> object().put("text", tenant.console(find(request.id()))))
+                .prompt(VmRequests.Forward.class, this::forward)
+                .prompt(VmRequests.CloseForward.class, request -> {
+                    tenancy(request.id()).closeForward(port("local_port", request.localPort(), 1));
+                    return object();
+                })
+                .prompt(VmRequests.Find.class, request -> rented(tenancy(request.id()).rented))
+                .lasting(VmRequests.ConnectPort.class, (request, client) -> {
+                    connections.open(
+                            tenancy(request.id()), port("machine_port", request.machinePort(), 1), request, client);
+                    return null;
+                })
+                .prompt(VmRequests.EndInput.class, connections::endInput)
+                .prompt(VmRequests.Ended.class, connections::ended)
+                .lasting(VmRequests.FetchImage.class, (request, client) -> {
+                    tenant.imageChoice().fetchSmall(wishes.provider(request.provider()), client);
+                    return object();
+                })
+                .lasting(VmRequests.Reclaim.class, (request, client) -> new TakeBack(provider.get(), pause, members)
+                        .answer(request, client))
+                .prompt(VmRequests.RentedOut.class, request -> rentedOut())
+                .prompt(
+                        VmRequests.Provider.class,
+                        request -> members.identify(
+                                object().put(
+                                                "provider",
+                                                wishes.provider(request.name()).toHex()),
+                                "provider"));
+    }
+
+    private Rented find(String id) {
+        return tenant.rentals().find(id.toLowerCase(Locale.ROOT));
+    }
+
+    private Tenancy tenancy(String id) {
+        return tenant.rentals().tenancy(id.toLowerCase(Locale.ROOT));
+    }
+
+    private ObjectNode forward(VmRequests.Forward request) throws IOException {
+        int local = port("local_port", request.localPort(), 0);
+        int remote = port("machine_port", request.machinePort(), 1);
+        return object().put("port", tenancy(request.id()).forward(local, remote));
     }
 
     private static ObjectNode object() {
-        return MachineDesk.JSON.createObjectNode();
+        return JsonNodeFactory.instance.objectNode();
     }
 
     /** A machine of which whoever asked does not hear is given back. */
-    private void rent(JsonNode request, MachineDesk.Client client) throws IOException {
-        boolean lent = request.path("lent").asBoolean();
+    private void rent(Rent request, Client client) throws IOException {
+        boolean lent = request.lent();
         Wish wish = wishes.read(request);
-        long waitSeconds = request.path("wait_seconds").asLong();
+        long waitSeconds = request.waitSeconds();
         ProgressListener say = line -> client.line(members.annotate(line));
         Rented rented;
         try {
@@ -148,14 +160,14 @@ final class DeskCommands implements MachineDesk.Handler {
             throw gone;
         }
         if (!lent) {
-            MachineDesk.closeQuietly(client.channel());
+            client.hangUp();
         }
     }
 
     /** Waits for a renewal unless that takes long; it goes on without whoever asked. */
-    private ObjectNode extend(Rented rented, JsonNode request, MachineDesk.Client client) throws IOException {
-        long seconds = request.path("seconds").asLong();
-        long microsPerHourMax = request.path("micros_per_hour_max").asLong();
+    private ObjectNode extend(Rented rented, VmRequests.Extend request, Client client) throws IOException {
+        long seconds = request.seconds();
+        long microsPerHourMax = request.microsPerHourMax();
         if (seconds < 0 || seconds > WishReader.SECONDS_MAX) {
             throw new RentException(
                     "a VM is extended by up to 366 days at once; ask for less, and extend it again later");
@@ -181,20 +193,19 @@ final class DeskCommands implements MachineDesk.Handler {
                 .put("credits_per_hour", Amount.text(rental.current().microsPerHour()));
     }
 
-    private static int port(JsonNode request, String key, int min) {
-        int port = request.path(key).asInt(-1);
+    private static int port(String field, int port, int min) {
         if (port < min || port > PORT_MAX) {
-            throw new RentException("a port is a number from " + min + " to " + PORT_MAX);
+            throw new RentException("\"" + field + "\": a port is a number from " + min + " to " + PORT_MAX);
         }
         return port;
     }
 
-    /** @param wish for which it is also said what an hour would cost at most; may be missing */
-    private ObjectNode offers(JsonNode wish) throws IOException {
+    /** @param wish for which it is also said what an hour would cost at most */
+    private ObjectNode offers(@Nullable Rent wish) throws IOException {
         List<Offer> all = tenant.offers();
-        Wish wanted = wish.isObject() ? wishes.read(wish) : Wish.of(SmallImage.NAME);
+        Wish wanted = wish != null ? wishes.read(wish) : Wish.of(SmallImage.NAME);
         ObjectNode answer = object();
-        if (wish.isObject()) {
+        if (wish != null) {
             answer.put("micros_per_hour_max", Offer.dearest(wanted, all, tenant.ownPrice()));
         }
         ArrayNode offers = answer.putArray("offers");
@@ -302,7 +313,7 @@ final class DeskCommands implements MachineDesk.Handler {
     }
 
     private ObjectNode release(String id) {
-        Rented rented = tenant.rentals().find(id);
+        Rented rented = find(id);
         tenant.rentals().release(rented);
         return rented(rented);
     }

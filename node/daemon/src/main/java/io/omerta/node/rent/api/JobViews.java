@@ -1,9 +1,9 @@
 package io.omerta.node.rent.api;
 
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.rent.consumer.Members;
-import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.Job;
 import io.omerta.node.swarm.JobOrder;
@@ -52,7 +52,7 @@ final class JobViews {
     }
 
     ObjectNode list(List<KeptJob> jobs, int endsFrom) {
-        return MachineDesk.JSON.createObjectNode().putPOJO("jobs", lazily(jobs, job -> {
+        return JsonNodeFactory.instance.objectNode().putPOJO("jobs", lazily(jobs, job -> {
             try {
                 return of(job, endsFrom, Long.MAX_VALUE);
             } catch (UncheckedIOException deletedMeanwhile) {
@@ -65,7 +65,7 @@ final class JobViews {
     static ObjectNode outcome(List<TaskEnd> ends) {
         List<TaskEnd> failed = ends.stream().filter(end -> !end.succeeded()).toList();
         ObjectNode answer =
-                MachineDesk.JSON.createObjectNode().put("done", ends.size()).put("failed", failed.size());
+                JsonNodeFactory.instance.objectNode().put("done", ends.size()).put("failed", failed.size());
         ArrayNode failures = answer.putArray("failures");
         failed.stream().limit(FAILURES_SHOWN).forEach(end -> failures.addObject()
                 .put("task", end.task())
@@ -79,8 +79,8 @@ final class JobViews {
         JobOrder order = view.ends().isEmpty() ? job.brief() : job.order();
         int spareTasks = job.isPool() ? view.waiting() : 0;
         Fleet.Cost cost = job.cost();
-        ObjectNode answer = MachineDesk.JSON
-                .createObjectNode()
+        ObjectNode answer = JsonNodeFactory.instance
+                .objectNode()
                 .put("id", order.id())
                 .put("state", view.state().name().toLowerCase(Locale.ROOT))
                 .put("since", Instant.ofEpochMilli(order.sinceMillis()).toString())

@@ -2,7 +2,16 @@ package io.omerta.node.rent.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.Client;
+import io.omerta.node.api.Commands;
+import io.omerta.node.api.JobRequests;
+import io.omerta.node.api.JobRequests.SubmitJob;
+import io.omerta.node.api.Request;
+import io.omerta.node.api.Routes;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.consumer.ConsumerService;
@@ -10,22 +19,20 @@ import io.omerta.node.rent.consumer.Rented;
 import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.GuestFiles;
 import io.omerta.node.rent.socket.DeskClient;
-import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.Jobs;
 import io.omerta.node.swarm.LeftOut;
 import io.omerta.node.swarm.Pool;
 import io.omerta.node.swarm.Submission;
-import io.omerta.node.swarm.TaskPlan;
 import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
-import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
@@ -34,7 +41,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** The versioned interface for programs (node/docs/local-api.md). It adds what the command line does in its own process. */
-final class LocalApi implements MachineDesk.Handler {
+final class LocalApi {
     /**
      * How far the node has started.
      *
@@ -43,13 +50,12 @@ final class LocalApi implements MachineDesk.Handler {
      */
     record Readiness(Supplier<String> obstacle, BooleanSupplier isReady) {}
 
-    private static final int VERSION = 1;
     private static final long STATUS_MILLIS = 1_000;
 
     private final ConsumerService consumer;
     private final Jobs jobs;
     private final SwarmCommands swarms;
-    private final MachineDesk.Handler commands;
+    private final Routes commands;
     private final Readiness readiness;
     private final RentedMachines machines;
     private final Path nodeFolder;
@@ -57,14 +63,14 @@ final class LocalApi implements MachineDesk.Handler {
 
     /**
      * @param socket in a subfolder of the node's folder
-     * @param commands answers all other requests
+     * @param commands the other requests about VMs
      */
     LocalApi(
             Path socket,
             ConsumerService consumer,
             Jobs jobs,
             SwarmCommands swarms,
-            MachineDesk.Handler commands,
+            Routes commands,
             Readiness readiness) {
         this.swarms = swarms;
         this.readiness = readiness;
@@ -75,64 +81,53 @@ final class LocalApi implements MachineDesk.Handler {
         this.nodeFolder = socket.resolveSibling("..");
     }
 
-    @Override
-    public @Nullable JsonNode answer(JsonNode request, MachineDesk.Client client) throws Exception {
-        if (request.has("api") && request.get("api").asInt() != VERSION) {
-            throw new RentException("this node has version " + VERSION + " of the local API, not " + request.get("api")
-                    + "; use a node and a client of the same release");
-        }
-        requireIntegerLimits(request);
-        String command = request.path("command").asText();
-        if (command.matches("job(_.*)?|swarm_.*")) {
-            return command.matches("job_(submit|retry)") && request.has("files")
-                    ? withFiles(request, client)
-                    : swarms.answer(request, client);
-        }
-        String obstacle = readiness.obstacle().get();
-        if (!obstacle.isEmpty() && !command.matches("version|images")) {
-            throw new RentException(obstacle);
-        }
-        return switch (command) {
-            case "version" -> object().put("api", VERSION)
-                    .put("ready", readiness.isReady().getAsBoolean());
-            case "images" -> images();
-            case "exec" -> exec(request, client);
-            case "upload" -> {
-                GuestFiles files = new GuestFiles(machines, machine(request));
-                GuestFiles.Upload sent =
-                        onVm(request, client, () -> files.upload(local(request), text(request, "path")));
-                yield sent.leftOut().addTo(object().put("bytes", sent.bytes()));
-            }
-            case "download" -> {
-                GuestFiles files = new GuestFiles(machines, machine(request));
-                long bytesMax = request.path("bytes_max").asLong(TaskPlan.NONE.outputBytesMax());
-                yield object().put(
-                                "bytes",
-                                this.<Long>onVm(
-                                        request,
-                                        client,
-                                        () -> files.download(
-                                                text(request, "path"), local(request), Math.max(0, bytesMax))));
-            }
-            case "pool" -> pool(request, client);
-            case "pool_scale" -> scale(request);
-            default -> commands.answer(request, client);
-        };
+    Routes routes() {
+        Routes onVms = new Routes()
+                .and(commands)
+                .lasting(VmRequests.Exec.class, this::exec)
+                .lasting(VmRequests.Upload.class, this::upload)
+                .lasting(VmRequests.Download.class, this::download)
+                .lasting(JobRequests.StartPool.class, this::pool)
+                .prompt(JobRequests.ScalePool.class, this::scale);
+        return new Routes()
+                .prompt(VmRequests.Version.class, request -> object().put("api", Commands.VERSION)
+                        .put("ready", readiness.isReady().getAsBoolean()))
+                .prompt(VmRequests.Images.class, request -> images())
+                .lasting(SubmitJob.class, this::submit)
+                .lasting(JobRequests.RetryJob.class, this::submit)
+                .and(swarms.routes())
+                .and(onVms, this::requireReady);
     }
 
-    /** A limit that cannot be read would count as no limit. */
-    private static void requireIntegerLimits(JsonNode request) {
-        for (String field : List.of("micros_max", "micros_per_hour_max", "machine/micros_per_hour_max")) {
-            JsonNode limit = request.at("/" + field);
-            if (!limit.isMissingNode() && !(limit.isIntegralNumber() && limit.canConvertToLong())) {
-                throw new RentException(
-                        "\"" + field + "\" must be an integer, in millionths of a credit, not " + limit);
-            }
+    private void requireReady() {
+        String obstacle = readiness.obstacle().get();
+        if (!obstacle.isEmpty()) {
+            throw new RentException(obstacle);
         }
+    }
+
+    private @Nullable JsonNode submit(Request job, Client client) throws Exception {
+        JsonNode request = Commands.write(job);
+        return request.has("files") ? withFiles(request, client) : swarms.answer(request, client);
+    }
+
+    private JsonNode upload(VmRequests.Upload request, Client client) throws Exception {
+        GuestFiles files = new GuestFiles(machines, machine(request.id()));
+        Path local = local(request.local());
+        GuestFiles.Upload sent = onVm(request.id(), client, () -> files.upload(local, request.path()));
+        return sent.leftOut().addTo(object().put("bytes", sent.bytes()));
+    }
+
+    private JsonNode download(VmRequests.Download request, Client client) throws Exception {
+        GuestFiles files = new GuestFiles(machines, machine(request.id()));
+        Path local = local(request.local());
+        long bytes = onVm(
+                request.id(), client, () -> files.download(request.path(), local, Math.max(0, request.bytesMax())));
+        return object().put("bytes", bytes);
     }
 
     private static ObjectNode object() {
-        return MachineDesk.JSON.createObjectNode();
+        return JsonNodeFactory.instance.objectNode();
     }
 
     private static String text(JsonNode request, String key) {
@@ -142,21 +137,25 @@ final class LocalApi implements MachineDesk.Handler {
         return request.get(key).asText();
     }
 
-    private static Path local(JsonNode request) {
-        Path path = Path.of(text(request, "local"));
+    private static Path local(JsonNode files) {
+        return local(text(files, "local"));
+    }
+
+    private static Path local(String text) {
+        Path path = Path.of(text);
         if (!path.isAbsolute()) {
             throw new RentException("\"local\" must be an absolute path, not " + path);
         }
         return path;
     }
 
-    private String machine(JsonNode request) {
+    private String machine(String id) {
         machines.retain(consumer.rentals().list().stream().map(Rented::id).collect(Collectors.toSet()));
-        return consumer.rentals().tenancy(text(request, "id")).rented.id();
+        return consumer.rentals().tenancy(id).rented.id();
     }
 
     /** Packs the input files of a job, and passes the request on. */
-    private @Nullable JsonNode withFiles(JsonNode request, MachineDesk.Client client) throws Exception {
+    private @Nullable JsonNode withFiles(JsonNode request, Client client) throws Exception {
         JsonNode files = request.path("files");
         List<String> excludes = excludes(request);
         ObjectNode packed = request.deepCopy();
@@ -201,29 +200,28 @@ final class LocalApi implements MachineDesk.Handler {
         return answer;
     }
 
-    private JsonNode exec(JsonNode request, MachineDesk.Client client) throws Exception {
-        GuestCommand command = new GuestCommand(machines, machine(request), GuestCommand.newName());
-        byte[] input = Base64.getDecoder().decode(request.path("input").asText());
-        try (NoticeEvents unused = new NoticeEvents(consumer, consumer.rentals().find(text(request, "id")), client)) {
+    private JsonNode exec(VmRequests.Exec request, Client client) throws Exception {
+        GuestCommand command = new GuestCommand(machines, machine(request.id()), GuestCommand.newName());
+
+        try (NoticeEvents unused = new NoticeEvents(consumer, consumer.rentals().find(request.id()), client)) {
             GuestCommand.Exit exit = onVm(
-                    request,
+                    request.id(),
                     client,
                     () -> command.run(
-                            text(request, "line"),
-                            input,
-                            request.path("seconds").asLong(),
+                            request.line(),
+                            request.input(),
+                            request.seconds(),
                             events(client, "out"),
                             events(client, "err")));
             return object().put("exit_code", exit.status()).put("timed_out", exit.timedOut());
         }
     }
 
-    private <T> T onVm(JsonNode request, MachineDesk.Client client, Callable<T> work) throws Exception {
-        return NoticeEvents.explaining(
-                consumer, consumer.rentals().find(text(request, "id")), () -> client.whileConnected(work));
+    private <T> T onVm(String id, Client client, Callable<T> work) throws Exception {
+        return NoticeEvents.explaining(consumer, consumer.rentals().find(id), () -> client.whileConnected(work));
     }
 
-    private static OutputStream events(MachineDesk.Client client, String key) {
+    private static OutputStream events(Client client, String key) {
         return new OutputStream() {
             @Override
             public void write(int octet) {
@@ -242,14 +240,12 @@ final class LocalApi implements MachineDesk.Handler {
     }
 
     /** Sends the status until that fails because the client has gone. */
-    private JsonNode pool(JsonNode request, MachineDesk.Client client) throws IOException, InterruptedException {
-        if (request.path("micros_max").asLong(-1) < 0) {
+    private JsonNode pool(JobRequests.StartPool request, Client client) throws IOException, InterruptedException {
+        if (request.microsMax() < 0) {
             throw new RentException("a pool needs a spending limit, \"micros_max\"; 0 takes only free VMs");
         }
-        if (!request.path("machine").isObject()) {
-            throw new RentException("a pool needs the object \"machine\", with the fields of the command \"request\"");
-        }
-        ObjectNode job = request.<ObjectNode>deepCopy()
+
+        ObjectNode job = Commands.write(request)
                 .put("count", Pool.STARTS_MAX)
                 .put("machines", 1)
                 .put("tries", 1)
@@ -265,7 +261,7 @@ final class LocalApi implements MachineDesk.Handler {
                 ObjectNode json = object().put("id", pool.id())
                         .put("credits", Amount.text(status.micros()))
                         .put("waiting_for", status.waitingFor());
-                json.set("workers", MachineDesk.JSON.valueToTree(status.workers()));
+                json.set("workers", Binding.write(status.workers()));
                 client.write(object().set("pool", json));
                 if (!status.ended().isEmpty()) {
                     throw new RentException(DeskClient.printable(status.ended()));
@@ -277,14 +273,12 @@ final class LocalApi implements MachineDesk.Handler {
         }
     }
 
-    private JsonNode scale(JsonNode request) throws IOException {
-        Pool pool = pools.get(text(request, "id"));
+    private JsonNode scale(JobRequests.ScalePool request) throws IOException {
+        Pool pool = pools.get(request.id());
         if (pool == null) {
-            throw new RentException("the pool " + request.get("id") + " has ended");
+            throw new RentException("the pool \"" + request.id() + "\" has ended");
         }
-        pool.scale(
-                request.path("size").asInt(-1),
-                request.path("keep").valueStream().map(JsonNode::asText).collect(Collectors.toSet()));
+        pool.scale(request.size(), Set.copyOf(request.keep()));
         return object();
     }
 }

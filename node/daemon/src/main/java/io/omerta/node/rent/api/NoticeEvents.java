@@ -1,9 +1,10 @@
 package io.omerta.node.rent.api;
 
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.api.Client;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.consumer.Rented;
-import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.protocol.rental.Notice;
 import java.io.IOException;
 import java.util.Optional;
@@ -18,11 +19,11 @@ final class NoticeEvents implements AutoCloseable {
 
     private final ConsumerService consumer;
     private final Rented rented;
-    private final MachineDesk.Client client;
+    private final Client client;
     private Optional<Notice> told = Optional.empty();
     private boolean isClosed;
 
-    NoticeEvents(ConsumerService consumer, Rented rented, MachineDesk.Client client) {
+    NoticeEvents(ConsumerService consumer, Rented rented, Client client) {
         this.consumer = consumer;
         this.rented = rented;
         this.client = client;
@@ -36,8 +37,8 @@ final class NoticeEvents implements AutoCloseable {
         Optional<Notice> notice = consumer.rentals().notice(rented);
         try {
             if (notice.isPresent() && !notice.equals(told)) {
-                client.write(MachineDesk.JSON
-                        .createObjectNode()
+                client.write(JsonNodeFactory.instance
+                        .objectNode()
                         .set("notice", DeskCommands.describe(notice.get(), rented.id(), consumer.nowMillis())));
             }
             told = notice;

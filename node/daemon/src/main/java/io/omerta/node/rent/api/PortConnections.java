@@ -1,16 +1,18 @@
 package io.omerta.node.rent.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioDomainSocketChannel;
+import io.omerta.node.api.Client;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.consumer.Rented;
 import io.omerta.node.rent.consumer.Tenancy;
 import io.omerta.node.rent.socket.InputEnd;
-import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.rent.socket.PortPipe;
 import io.omerta.node.stream.Reason;
 import io.omerta.node.tunnel.Tunnels;
@@ -43,17 +45,13 @@ public final class PortConnections {
     }
 
     private static ObjectNode object() {
-        return MachineDesk.JSON.createObjectNode();
+        return JsonNodeFactory.instance.objectNode();
     }
 
-    /**
-     * @param request if it is {@code confirmed}, the answer waits until the machine has taken the connection, or says why it has
-     *     not; if it is also {@code watched}, the answer names the {@code connection}, for {@link #endInput} and {@link #ended}
-     */
-    public void open(Tenancy tenancy, int port, JsonNode request, MachineDesk.Client client) throws IOException {
-        boolean confirmed = request.path("confirmed").asBoolean();
+    public void open(Tenancy tenancy, int port, VmRequests.ConnectPort request, Client client) throws IOException {
+        boolean confirmed = request.confirmed();
         String name = UUID.randomUUID().toString();
-        boolean watched = request.path("watched").asBoolean();
+        boolean watched = request.watched();
         ObjectNode done = watched ? object().put("connection", name) : object();
         Runnable isWhole = watched ? () -> noteWhole(name) : () -> {};
         if (!confirmed) {
@@ -95,11 +93,10 @@ public final class PortConnections {
                         + "); \"omerta machine list\" shows whether it runs";
     }
 
-    /** Nothing follows so many {@code bytes} for the machine, which may still answer. */
-    public JsonNode endInput(JsonNode request) {
-        InputEnd input = inputs.get(request.path("connection").asText());
+    public JsonNode endInput(VmRequests.EndInput request) {
+        InputEnd input = inputs.get(request.connection());
         if (input != null) {
-            tunnels.run(() -> input.after(request.path("bytes").asLong()));
+            tunnels.run(() -> input.after(request.bytes()));
         }
         return object();
     }
@@ -116,8 +113,8 @@ public final class PortConnections {
      *
      * @throws RentException if that was not the end of what the machine had to send
      */
-    public synchronized JsonNode ended(JsonNode request) {
-        if (!whole.remove(request.path("connection").asText())) {
+    public synchronized JsonNode ended(VmRequests.Ended request) {
+        if (!whole.remove(request.connection())) {
             throw new RentException(PortPipe.BROKEN);
         }
         return object();

@@ -1,5 +1,6 @@
 package io.omerta.node.rent.api;
 
+import io.omerta.node.api.OwnerServer;
 import io.omerta.node.earnings.RentalRecord;
 import io.omerta.node.egress.ConsumerNetwork;
 import io.omerta.node.egress.Names;
@@ -26,7 +27,6 @@ import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.rent.provider.Hosting;
 import io.omerta.node.rent.provider.LockAdmission;
 import io.omerta.node.rent.provider.OfferPause;
-import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.Jobs;
 import io.omerta.node.swarm.Preference;
 import io.omerta.node.tunnel.Traffic;
@@ -142,7 +142,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
     private volatile @Nullable UdpMesh mesh;
     private volatile @Nullable ConsumerService tenant;
     private volatile @Nullable Jobs jobs;
-    private volatile @Nullable MachineDesk desk;
+    private volatile @Nullable OwnerServer desk;
 
     private RentalServices(Setup setup, SessionBook book) throws IOException {
         this.setup = setup;
@@ -263,15 +263,16 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         };
     }
 
-    /**
-     * Begins, when the peer has repeated its journal and the mesh is open.
-     *
-     * @param socket by which the owner's commands come
-     */
-    public synchronized void serve(UdpMesh opened, LivePeer peer, PeerId own, Path socket) throws IOException {
+    /** Names the server that is to take the requests about VMs and jobs. It is closed after the jobs, and before the rentals. */
+    public void answerOn(OwnerServer server) {
+        desk = server;
+    }
+
+    /** Begins, when the peer has repeated its journal and the mesh is open. */
+    public synchronized void serve(UdpMesh opened, LivePeer peer, PeerId own) throws IOException {
         hosting.serve(peer::command);
         acts = true;
-        open(opened, peer, own, socket, true);
+        open(opened, peer, own, true);
     }
 
     /**
@@ -280,15 +281,14 @@ public final class RentalServices implements ComputePort, AutoCloseable {
      *
      * @param isCopy whether another node may be running with the same identity, so that no VM may be touched
      */
-    public synchronized void serveEarly(UdpMesh opened, LivePeer peer, PeerId own, Path socket, boolean isCopy)
-            throws IOException {
+    public synchronized void serveEarly(UdpMesh opened, LivePeer peer, PeerId own, boolean isCopy) throws IOException {
         if (!acts) {
             hosting.takeOnlyLeases();
-            open(opened, peer, own, socket, !isCopy);
+            open(opened, peer, own, !isCopy);
         }
     }
 
-    private void open(UdpMesh opened, LivePeer peer, PeerId own, Path socket, boolean mayTrade) throws IOException {
+    private void open(UdpMesh opened, LivePeer peer, PeerId own, boolean mayTrade) throws IOException {
         if (isClosed) {
             return;
         }
@@ -303,7 +303,7 @@ public final class RentalServices implements ComputePort, AutoCloseable {
             unused = clock.scheduleWithFixedDelay(this::forgetImages, 0, 6, TimeUnit.HOURS);
         }
         if (known == null) {
-            openDesk(mine, peer, socket);
+            openDesk(mine, peer);
         }
     }
 
@@ -348,21 +348,29 @@ public final class RentalServices implements ComputePort, AutoCloseable {
         return setup.folder().resolve("swarms");
     }
 
-    private void openDesk(ConsumerService mine, LivePeer peer, Path socket) throws IOException {
-        MachineDesk forOwner = MachineDesk.open(socket); // before the jobs, which reach their machines through it
-        desk = forOwner;
+    private void openDesk(ConsumerService mine, LivePeer peer) throws IOException {
+        OwnerServer forOwner = Objects.requireNonNull(desk, "answerOn comes first");
+        Path socket = forOwner.file();
+        forOwner.expectRoutes(); // the jobs reach their VMs through it as soon as they are open
         JobFleets fleets = new JobFleets(mine, socket, setup.members(), () -> notReady(peer));
         Jobs ofOwner = Jobs.open(swarms(), fleets, mine.providerRecords(), setup.log());
         jobs = ofOwner;
-        forOwner.serves(new LocalApi(
-                socket,
-                mine,
-                ofOwner,
-                new SwarmCommands(mine, ofOwner, setup.members()),
-                new DeskCommands(
-                        mine, () -> hosting.providerService(), tunnels, setup.members(), this::troubles, setup.pause()),
-                new LocalApi.Readiness(
-                        () -> notReady(peer), () -> acts || (isTrading && hosting.providerService() != null))));
+        forOwner.add(new LocalApi(
+                        socket,
+                        mine,
+                        ofOwner,
+                        new SwarmCommands(mine, ofOwner, setup.members()),
+                        new DeskCommands(
+                                        mine,
+                                        () -> hosting.providerService(),
+                                        tunnels,
+                                        setup.members(),
+                                        this::troubles,
+                                        setup.pause())
+                                .routes(),
+                        new LocalApi.Readiness(
+                                () -> notReady(peer), () -> acts || (isTrading && hosting.providerService() != null)))
+                .routes());
     }
 
     private void forgetImages() {

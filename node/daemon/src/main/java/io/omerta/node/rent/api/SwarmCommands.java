@@ -2,7 +2,11 @@ package io.omerta.node.rent.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Client;
+import io.omerta.node.api.JobRequests;
+import io.omerta.node.api.Routes;
 import io.omerta.node.egress.EgressRules;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
@@ -10,7 +14,6 @@ import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.consumer.Members;
 import io.omerta.node.rent.consumer.WishReader;
 import io.omerta.node.rent.offer.Offer;
-import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.node.swarm.Job;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.JobPolicy;
@@ -44,38 +47,40 @@ final class SwarmCommands {
         this.views = new JobViews(members);
     }
 
-    /** As {@link MachineDesk.Handler#answer}. */
+    /** Those that need no inputs packed. */
+    Routes routes() {
+        return new Routes()
+                .lasting(
+                        JobRequests.HoldJob.class,
+                        (request, client) -> hold(find(request.id()), Long.MAX_VALUE, client))
+                .prompt(
+                        JobRequests.ViewJob.class,
+                        request -> views.of(find(request.id()), request.ends(), request.lines()))
+                .prompt(JobRequests.ListJobs.class, request -> views.list(jobs.all(), Integer.MAX_VALUE))
+                .prompt(
+                        JobRequests.ListJobEnds.class,
+                        request -> views.list(jobs.all(), request.brief() ? Integer.MAX_VALUE : request.ends()))
+                .prompt(
+                        JobRequests.JobOutcome.class,
+                        request -> JobViews.outcome(
+                                find(request.id()).view(0, Long.MAX_VALUE).ends()))
+                .prompt(JobRequests.EndJob.class, request -> end(find(request.id())))
+                .prompt(JobRequests.ForgetJob.class, request -> forget(find(request.id())));
+    }
+
+    /** Submits or retries a job; see {@link Routes.Lasting#answer}. */
     @Nullable
-    JsonNode answer(JsonNode request, MachineDesk.Client client) throws IOException {
-        String command = request.path("command").asText();
-        String id = request.path("id").asText();
-        return switch (command) {
-            case "swarm_run", "swarm_submit", "job_submit" -> {
-                JobOrder order = order(request);
-                KeptJob job = jobs.begin(order, inputs(request, order));
-                yield request.path("held").asBoolean() ? hold(job, 0, client) : views.of(job, 0, 0);
-            }
-            case "job_hold" -> hold(find(id), Long.MAX_VALUE, client);
-            case "swarm_retry", "job_retry" -> retry(find(id), request);
-            case "swarm_view", "job" -> views.of(
-                    find(id),
-                    request.path("ends").asInt(),
-                    request.path("lines").asLong());
-            case "swarm_list", "job_list" -> views.list(
-                    jobs.all(),
-                    command.equals("job_list") || request.path("brief").asBoolean()
-                            ? Integer.MAX_VALUE
-                            : request.path("ends").asInt());
-            case "job_outcome" -> JobViews.outcome(
-                    find(id).view(0, Long.MAX_VALUE).ends());
-            case "swarm_end", "job_end" -> end(find(id));
-            case "swarm_forget" -> forget(find(id));
-            default -> throw new RentException("this node knows no command \"" + command + "\"");
-        };
+    JsonNode answer(JsonNode request, Client client) throws IOException {
+        if (request.has("id")) {
+            return retry(find(request.path("id").asText()), request);
+        }
+        JobOrder order = order(request);
+        KeptJob job = jobs.begin(order, inputs(request, order));
+        return request.path("held").asBoolean() ? hold(job, 0, client) : views.of(job, 0, 0);
     }
 
     /** Answers, and ends the job when the client disconnects. A node that stops has closed its jobs before, so they go on. */
-    private @Nullable JsonNode hold(KeptJob job, long linesFrom, MachineDesk.Client client) throws IOException {
+    private @Nullable JsonNode hold(KeptJob job, long linesFrom, Client client) throws IOException {
         int run = job.retries();
         try (SocketChannel channel = client.channel()) {
             client.done(views.of(job, Integer.MAX_VALUE, linesFrom).put("held", true));
@@ -112,7 +117,7 @@ final class SwarmCommands {
                     "--verify needs two providers, and --from names only one; name another, or leave --verify out");
         }
         if (!order.policy().queue()) {
-            Wish named = wishes.read(order.machine());
+            Wish named = wishes.read(WishReader.stored(order.machine()));
             List<Offer> offers = tenant.offers();
             long suiting =
                     offers.stream().filter(offer -> offer.wouldSuit(named)).count();
@@ -225,6 +230,6 @@ final class SwarmCommands {
                     "the job " + job.id() + " is not over; \"omerta swarm end " + job.id() + "\" ends it");
         }
         jobs.forget(job);
-        return MachineDesk.JSON.createObjectNode();
+        return JsonNodeFactory.instance.objectNode();
     }
 }

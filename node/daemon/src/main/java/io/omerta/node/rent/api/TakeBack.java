@@ -1,8 +1,9 @@
 package io.omerta.node.rent.api;
 
-import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.rent.ProgressListener;
 import io.omerta.node.rent.RentException;
@@ -11,7 +12,6 @@ import io.omerta.node.rent.provider.HostedVm;
 import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.rent.provider.ProviderService;
 import io.omerta.node.rent.provider.Reclaimed;
-import io.omerta.node.rent.socket.MachineDesk;
 import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -37,13 +37,13 @@ public final class TakeBack {
     }
 
     /** The notice goes on if whoever asked has gone. */
-    public ObjectNode answer(JsonNode request, ProgressListener say) throws IOException {
-        JsonNode seconds = request.path("seconds");
-        if (!seconds.isMissingNode() && !(seconds.isInt() && seconds.asInt() >= 0 && seconds.asInt() <= SECONDS_MAX)) {
+    public ObjectNode answer(VmRequests.Reclaim request, ProgressListener say) throws IOException {
+        Long seconds = request.seconds();
+        if (seconds != null && (seconds < 0 || seconds > SECONDS_MAX)) {
             throw new RentException("a notice lasts from 0 to " + SECONDS_MAX + " seconds, not " + seconds);
         }
         Predicate<HostedVm> chosen = chosen(request);
-        ObjectNode answer = MachineDesk.JSON.createObjectNode();
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
         try {
             pause.enforce();
         } catch (IOException e) {
@@ -52,7 +52,7 @@ public final class TakeBack {
         answer.put("paused", pause.isOn());
         ArrayNode machines = answer.putArray("machines");
         if (provider != null) {
-            long noticeMillis = seconds.isInt() ? seconds.asLong() * 1_000 : provider.noticeMillis();
+            long noticeMillis = seconds != null ? seconds * 1_000 : provider.noticeMillis();
             follow(provider, provider.reclaim(chosen, Notice.Reason.OWNER, noticeMillis), machines, say);
         }
         return answer;
@@ -96,13 +96,14 @@ public final class TakeBack {
     }
 
     /** Without a choice, the owner's own VMs stay. */
-    private Predicate<HostedVm> chosen(JsonNode request) {
+    private Predicate<HostedVm> chosen(VmRequests.Reclaim request) {
         List<HostedVm> hosted = provider == null ? List.of() : provider.hosted();
-        if (request.has("vm") && request.has("consumer")) {
+        String id = request.vm();
+        String consumer = request.consumer();
+        if (id != null && consumer != null) {
             throw new RentException("name a VM or a consumer, not both");
         }
-        if (request.has("vm")) {
-            String id = request.get("vm").asText();
+        if (id != null) {
             HostedVm meant = one(
                     hosted.stream()
                             .filter(vm -> begins(vm.session().toHex(), id))
@@ -111,8 +112,8 @@ public final class TakeBack {
                     id);
             return vm -> vm.session().equals(meant.session());
         }
-        if (request.has("consumer")) {
-            PeerId meant = consumer(request.get("consumer").asText(), hosted);
+        if (consumer != null) {
+            PeerId meant = consumer(consumer, hosted);
             return vm -> vm.consumer().equals(meant);
         }
         return vm -> provider != null && !provider.isOwner(vm.consumer());

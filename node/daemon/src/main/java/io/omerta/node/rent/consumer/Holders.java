@@ -1,6 +1,6 @@
 package io.omerta.node.rent.consumer;
 
-import io.omerta.node.rent.socket.MachineDesk;
+import io.omerta.node.api.Client;
 import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -65,7 +65,7 @@ final class Holders implements AutoCloseable {
     void dismiss(Hash session) {
         SocketChannel connection = connections.remove(session);
         if (connection != null) {
-            MachineDesk.closeQuietly(connection);
+            new Client(connection).hangUp();
         }
     }
 

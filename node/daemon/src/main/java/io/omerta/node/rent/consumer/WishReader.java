@@ -1,7 +1,8 @@
 package io.omerta.node.rent.consumer;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.identity.ShortPeerId;
 import io.omerta.node.machine.CloudDisk;
 import io.omerta.node.machine.Image;
@@ -12,7 +13,6 @@ import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.offer.Offer;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -32,36 +32,28 @@ public final class WishReader {
     }
 
     /** @throws RentException with what is allowed, if it cannot be meant */
-    public Wish read(JsonNode request) {
-        List<PeerId> from = new ArrayList<>();
-        for (JsonNode each : request.path("from")) {
-            from.add(provider(each.asText()));
-        }
-        List<String> allow = new ArrayList<>();
-        request.path("allow").forEach(place -> allow.add(place.asText()));
-        long seconds = request.path("seconds").asLong();
+    public Wish read(Rent request) {
+        List<PeerId> from = request.from().stream().map(this::provider).toList();
+        long seconds = request.seconds();
         if (seconds < 1) {
             throw new RentException("a VM is rented for at least a second");
         }
         if (seconds > SECONDS_MAX) {
             throw new RentException("a VM is rented for at most 366 days; \"omerta machine extend\" adds time later");
         }
-        long diskBytes = request.path("scratch_bytes").asLong();
-        long cloudBytes = cloudBytes(request.path("image").asText());
+        long diskBytes = request.scratchBytes();
+        long cloudBytes = cloudBytes(request.image());
         try {
             return new Wish(
                     from,
-                    request.path("image").asText(),
-                    new MachineSize(
-                            request.path("cpus").asInt(),
-                            request.path("memory_bytes").asLong(),
-                            diskBytes == 0 ? cloudBytes : diskBytes),
+                    request.image(),
+                    new MachineSize(request.cpus(), request.memoryBytes(), diskBytes == 0 ? cloudBytes : diskBytes),
                     seconds,
-                    request.path("micros_per_hour_max").asLong(Long.MAX_VALUE),
-                    allow,
-                    request.path("network").asText(),
+                    request.microsPerHourMax(),
+                    request.allow(),
+                    request.network(),
                     false,
-                    new Wish.Start(cloudBytes > 0, request.path("user_data").asText(), architecture(request)));
+                    new Wish.Start(cloudBytes > 0, request.userData(), architecture(request)));
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         }
@@ -69,7 +61,12 @@ public final class WishReader {
 
     /** The same without its list of providers, who therefore need not be online. */
     public Wish readForAnyProvider(JsonNode request) {
-        return read(request.<ObjectNode>deepCopy().without("from"));
+        return read(stored(request).withFrom(List.of()));
+    }
+
+    /** The {@code machine} of a job. */
+    public static Rent stored(JsonNode machine) {
+        return Binding.read(Binding.salvaged(machine, Rent.class), Rent.class);
     }
 
     /** The short id of a provider that is given by it or by name; otherwise the key. */
@@ -79,12 +76,12 @@ public final class WishReader {
     }
 
     /** The one asked for, else the stored image's; empty if any will do. */
-    private String architecture(JsonNode request) {
-        String asked = request.path("architecture").asText();
+    private String architecture(Rent request) {
+        String asked = request.architecture();
         try {
             return asked.isEmpty()
                     ? tenant.images()
-                            .find(request.path("image").asText())
+                            .find(request.image())
                             .map(image -> image.architecture().word())
                             .orElse("")
                     : Architecture.parse(asked).word();

@@ -6,6 +6,7 @@ import com.jcraft.jsch.JSchException;
 import com.jcraft.jsch.Proxy;
 import com.jcraft.jsch.Session;
 import com.jcraft.jsch.SocketFactory;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.ByteArrayInputStream;
 import java.io.Closeable;
@@ -99,7 +100,7 @@ public final class MachineShell implements Closeable {
         @Override
         public void connect(@Nullable SocketFactory factory, String host, int port, int timeout) throws IOException {
             client = DeskClient.open(socket);
-            client().ask(DeskClient.command("connect").put("id", id).put("machine_port", port), line -> {});
+            client().ask(new VmRequests.ConnectPort(id, port, false, false), line -> {});
         }
 
         /** Those of the platform let nobody write while somebody reads. */

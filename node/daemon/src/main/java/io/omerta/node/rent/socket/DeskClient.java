@@ -1,64 +1,67 @@
 package io.omerta.node.rent.socket;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ArrayNode;
+import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.Client;
+import io.omerta.node.api.Commands;
+import io.omerta.node.api.NoAnswerException;
+import io.omerta.node.api.Request;
+import io.omerta.node.api.VmRequests;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.ops.ShortPath;
 import io.omerta.node.rent.RentException;
-import io.omerta.node.rent.Wish;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
 import java.net.SocketException;
+import java.net.StandardProtocolFamily;
 import java.net.UnixDomainSocketAddress;
 import java.nio.ByteBuffer;
 import java.nio.channels.SocketChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.function.Consumer;
 
-/** Asks a running node for something about machines. */
+/** One request to a running node. */
 public final class DeskClient implements Closeable {
+    private static final JsonMapper JSON = new JsonMapper();
+
     private final SocketChannel channel;
+    private final Liveness liveness;
     private final ByteBuffer read = ByteBuffer.allocate(8 << 10).flip();
 
-    private DeskClient(SocketChannel channel) {
+    private DeskClient(SocketChannel channel, Liveness liveness) {
         this.channel = channel;
+        this.liveness = liveness;
     }
 
-    /** Connects, or fails with a message that says how to start the node. */
+    /** Connects, or fails with a message that says how to start the node. The node expects the request at once. */
     public static DeskClient open(Path socket) throws IOException {
+        return open(socket, Liveness.PATIENCE);
+    }
+
+    static DeskClient open(Path socket, Duration patience) throws IOException {
+        SocketChannel channel = SocketChannel.open(StandardProtocolFamily.UNIX);
+        Liveness liveness = new Liveness(socket, channel, patience);
         try (ShortPath path = new ShortPath(socket)) {
-            return new DeskClient(SocketChannel.open(UnixDomainSocketAddress.of(path.get())));
-        } catch (SocketException e) {
-            throw new IOException(
-                    "the node is not running (nothing listens at " + socket + "); start it with \"omerta node start\"",
-                    e);
+            boolean unused = liveness.watching(() -> channel.connect(UnixDomainSocketAddress.of(path.get())));
+            return new DeskClient(channel, liveness);
+        } catch (IOException e) {
+            channel.close();
+            throw e instanceof SocketException
+                    ? new IOException(
+                            "the node is not running (nothing listens at " + socket
+                                    + "); start it with \"omerta node start\"",
+                            e)
+                    : e;
         }
     }
 
     /** A command, to which its arguments are to be added. */
     public static ObjectNode command(String name) {
-        return MachineDesk.JSON.createObjectNode().put("command", name);
-    }
-
-    /** The {@code request} command for a VM, which is also the {@code machine} of a job. */
-    public static ObjectNode request(Wish wish) {
-        ObjectNode command = command("request")
-                .put("image", wish.image())
-                .put("cpus", wish.size().cpus())
-                .put("memory_bytes", wish.size().memoryBytes())
-                .put("scratch_bytes", wish.size().scratchBytes())
-                .put("seconds", wish.seconds())
-                .put("micros_per_hour_max", wish.microsPerHourMax())
-                .put("network", wish.network())
-                .put("architecture", wish.start().architecture())
-                .put("user_data", wish.start().userData());
-        ArrayNode from = command.putArray("from");
-        wish.from().forEach(provider -> from.add(provider.toHex()));
-        ArrayNode allow = command.putArray("allow");
-        wish.allow().forEach(allow::add);
-        return command;
+        return JSON.createObjectNode().put("command", name);
     }
 
     /**
@@ -66,15 +69,37 @@ public final class DeskClient implements Closeable {
      *
      * @param say takes a line for each step
      * @throws RentException if nothing comes of it, with the reason
+     * @throws NoAnswerException if the node is starting, stopping, busy or frozen
      */
+    public JsonNode ask(Request request, Consumer<String> say) throws IOException {
+        return ask(Commands.write(request), say);
+    }
+
     public JsonNode ask(JsonNode command, Consumer<String> say) throws IOException {
-        new MachineDesk.Client(channel).write(command);
+        return liveness.watching(() -> {
+            try {
+                new Client(channel).write(command);
+            } catch (IOException e) {
+                if (!channel.isOpen()) {
+                    throw e;
+                }
+                // The node has hung up, and may have said why.
+            }
+            return answer(say);
+        });
+    }
+
+    private JsonNode answer(Consumer<String> say) throws IOException {
         while (true) {
-            JsonNode answer = MachineDesk.JSON.readTree(line());
+            JsonNode answer = JSON.readTree(line());
             if (answer.has("say")) {
                 say.accept(printable(answer.get("say").asText()));
             } else if (answer.has("error")) {
-                throw new RentException(printable(answer.get("error").asText()));
+                String why = printable(answer.get("error").asText());
+                if (NoAnswerException.KINDS.contains(answer.path("kind").asText())) {
+                    throw new NoAnswerException(why);
+                }
+                throw new RentException(why);
             } else {
                 return answer.path("done");
             }
@@ -82,15 +107,13 @@ public final class DeskClient implements Closeable {
     }
 
     /** Rents a machine which the node gives back when this connection ends, in whatever way, unless it is kept. */
-    public JsonNode borrow(ObjectNode request, Consumer<String> say) throws IOException {
-        return ask(request.put("lent", true), say);
+    public JsonNode borrow(Rent request, Consumer<String> say) throws IOException {
+        return ask(request.borrowed(), say);
     }
 
     /** Lets a machine outlast the connection by which it was borrowed, which is another one than this. */
     public JsonNode keep(JsonNode machine) throws IOException {
-        return machine.path("lent").asBoolean() // a node of an earlier program has kept it by itself
-                ? ask(command("keep").put("id", machine.path("id").asText()), line -> {})
-                : machine;
+        return ask(new VmRequests.Keep(machine.path("id").asText()), line -> {});
     }
 
     /** Others have a part in these texts, and they are printed on a terminal. */
@@ -118,6 +141,10 @@ public final class DeskClient implements Closeable {
     }
 
     /** Asks one thing that takes no time. */
+    public static JsonNode ask(Path socket, Request request) throws IOException {
+        return ask(socket, Commands.write(request));
+    }
+
     public static JsonNode ask(Path socket, JsonNode command) throws IOException {
         try (DeskClient client = open(socket)) {
             return client.ask(command, line -> {});
@@ -126,7 +153,7 @@ public final class DeskClient implements Closeable {
 
     /** The machines that the node has rented. */
     public static JsonNode rented(Path socket) throws IOException {
-        return ask(socket, command("list")).path("machines");
+        return ask(socket, new VmRequests.ListVms()).path("machines");
     }
 
     /** The connection, after a command that gave it away. */

@@ -68,12 +68,13 @@ public final class PortPipe {
         try (SocketChannel node = open(socket)) {
             String answer = ask(
                     node,
-                    "{\"command\":\"connect\",\"id\":\"" + id + "\",\"machine_port\":" + port
+                    "{\"command\":\"connect_port\",\"id\":\"" + id + "\",\"machine_port\":" + port
                             + ",\"confirmed\":true,\"watched\":" + watched + "}");
             if (!answer.startsWith(DONE)) {
                 return answer.isEmpty()
                         ? "the VM or the node has ended"
-                        : answer.replaceAll("^\\{\"error\":\"|\"}$", "").replace("\\\"", "\"");
+                        : answer.replaceAll("^\\{\"error\":\"|\"(,\"kind\":\"\\w+\")?}$", "")
+                                .replace("\\\"", "\"");
             }
             int at = answer.indexOf(CONNECTION); // a node of an earlier version names none
             String connection = at < 0 ? "" : answer.substring(at, answer.indexOf('}'));

@@ -2,6 +2,9 @@ package io.omerta.node.rent.socket;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.node.api.OwnerServer;
+import io.omerta.node.api.Routes;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.egress.NoNetwork;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.rent.api.PortConnections;
@@ -116,17 +119,14 @@ class PortPipeTest {
                     }
                 }
             };
-            try (MachineDesk desk = MachineDesk.open(socket)) {
-                desk.serves((request, client) -> {
-                    if (request.path("command").asText().equals("ended")) {
-                        return connections.ended(request);
-                    }
-                    if (request.path("command").asText().equals("end_input")) {
-                        return connections.endInput(request);
-                    }
-                    connections.open(tenancy, 80, request, client);
-                    return null;
-                });
+            Routes routes = new Routes()
+                    .prompt(VmRequests.Ended.class, connections::ended)
+                    .prompt(VmRequests.EndInput.class, connections::endInput)
+                    .lasting(VmRequests.ConnectPort.class, (request, client) -> {
+                        connections.open(tenancy, 80, request, client);
+                        return null;
+                    });
+            try (OwnerServer unused = OwnerServer.open(socket, routes)) {
                 return PortPipe.lead(
                         socket,
                         "00",

@@ -1,0 +1,85 @@
+package io.omerta.node.api;
+
+import com.fasterxml.jackson.annotation.JsonAnyGetter;
+import com.fasterxml.jackson.annotation.JsonAnySetter;
+import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.api.VmRequests.Rent;
+import io.omerta.node.swarm.JobPolicy;
+import io.omerta.node.swarm.TaskPlan;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/** The requests about batch jobs and pools, as node/docs/local-api.md describes them. An {@code id} may be cut short. */
+public final class JobRequests {
+    private JobRequests() {}
+
+    /**
+     * Starts a job; see {@link io.omerta.node.swarm.JobOrder}.
+     *
+     * @param files inputs that the node packs
+     * @param inputs an archive of inputs that the client has packed, from {@code sources} and with {@code filter}
+     * @param held whether the job ends with the connection
+     */
+    public record SubmitJob(
+            String line,
+            @Default String each,
+            int count,
+            int machines,
+            int tries,
+            @Default(VmRequests.NO_LIMIT) long microsMax,
+            @Default boolean away,
+            Rent machine,
+            @Default TaskPlan plan,
+            @Default JobPolicy policy,
+            @Nullable InputFiles files,
+            @Nullable String inputs,
+            @Nullable Filter filter,
+            @Nullable Sources sources,
+            @Default String out,
+            @Default List<String> resultFolders,
+            @Default boolean held)
+            implements Request {}
+
+    /** What was left out of packed inputs. */
+    public record Filter(@Default List<String> exclude) {}
+
+    /** Where packed inputs came from. */
+    public record Sources(@Default String local, @Default List<String> paths) {}
+
+    /**
+     * @param local the absolute path of the folder where the paths start
+     * @param exclude null in a retry keeps the job's
+     */
+    public record InputFiles(String local, List<String> paths, @Nullable List<String> exclude) {}
+
+    /** @param storedInputs whether the job's copies of inputs are used although the originals have changed */
+    public record RetryJob(
+            String id,
+            @Default boolean storedInputs,
+            @Changes(SubmitJob.class) @JsonAnySetter @JsonAnyGetter Map<String, JsonNode> changes)
+            implements Request {}
+
+    /** Asks for a job without its first so many {@code ends} and {@code lines}. */
+    public record ViewJob(String id, @Default int ends, @Default long lines) implements Request {}
+
+    /** Asks how many tasks have succeeded and failed. */
+    public record JobOutcome(String id) implements Request {}
+
+    public record HoldJob(String id) implements Request {}
+
+    public record EndJob(String id) implements Request {}
+
+    public record ForgetJob(String id) implements Request {}
+
+    public record ListJobs() implements Request {}
+
+    /** As {@link ListJobs}, but with the {@code ends} of their tasks after the first so many. */
+    public record ListJobEnds(@Default int ends, @Default boolean brief) implements Request {}
+
+    /** @param microsMax 0 takes only free VMs */
+    public record StartPool(String line, long microsMax, Rent machine, @Default TaskPlan plan) implements Request {}
+
+    /** @param keep the VMs to release last */
+    public record ScalePool(String id, int size, @Default List<String> keep) implements Request {}
+}

@@ -1,0 +1,45 @@
+package io.omerta.node.api;
+
+import java.util.List;
+import org.jspecify.annotations.Nullable;
+
+/** The requests that the network's ledger answers. Amounts are decimal strings, in credits. */
+public final class LedgerRequests {
+    private LedgerRequests() {}
+
+    /** @param id all requests with one id pay once; null pays each time */
+    public record Pay(
+            String peer, String amount, @Nullable String id, @Default boolean fromReserve, @Default boolean coversSplit)
+            implements Request {}
+
+    /** Asks how a payment stands. */
+    public record Payment(String session) implements Request {}
+
+    public record Earned() implements Request {}
+
+    public record Wallet(@Default boolean forPeople, @Default boolean spendDisputed) implements Request {}
+
+    public record Witnesses(@Default List<String> peers, @Default boolean replace, @Default boolean abandonLostHeads)
+            implements Request {}
+
+    public record Supply(
+            @Nullable String reserve,
+            @Nullable String target,
+            @Nullable String portion,
+            @Nullable String grant,
+            @Nullable String received,
+            @Default boolean confirm)
+            implements Request {}
+
+    public record Audit(String peer) implements Request {}
+
+    public record Grace(int days, @Default long hours) implements Request {}
+
+    public record Carry(@Default long hours, @Default boolean withoutAbsent, @Default boolean withoutOpen)
+            implements Request {}
+
+    public record Restore(@Default boolean confirm) implements Request {}
+
+    /** @param base the one that the owner has agreed to; null only shows it */
+    public record Migrate(@Nullable String settle, @Nullable String base) implements Request {}
+}
