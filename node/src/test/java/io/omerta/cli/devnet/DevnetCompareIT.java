@@ -60,7 +60,10 @@ class DevnetCompareIT {
         String said = compare(1, SCENARIO + "  metered: {machines: {boot: 5 min}}\n");
 
         assertTrue(said.contains("live nodes do not have workload.metered.machines"), said);
-        assertTrue(said.contains("credits paid: 0 in the simulator, 0.000"), said);
+        // Whether so small a payment is a difference by itself depends on how late this computer delivers messages.
+        assertTrue(said.contains("01@2 Provider at node_2: STARTING in the simulator, ENDED on live nodes"), said);
+        assertTrue(said.contains("paid as closed on live nodes"), said);
+        assertTrue(said.contains("credits, in the simulator 0\n"), said);
         assertTrue(said.contains("outcomes, ledgers and counts: not the same"), said);
     }
 }
