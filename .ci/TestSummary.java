@@ -21,6 +21,7 @@ import org.w3c.dom.NodeList;
  */
 final class TestSummary {
     private static final int SLOWEST_SHOWN = 20;
+    private static final int PROBLEM_CHARACTERS = 300;
     private static final double UNRECORDED_SECONDS = 1;
     private static final double OUTGROWN_FACTOR = 2;
     private static final double OUTGROWN_SECONDS = 20;
@@ -29,8 +30,8 @@ final class TestSummary {
     private final List<String> partlyScheduled = lines(Path.of(".ci/partly-scheduled-tests.txt"));
     private final Map<String, Double> recordedSeconds = new TreeMap<>();
     private final Map<String, Double> secondsByRun = new TreeMap<>();
+    private final List<String> failures = new ArrayList<>();
     private int passed;
-    private int failed;
     private int skipped;
 
     private TestSummary() throws IOException {
@@ -52,8 +53,9 @@ final class TestSummary {
         Path times = Path.of(arguments[0], "test-times.tsv");
         summary.writeTimes(times);
         summary.printOutgrown(times);
-        System.out.println(summary.passed + " passed, " + summary.failed + " failed, " + summary.skipped + " skipped");
-        System.exit(summary.failed == 0 ? 0 : 1);
+        summary.failures.forEach(System.out::println); // last, since a CI service may keep only the end of a log
+        System.out.println(summary.passed + " passed, " + summary.failures.size() + " failed, " + summary.skipped + " skipped");
+        System.exit(summary.failures.isEmpty() ? 0 : 1);
     }
 
     /** @param report in MODULE/target/STEP-reports; Maven calls the quick tier's folder "surefire-reports" */
@@ -87,10 +89,10 @@ final class TestSummary {
                 skipped++;
                 System.out.println("Skipped: " + name + ": " + reason);
             } else {
-                fail("Skipped for a reason that is not in .ci/allowed-skips.txt: " + name + ": " + reason);
+                failures.add("Skipped for a reason that is not in .ci/allowed-skips.txt: " + name + ": " + reason);
             }
         } else if (has(test, "failure") || has(test, "error")) {
-            fail("Failed: " + name);
+            failures.add("Failed: " + name + ": " + problem(test));
         } else {
             passed++;
         }
@@ -105,6 +107,22 @@ final class TestSummary {
                 || allowedSkips.stream().anyMatch(reason::contains);
     }
 
+    /** Its first line, and where the test met it. */
+    private static String problem(Element test) {
+        List<String> lines = test.getElementsByTagName(has(test, "failure") ? "failure" : "error")
+                .item(0)
+                .getTextContent()
+                .strip()
+                .lines()
+                .toList();
+        String first = lines.isEmpty() ? "" : lines.get(0);
+        return first.substring(0, Math.min(first.length(), PROBLEM_CHARACTERS))
+                + lines.stream()
+                        .filter(line -> line.contains("at " + test.getAttribute("classname")))
+                        .findFirst()
+                        .orElse("");
+    }
+
     private static boolean has(Element test, String child) {
         return test.getElementsByTagName(child).getLength() > 0;
     }
@@ -112,15 +130,10 @@ final class TestSummary {
     private void compareWith(List<String> plan) {
         plan.stream()
                 .filter(run -> run.endsWith(".java") && !secondsByRun.containsKey(run))
-                .forEach(run -> fail("Planned, but ran no test: " + run));
+                .forEach(run -> failures.add("Planned, but ran no test: " + run));
         secondsByRun.keySet().stream()
                 .filter(run -> !plan.contains(run))
-                .forEach(run -> fail("Ran, but was not planned: " + run));
-    }
-
-    private void fail(String message) {
-        failed++;
-        System.out.println(message);
+                .forEach(run -> failures.add("Ran, but was not planned: " + run));
     }
 
     private void printSlowest() {
