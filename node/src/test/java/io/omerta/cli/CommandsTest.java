@@ -8,6 +8,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.core.JsonProcessingException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.scenarios.load.ScenarioLoader;
+import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.RunCommandLine;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -95,12 +98,23 @@ class CommandsTest {
     }
 
     @Test
+    void theReplayOfAVariantLeavesOutWhatItOverrides() {
+        String file =
+                gossip(SmallScenario.GOSSIP + "variants: [{name: own, set: {workload.fanout: 2}}, {name: given}]\n");
+        Scenario scenario = ScenarioLoader.load(Path.of(file), List.of("workload.fanout=4"));
+        RunCommandLine command = new RunCommandLine(List.of(), file, "", List.of("workload.fanout=4"));
+
+        assertFalse(command.takenBy("own", scenario).ofReplication("own", 7).contains("fanout"));
+        assertTrue(command.takenBy("given", scenario).ofReplication("given", 7).contains("--set workload.fanout=4"));
+    }
+
+    @Test
     void aValueThatSomethingLaterTakesAwayIsRefusedUnlessItCountsSomewhere() {
         String file = gossip(SmallScenario.GOSSIP + SmallScenario.VARIANTS);
 
         assertValidateSays(3, "workload.fanout has no effect in few, many: ", file, "--set=workload.fanout=4");
         assertValidateSays(
-                0, "workload.fanout has no effect in few: ", file, "--set=workload.fanout=4", "--variant=few");
+                3, "workload.fanout has no effect in few: ", file, "--set=workload.fanout=4", "--variant=few");
         assertEquals(0, run("validate", file, "--set=workload.messages=4", "--set=seed=1", "--seed=2"));
         assertEquals("", transcript.err());
 

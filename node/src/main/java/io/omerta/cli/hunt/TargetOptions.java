@@ -74,6 +74,7 @@ final class TargetOptions {
         LostChanges lost = new LostChanges();
         Scenario scenario = ScenarioLoader.load(file, ScenarioFolder.around(file), overrides, true, lost);
         lost.refuseUnused(scenario.variants().size());
+        lost.refuseLostIn(Objects.requireNonNullElse(variant, ""));
         lost.sentences(Objects.requireNonNullElse(variant, ""))
                 .forEach(sentence -> warnings.accept(Warnings.note(sentence)));
         if (variant == null) {

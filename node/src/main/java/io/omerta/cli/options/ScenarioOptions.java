@@ -124,6 +124,7 @@ public final class ScenarioOptions {
         warnings.clear();
         Scenario scenario = load(List.of(), pointsOnDemand, lost);
         lost.refuseUnused(scenario.variants().size());
+        lost.refuseLostIn(variant());
         warn(lost.sentences(variant()));
         return scenario;
     }

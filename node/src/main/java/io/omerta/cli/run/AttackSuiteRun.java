@@ -171,8 +171,8 @@ final class AttackSuiteRun {
     private Optional<String> trace(Verdict verdict, Attacked attacked, Entry entry) {
         RunCommandLine command = series.commandLine(new Item(entry.file(), entry.scenario()));
         return attacked.member().outcome().traces().stream()
-                .filter(record -> command.ofReplication(
-                                record.variant(), record.trace().seed())
+                .filter(record -> command.takenBy(record.variant(), entry.scenario())
+                        .ofReplication(record.variant(), record.trace().seed())
                         .equals(verdict.replay()))
                 .findFirst()
                 .map(TraceHash::ofReplicationAlone);

@@ -54,7 +54,7 @@ record ScenarioSeries(
         for (String override : overrides) {
             String key = override.substring(0, override.indexOf('='));
             List<String> own = scenario.variants().stream()
-                    .filter(variant -> variant.changes().containsKey(key))
+                    .filter(variant -> variant.overridden().contains(key))
                     .map(Variant::name)
                     .toList();
             if (!own.isEmpty()) {

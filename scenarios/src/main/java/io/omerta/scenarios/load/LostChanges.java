@@ -42,7 +42,7 @@ public final class LostChanges {
         lostInSweep.addAll(lost(tree));
     }
 
-    private List<String> lost(YamlNode tree) {
+    List<String> lost(YamlNode tree) {
         return standing.stream()
                 .filter(change -> !change.standsIn(tree))
                 .map(Change::key)
@@ -74,6 +74,13 @@ public final class LostChanges {
                 throw new InvalidInputException(ofVariants(key, List.copyOf(names)));
             }
         });
+    }
+
+    /** The same for a run of one variant; "" stands for all. */
+    public void refuseLostIn(String variant) {
+        if (!variant.isEmpty() && !sentences(variant).isEmpty()) {
+            throw new InvalidInputException(String.join("\n", sentences(variant)));
+        }
     }
 
     /**

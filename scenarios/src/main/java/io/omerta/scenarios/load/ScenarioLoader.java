@@ -377,7 +377,8 @@ public final class ScenarioLoader {
                         null,
                         new Resolved.Fields(resolved).print(),
                         folder,
-                        List.copyOf(inputs)));
+                        List.copyOf(inputs)),
+                lost.lost(changed));
     }
 
     /** A problem that a variant causes in what it did not write is shown where the variant is. */

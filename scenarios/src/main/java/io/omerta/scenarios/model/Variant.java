@@ -12,14 +12,21 @@ import org.apiguardian.api.API;
  * @param name unique among the variants of a scenario
  * @param changes dotted key to the new value as YAML, in the order in which they are made
  * @param scenario the changed scenario, with the expectations that apply to it and no variants of its own
+ * @param overridden the keys of {@code --set} whose values it takes away
  */
 @API(status = API.Status.STABLE)
-public record Variant(String name, Map<String, String> changes, Scenario scenario) {
+public record Variant(String name, Map<String, String> changes, Scenario scenario, List<String> overridden) {
     /** The key by which a text says that it is one variant of another scenario. */
     public static final String ALONE_KEY = "as_variant";
 
     public Variant {
         changes = Collections.unmodifiableMap(new LinkedHashMap<>(changes));
+        overridden = List.copyOf(overridden);
+    }
+
+    /** One that takes away no value of the command line. */
+    public Variant(String name, Map<String, String> changes, Scenario scenario) {
+        this(name, changes, scenario, List.of());
     }
 
     /**

@@ -63,8 +63,11 @@ final class Baseline {
             watched.put(each.variant(), new ProtocolSwap(protocol -> watched(protocol, own)).in(each.scenario()));
         }
         List<Variant> variants = scenario.variants().stream()
-                .map(each ->
-                        new Variant(each.name(), each.changes(), watched.getOrDefault(each.name(), each.scenario())))
+                .map(each -> new Variant(
+                        each.name(),
+                        each.changes(),
+                        watched.getOrDefault(each.name(), each.scenario()),
+                        each.overridden()))
                 .toList();
         RunOutcome outcome =
                 ScenarioRun.runChecked(watched.getOrDefault("", scenario.with(variants, scenario.swarm())), context);

@@ -1,5 +1,6 @@
 package io.omerta.scenarios.run;
 
+import io.omerta.scenarios.model.Scenario;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +38,18 @@ public record RunCommandLine(List<String> arguments, String file, String variant
         alone.add("seed=" + seed);
         alone.add("replications=1");
         return text(alone, among.isEmpty() ? variant : among);
+    }
+
+    /** Without the values that a variant of the scenario takes away, since a run of that variant alone refuses them. */
+    @API(status = API.Status.INTERNAL)
+    public RunCommandLine takenBy(String name, Scenario scenario) {
+        List<String> taken = new ArrayList<>(overrides);
+        scenario.variants().stream()
+                .filter(each -> each.name().equals(name))
+                .flatMap(each -> each.overridden().stream())
+                .forEach(
+                        key -> taken.removeIf(change -> change.startsWith(key + "=") || change.startsWith(key + "+=")));
+        return new RunCommandLine(arguments, file, variant, taken);
     }
 
     /** A whole suite again. */

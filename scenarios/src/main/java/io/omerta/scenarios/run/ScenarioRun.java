@@ -27,9 +27,9 @@ public final class ScenarioRun {
         this.scenario = scenario;
         this.context = context;
         this.variants = scenario.variants().isEmpty()
-                ? List.of(new VariantRun(scenario.name(), "", scenario, context))
+                ? List.of(new VariantRun(scenario, "", scenario, context))
                 : scenario.variants().stream()
-                        .map(variant -> new VariantRun(scenario.name(), variant.name(), variant.scenario(), context))
+                        .map(variant -> new VariantRun(scenario, variant.name(), variant.scenario(), context))
                         .toList();
     }
 

@@ -182,9 +182,7 @@ public final class OutcomeAssembly {
         tables.addAll(VariantTables.of(scenario, metrics));
         coverage = coverage.plus(attackCoverage());
         for (Part part : parts) {
-            tables.addAll(ReplicationVerdicts.tables(
-                    part.variant(), part.scenario(), part.findings(), seed -> context.command()
-                            .ofReplication(part.variant(), seed)));
+            tables.addAll(ReplicationVerdicts.tables(part.variant(), part.scenario(), part.findings(), replay(part)));
             if (part.scenario().swarm() != null) {
                 tables.add(SwarmTable.of(part.scenario().swarm(), part.variant(), part.findings()));
             }
@@ -293,8 +291,12 @@ public final class OutcomeAssembly {
         return badges.isEmpty() ? scenario.description() : String.join("\n\n", paragraphs);
     }
 
+    private LongFunction<String> replay(Part part) {
+        return seed -> context.command().takenBy(part.variant(), scenario).ofReplication(part.variant(), seed);
+    }
+
     private List<Verdict> verdicts(Part part, Study study, List<Metric> metrics, List<Verdict> unmet) {
-        LongFunction<String> replay = seed -> context.command().ofReplication(part.variant(), seed);
+        LongFunction<String> replay = replay(part);
         List<Verdict> verdicts = new ArrayList<>(study.verdicts(replay));
         verdicts.replaceAll(verdict -> ReplicationVerdicts.required(verdict, part.scenario(), part.findings(), replay));
         List<Verdict> ofPlugins = PluginCheck.of(part.scenario(), part.findings());

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /** The replications of one variant, and what they have found so far. Safe for use by several threads. */
 public final class VariantRun {
-    private final String whole;
+    private final Scenario whole;
     private final String name;
     private final Scenario scenario;
     private final RunContext context;
@@ -41,10 +41,10 @@ public final class VariantRun {
     private int wanted;
 
     /**
-     * @param whole name of the scenario that it is a variant of
+     * @param whole the scenario that it is a variant of
      * @param name its own, or ""
      */
-    public VariantRun(String whole, String name, Scenario scenario, RunContext context) {
+    public VariantRun(Scenario whole, String name, Scenario scenario, RunContext context) {
         this.whole = whole;
         this.name = name;
         this.scenario = scenario;
@@ -174,8 +174,8 @@ public final class VariantRun {
             return unwritable;
         }
         ReplicationFailure failure = new ReplicationFailure(index, seed(index), thrown);
-        AgentFailure.tell(whole, name, failure);
-        return new FailedRun(whole, name, failure, context.command());
+        AgentFailure.tell(whole.name(), name, failure);
+        return new FailedRun(whole.name(), name, failure, context.command().takenBy(name, whole));
     }
 
     public synchronized OutcomeAssembly.Part part() {
