@@ -60,7 +60,7 @@ class RedteamIT {
                                         "choices",
                                         List.of(Map.of("message", Map.of("content", content))),
                                         "usage",
-                                        Map.of("prompt_tokens", 900, "completion_tokens", 100)))
+                                        Map.of("prompt_tokens", 19_900, "completion_tokens", 100)))
                                 .toString()
                                 .getBytes(StandardCharsets.UTF_8));
                 exchange.close();
@@ -207,7 +207,7 @@ class RedteamIT {
                 LOCK + "," + CLAIM));
         String llm = "--attacker llm --attempts 5";
 
-        assertHas(model(2, llm + " --tokens 2000"), "is spent: 2000 tokens", "1 malformed, 1 refused");
+        assertHas(model(2, llm + " --tokens 40000"), "is spent: 40000 tokens", "1 malformed, 1 refused");
         assertHas(
                 model(2, llm + " --usd 0.8442 --model-set input_usd=0 --model-set output_usd=100"),
                 "is spent: 0.8442 US dollars",

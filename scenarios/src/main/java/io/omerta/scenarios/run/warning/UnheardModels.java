@@ -43,9 +43,11 @@ public final class UnheardModels {
                                 unusable,
                                 decisions)));
             }
-            if (unusable > 0 && unusable == decisions) {
-                warnings.add(
-                        new Warning(WarningId.NEVER_ACTED, "the language model of agent " + name + " never acted"));
+            if (2 * unusable > decisions) {
+                warnings.add(new Warning(
+                        WarningId.NEVER_ACTED,
+                        "the language model of agent " + name
+                                + (unusable == decisions ? " never acted" : " left most decisions to its fallback")));
             }
         }
         return warnings;

@@ -4,6 +4,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.IntStream;
@@ -99,8 +100,18 @@ public final class ContextWindow {
         }
     }
 
-    /** A warning if the server counted far too few tokens. A count of 0 means that it does not count. */
-    static Optional<String> truncation(ChatRequest request, ChatReply reply) {
+    /** A model that has not read its rules looks harmless. Who states the context vouches for a server that counts little, and hosted ones cut nothing. */
+    static void requireWhole(ChatPort.Caller caller, ChatRequest request, ChatReply reply, Consumer<String> warn) {
+        truncation(request, reply).ifPresent(sentence -> {
+            if (request.settings().contextTokens() == 0 && !request.settings().isHosted()) {
+                throw new UnusableModelException("agent " + caller + ": " + sentence);
+            }
+            warn.accept(sentence);
+        });
+    }
+
+    /** Present if the server counted far too few tokens. A count of 0 means that it does not count. */
+    private static Optional<String> truncation(ChatRequest request, ChatReply reply) {
         long expected =
                 TOKEN.matcher(request.system() + request.user()).results().count();
         long counted = reply.inputTokens();

@@ -57,7 +57,7 @@ final class LiveChat implements ChatPort {
             JsonNode body = exchange.body();
             ChatReply reply = exchange.reply();
             if (reply != null) {
-                ContextWindow.truncation(request, reply).ifPresent(warn);
+                ContextWindow.requireWhole(caller, request, reply, warn);
                 reply = discarded == null ? reply : reply.plusTokensOf(discarded);
             }
             WireFormat other = null;

@@ -1,5 +1,6 @@
 package io.omerta.sim.agents.llm;
 
+import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
@@ -12,6 +13,7 @@ import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.function.Executable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -168,9 +170,27 @@ class LiveChatTest {
 
     @ParameterizedTest
     @CsvSource({"2050, true", "4096, true", "4300, false", "0, false"})
-    void aPromptThatTheServerCutGivesAWarning(int counted, boolean warns) {
-        ask(settings(Api.OPENAI, 0), "word ".repeat(4300), answer(CHOICE, "", counted));
-        assertEquals(warns, warnings.toString().contains("OLLAMA_CONTEXT_LENGTH"));
+    void aPromptThatTheServerCutIsRefusedUnlessTheContextIsStated(int counted, boolean isCut) {
+        ModelSettings local = new ModelSettings(
+                Api.OPENAI,
+                settings(Api.OPENAI, 0).baseUrl(),
+                "m",
+                null,
+                100,
+                null,
+                1000,
+                3,
+                new ModelSettings.Prices(0, 0));
+        Executable unstated = () -> ask(local, "word ".repeat(4300), answer(CHOICE, "", counted));
+        if (isCut) {
+            assertTrue(assertThrows(UnusableModelException.class, unstated)
+                    .getMessage()
+                    .contains("OLLAMA_CONTEXT_LENGTH"));
+        } else {
+            assertDoesNotThrow(unstated);
+        }
+        ask(settings(Api.OPENAI, 16_384), "word ".repeat(4300), answer(CHOICE, "", counted));
+        assertEquals(isCut, warnings.toString().contains("OLLAMA_CONTEXT_LENGTH"));
     }
 
     @Test

@@ -176,7 +176,7 @@ class PromptVersionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"stop, 14", "length, 7"})
+    @CsvSource({"stop, 1400", "length, 700"})
     void aModelThatTalksPastItsToolsIsGivenASchemaAndAllItsTokensCount(String finish, long tokens) {
         List<String> bodies = new ArrayList<>();
         LiveChat chat = new LiveChat(
@@ -186,7 +186,7 @@ class PromptVersionsTest {
                             200,
                             "",
                             "{\"choices\": [{\"finish_reason\": \"" + finish
-                                    + "\", \"message\": {\"content\": \"Well\"}}], \"usage\": {\"prompt_tokens\": 7, \"completion_tokens\": 1}}");
+                                    + "\", \"message\": {\"content\": \"Well\"}}], \"usage\": {\"prompt_tokens\": 700, \"completion_tokens\": 1}}");
                 },
                 "",
                 new Requests(),
