@@ -207,6 +207,25 @@ class DataTablesTest {
         data.assertRefused(message, HOSTS);
     }
 
+    @ParameterizedTest
+    @ValueSource(
+            strings = {
+                "from,to,rtt_ms / #1,b,20 / b,c,40",
+                "from;to;rtt_ms / b;c;40 / #N/A;b;20",
+                "from to rtt_ms / b c 40 / #1 b 20"
+            })
+    void aRowThatBeginsLikeACommentIsRefused(String table) {
+        data.write("d.csv", table);
+        data.assertRefused("a comment or data ... a blank after the # ... in quotes", network(""));
+    }
+
+    @Test
+    void aQuotedNameMayBeginLikeAComment() {
+        data.write("d.csv", "#delays / from,to,delay_ms / \"#1\",b,20 / # a,b,30 / #measured twice");
+
+        assertSays("1 row ... 2 hosts", RunSetup.lines(data.run(network(""))));
+    }
+
     @Test
     void theScenarioNamesTheColumnsOfHostsAndTheUnitOfLoss() {
         data.write("t.csv", "host,upload_mbps,loss % / lima,2.5,0.5");
@@ -342,7 +361,8 @@ class DataTablesTest {
         RunResult result = data.run(network(""), churn("unit: s"), "network.nodes=" + nodes);
 
         assertEquals(30, value(result, "network.delay_mean"), 0.01);
-        assertSays("no node follows: \"kyiv\" ... which stay up", result.warnings());
+        assertSays("no node follows: \"kyiv\"", result.warnings());
+        assertSays("which stay up ... faults[0].nodes", Runs.unmet(result));
     }
 
     @Test

@@ -50,8 +50,9 @@ final class UnusedTraceHosts {
         }
         if (!steady.isEmpty()) {
             idle.add(new Warning(
-                    WarningId.CHURN_TRACE,
-                    trace + "has no host for these nodes, which stay up: " + FileNotes.list(steady)));
+                    WarningId.FAULT_NOT_INJECTED,
+                    trace + "has no host for these nodes, which stay up: " + FileNotes.list(steady)
+                            + "; leave them out of faults[" + number + "].nodes"));
         }
         if (nodes.length - steady.size() > followed.cardinality()) {
             idle.add(new Warning(

@@ -21,6 +21,8 @@ public final class Sheet {
     private static final Pattern TOTAL = Pattern.compile("(?i)(grand |sub)?totals?:?|sum|average|mean");
     private static final Pattern COMMENT = Pattern.compile("[#%].*|\\s*");
 
+    private static final Pattern HASHED = Pattern.compile("#[^#\\s]");
+
     /** A date, a time or an address: like a number, no heading. */
     private static final Pattern DIGITS = Pattern.compile("[0-9][-0-9.,:/+ TZ]*+(UTC)?");
 
@@ -61,6 +63,7 @@ public final class Sheet {
             notes.say(FileNotes.count(found, "title row") + " skipped");
         }
         keep(all.subList(found + 1, all.size()), separator);
+        refuseHashedRows(text, separator);
         headings = header == null
                 ? numbered(rows)
                 : header.fields().stream().map(Heading::of).toList();
@@ -190,7 +193,7 @@ public final class Sheet {
                 throw new DataError(
                         row.line(),
                         "this row may be a summary or data: " + read(row),
-                        "remove it or begin it with #; if it is data, move it up");
+                        "remove it or begin it with \"# \"; if it is data, move it up");
             }
             if (header != null && i == 0 && isUnits(row)) {
                 throw new DataError(
@@ -216,6 +219,36 @@ public final class Sheet {
                 + (rows.size() < body.size()
                         ? " (" + FileNotes.count(body.size() - rows.size(), "repeated header") + " dropped)"
                         : ""));
+    }
+
+    /** A host may be called "#1", and a spreadsheet writes "#N/A" where it has no name. */
+    private void refuseHashedRows(String text, char separator) {
+        long number = 0;
+        for (String line : (Iterable<String>) text.lines()::iterator) {
+            if (++number > (header == null ? 0 : header.line())
+                    && line.startsWith("#")
+                    && isLikeFirstRow(line, separator)) {
+                throw new DataError(
+                        number,
+                        "this line may be a comment or data: " + FileNotes.quote(line),
+                        "if it is a comment, put a blank after the #; if it is data, put its first field in quotes");
+            }
+        }
+    }
+
+    private boolean isLikeFirstRow(String line, char separator) {
+        if (rows.isEmpty()
+                || !HASHED.matcher(line).lookingAt()
+                || line.chars().filter(c -> c == '"').count() % 2 != 0) {
+            return false;
+        }
+        Table.Row first = rows.get(0);
+        return Table.of(line.substring(1), separator).rows().stream()
+                .anyMatch(row -> filled(row) >= 2
+                        && row.fields().size() <= first.fields().size()
+                        && IntStream.range(1, first.fields().size())
+                                .allMatch(i -> Table.isMissing(first.field(i))
+                                        || isValue(first.field(i)) == isValue(row.field(i))));
     }
 
     /** The column of hosts has no unit, which tells such a row from a link between the hosts "us" and "s". */
