@@ -331,14 +331,17 @@ class MaelstromIT {
                 user.omerta(1, "hunt ~/s.yaml --runs 30 --budget 1h --to ~/found.yaml"),
                 "violated  every operation succeeds",
                 "the generate at n1");
-        user.omerta(0, "run ~/s.yaml", "faults=[{type: crash, at: 1 s, nodes: [n1]}]");
         assertSays(
-                user.omerta(0, "run ~/s.yaml", "network.links=[{from: c1, to: n0, loss: 0.9}]"),
+                user.omerta(2, "run ~/s.yaml", "faults=[{type: crash, at: 1 s, duration: 1 s, nodes: [n1]}]"),
+                "availability was not checked where a fault was no partition",
+                "remove workload.availability");
+        assertSays(
+                user.omerta(2, "run ~/s.yaml", "network.links=[{from: c1, to: n0, loss: 0.9}]"),
                 "availability was not checked where the network lost a client's message");
         assertSays(
-                user.omerta(0, "run ~/s.yaml", "network.links=[{from: c2, to: n1, delay: 3 s}]"),
+                user.omerta(2, "run ~/s.yaml", "network.links=[{from: c2, to: n1, delay: 3 s}]"),
                 "availability was not checked where a client's message took half");
-        user.omerta(0, "run ~/s.yaml", "faults=[{type: partition, at: 1 s, duration: 1 s, groups: [[n1], others]}]");
+        user.omerta(2, "run ~/s.yaml", "faults=[{type: partition, at: 1 s, duration: 1 s, groups: [[n1], others]}]");
     }
 
     @ParameterizedTest

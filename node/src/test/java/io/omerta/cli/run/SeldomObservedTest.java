@@ -32,13 +32,17 @@ class SeldomObservedTest {
     private Path folder;
 
     private List<String> printed(String command, String more, String... options) {
+        return printed(0, command, more, options);
+    }
+
+    private List<String> printed(int status, String command, String more, String... options) {
         Transcript transcript = Transcript.ofFiles();
         Path file = SmallScenario.write(folder, "lucky.yaml", SCENARIO + more);
         List<String> arguments = new ArrayList<>(
                 List.of(command, file.toString(), "--out", folder.resolve("out").toString()));
         arguments.addAll(List.of(options));
         int exit = Omerta.run(transcript.terminal(), arguments.toArray(String[]::new));
-        assertEquals(0, exit, transcript.err());
+        assertEquals(status, exit, transcript.err());
         return transcript.out().lines().toList();
     }
 
@@ -86,7 +90,7 @@ class SeldomObservedTest {
     }
 
     @Test
-    void aDesignWarns() {
+    void aDesignIsInconclusive() {
         String design =
                 """
                 sweep:
@@ -96,7 +100,7 @@ class SeldomObservedTest {
                   metrics: [gossip.t90]
                 """;
         String told =
-                String.join("\n", printed("sweep", design, "--set", "workload.messages=20", "--replications", "2"));
+                String.join("\n", printed(2, "sweep", design, "--set", "workload.messages=20", "--replications", "2"));
         assertTrue(told.contains("gossip.t90 excludes over 5 % of its cases"), told);
     }
 

@@ -149,7 +149,7 @@ class ProgramIT {
                         + " *disconnect*|*monotonic*|*true_time*|*storage*|*'\"now\":-'*) exit 9");
         assertSays(
                 user.omerta(
-                        0,
+                        2,
                         "run ~/m/s.yaml",
                         "network.transport=reliable",
                         "faults=[{type: crash, at: 1 s, duration: 1 s, nodes: [node_1]}, {type: clock, at: 1 s, nodes: all, offset: -20 s}]"),

@@ -63,7 +63,10 @@ record PaymentsAdapter(PaymentsSpec spec)
                             + " and workload.dozing"));
         }
         if (scenario.schemaVersion() == 3) {
-            idle.add(Warning.unused("schema_version 3", "payments runs protocol v2; sessions and club run v3"));
+            idle.add(
+                    new Warning(
+                            WarningId.NOT_CHECKED,
+                            "protocol v3 was not checked: payments runs protocol v2; use sessions or club, or schema_version 2"));
         }
         addLateMoves(idle);
         addLocksWithoutStamp(idle);

@@ -6,6 +6,7 @@ import io.omerta.sim.network.DropReason;
 import io.omerta.sim.network.NetworkObserver;
 import io.omerta.sim.network.fault.Fault;
 import io.omerta.sim.network.fault.NodeSelector;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 import io.omerta.sim.study.ReplicationFindings.Check;
 import java.util.List;
@@ -104,7 +105,8 @@ final class Availability implements NetworkObserver {
             return Optional.empty();
         }
         String sentence = "workload.availability was not checked where "
-                + (excuse.isEmpty() ? "no operation ran after the nodes' setup" : excuse);
-        return Optional.of(Notice.warning(sentence, sentence));
+                + (excuse.isEmpty() ? "no operation ran after the nodes' setup" : excuse)
+                + "; avoid that, or remove workload.availability";
+        return Optional.of(Notice.warning(WarningId.NOT_CHECKED, sentence, sentence));
     }
 }

@@ -1,6 +1,7 @@
 package io.omerta.scenarios.program;
 
 import io.omerta.sim.network.Network;
+import io.omerta.sim.record.WarningId;
 import io.omerta.sim.study.Notice;
 import java.util.stream.Stream;
 
@@ -36,6 +37,7 @@ final class ProgramClocks {
         return stopped.isEmpty()
                 ? Stream.empty()
                 : Stream.of(Notice.warning(
+                        WarningId.FAULT_NOT_INJECTED,
                         "clock",
                         "the clock of " + stopped + " was set back to before the start, and stood still at 0; declare"
                                 + " \"uses\":[\"clocks\"] to let \"now\" be negative"));

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.scenarios.load.ScenarioLoader;
 import io.omerta.scenarios.model.Scenario;
+import io.omerta.scenarios.run.verdict.Validity;
 import io.omerta.scenarios.run.warning.UnusedSettings;
 import io.omerta.sim.record.Outcome;
 import io.omerta.sim.record.Verdict;
@@ -202,10 +203,11 @@ class HistoryAuditTest {
     }
 
     @Test
-    void paymentsSaysThatItStaysOnVersion2() {
+    void paymentsGivesNoVerdictOnVersion3() {
         Scenario payments = ScenarioLoader.load(Path.of("protocol", "money-swarm.yaml"), List.of("schema_version=3"));
 
-        assertTrue(UnusedSettings.warnings(payments).toString().contains("payments runs protocol v2"));
+        assertTrue(
+                Validity.verdicts(UnusedSettings.warnings(payments)).toString().contains("payments runs protocol v2"));
     }
 
     @Test

@@ -44,8 +44,10 @@ class StudiesWithGapsTest {
 
     @ParameterizedTest
     @CsvSource({"'sobol, rows: 8', it has no indices", "morris, use only the other points"})
-    void aDesignWarnsOfPointsWithoutAValue(String method, String consequence) {
-        List<String> warnings = design(method, "gossip.t90").warnings();
+    void aDesignWithPointsWithoutAValueIsInconclusive(String method, String consequence) {
+        List<String> warnings = Runs.unmet(design(method, "gossip.t90")).stream()
+                .filter(each -> !each.equals(ONE_REPLICATION))
+                .toList();
 
         assertEquals(1, warnings.size(), warnings::toString);
         assertTrue(warnings.get(0).contains("gossip.t90 has no value at "), warnings.get(0));

@@ -27,11 +27,19 @@ public final class FileGuard {
             check(node.fileUses());
             throw failure;
         }
-        check(node.fileUses());
+        List<FileUse> uses = node.fileUses();
+        check(uses);
+        for (FileUse use : uses) {
+            if (use.kind() == FileUse.Kind.MISS) { // it may go on otherwise than under Maelstrom
+                throw new NodeFailure(
+                        NodeFailure.Kind.UNSUPPORTED,
+                        "looked for the file " + use.shown() + "; a module has no files, so build the data in");
+            }
+        }
         return step;
     }
 
-    /** Present once a node has used a file in a way that is not simulated, since no shim sees every way to depend on one. */
+    /** Present once a node has written to a file. */
     public Optional<String> warning() {
         return warning;
     }
@@ -53,13 +61,10 @@ public final class FileGuard {
                     paths.add(path);
                 }
             }
-            if (warning.isEmpty() && use.kind() != FileUse.Kind.EXAMINE) {
+            if (warning.isEmpty() && isWrite) {
                 // Without its folder, which differs between computers.
-                String name = use.path().substring(nameStart);
-                warning = Optional.of((isWrite
-                                ? "what a node writes to the file " + name + " goes to the log instead"
-                                : "a module did not find the file " + name + ", since it sees none")
-                        + "; if the nodes depend on that file, the verdict may differ under Maelstrom");
+                warning = Optional.of("what a node writes to the file "
+                        + use.path().substring(nameStart) + " goes to the log instead");
             }
         }
     }

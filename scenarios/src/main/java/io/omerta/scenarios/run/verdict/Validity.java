@@ -30,6 +30,7 @@ public final class Validity {
             Map.entry(WarningId.COMPLETE_OVERLAY, "the complete overlay does not decide the result"),
             Map.entry(WarningId.CHURN_START, "the start of churn does not decide the result"),
             Map.entry(WarningId.PRECISION_MISSED, "the precision target is reached"),
+            Map.entry(WarningId.MISSING_VALUES, "every point has its values"),
             Map.entry(WarningId.SAMPLING_NOISE, "the effects stand out from sampling noise")));
 
     private Validity() {}

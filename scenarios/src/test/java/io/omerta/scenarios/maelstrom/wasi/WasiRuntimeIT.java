@@ -130,7 +130,12 @@ final class WasiRuntimeIT {
     void aModuleNeitherSeesNorChangesOurFilesAndEnvironment() throws Exception {
         Path file = Files.writeString(folder.resolve("private.txt"), "private");
 
-        assertEquals(List.of("0 [HOME=/home] true true", "100 ü"), run("surroundings", file.toString()));
+        try (NodeRuntime runtime = open("surroundings", file.toString());
+                RunningNode unguarded = runtime.start(1)) {
+            assertEquals(
+                    List.of("[HOME=/home] true true"),
+                    unguarded.step(0, EPOCH_NANOS, List.of("go")).output());
+        }
         assertEquals(List.of("0 <nil> 21", "100 ü"), run("overwrite", file.toString()));
         assertEquals("logged\n", errors);
         assertFails(
@@ -156,7 +161,7 @@ final class WasiRuntimeIT {
             read-back    | UNSUPPORTED | reads the file "/state"
             load-save    | UNSUPPORTED | keeps state in the file "/state"
             claim        | UNSUPPORTED | keeps state in the file "/state"
-            missing-file | UNSUPPORTED | exited with status 2 after it looked for the file "/settings.json"
+            missing-file | UNSUPPORTED | looked for the file "/settings.json"
             socket       | UNSUPPORTED | calls sock_shutdown, but a module has no access to the network
             urandom      | UNSUPPORTED | opens "/dev/urandom"
             leak         | UNSUPPORTED | needs more than 256 MiB
@@ -171,13 +176,13 @@ final class WasiRuntimeIT {
     }
 
     @Test
-    void aFileThatAModuleMayDependOnBringsAWarning() throws Exception {
+    void aModuleMayWriteALogButNotGoOnWithoutAFile() throws Exception {
         run("process-id");
         assertTrue(files.warning().isEmpty());
         run("stat-save");
         assertTrue(files.warning().orElseThrow().contains("writes to the file state goes to the log"));
-        run("surroundings", "/etc/prefix.txt");
-        assertTrue(files.warning().orElseThrow().contains("did not find the file prefix.txt"));
+        NodeFailure refusal = assertThrows(NodeFailure.class, () -> run("surroundings", "/etc/prefix.txt"));
+        assertTrue(refusal.getMessage().contains("prefix.txt"), refusal.getMessage());
     }
 
     @Test
