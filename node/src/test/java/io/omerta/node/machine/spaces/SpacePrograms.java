@@ -28,6 +28,8 @@ import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
 import java.io.OutputStream;
+import java.net.DatagramPacket;
+import java.net.DatagramSocket;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ServerSocket;
@@ -37,12 +39,21 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
+import org.xbill.DNS.DClass;
+import org.xbill.DNS.Flags;
+import org.xbill.DNS.Message;
+import org.xbill.DNS.Name;
+import org.xbill.DNS.Rcode;
+import org.xbill.DNS.Record;
+import org.xbill.DNS.Section;
+import org.xbill.DNS.Type;
 
 /** What runs in the namespaces. Each program ends with its input. */
 final class SpacePrograms {
@@ -54,6 +65,7 @@ final class SpacePrograms {
         Path folder = Path.of(arguments[1]);
         switch (arguments[0]) {
             case "web" -> web();
+            case "names" -> names();
             case "provider" -> provider(folder);
             default -> consumer(folder);
         }
@@ -177,8 +189,7 @@ final class SpacePrograms {
         }
     }
 
-    /** Serves as many mebibytes as the path says. */
-    private static void web() throws IOException {
+    private static void endWithInput() {
         Thread ending = new Thread(() -> {
             try {
                 System.in.transferTo(OutputStream.nullOutputStream());
@@ -188,6 +199,44 @@ final class SpacePrograms {
             System.exit(0);
         });
         ending.start();
+    }
+
+    /** A home's DNS server. Each name that it knows also has a text, "about" and that name. */
+    private static void names() throws IOException {
+        endWithInput();
+        Map<String, String> known = Map.of(
+                "www.example.org.", Spaces.WEB,
+                "nas.home.arpa.", "192.168.77.20",
+                "printer.family.example.net.", "192.168.77.21",
+                "wiki.family.example.net.", Spaces.WEB,
+                "camera.example.org.", "192.168.77.22",
+                "dynamic.example.org.", "203.0.113.1");
+        try (DatagramSocket socket = new DatagramSocket(new InetSocketAddress("192.168.77.1", 53))) {
+            System.out.println("ready");
+            while (true) {
+                DatagramPacket packet = new DatagramPacket(new byte[512], 512);
+                socket.receive(packet);
+                Message message = new Message(Arrays.copyOf(packet.getData(), packet.getLength()));
+                Name name = message.getQuestion().getName();
+                int type = message.getQuestion().getType();
+                String address = known.get(name.toString());
+                message.getHeader().setFlag(Flags.QR);
+                message.getHeader().setFlag(Flags.RA);
+                if (address == null) {
+                    message.getHeader().setRcode(Rcode.NXDOMAIN);
+                } else if (type == Type.A || type == Type.TXT) {
+                    String data = type == Type.A ? address : "about-" + name;
+                    message.addRecord(Record.fromString(name, type, DClass.IN, 60, data, null), Section.ANSWER);
+                }
+                packet.setData(message.toWire());
+                socket.send(packet);
+            }
+        }
+    }
+
+    /** Serves as many mebibytes as the path says. */
+    private static void web() throws IOException {
+        endWithInput();
         try (ServerSocket server = new ServerSocket(80, 50, InetAddress.getByName("0.0.0.0"))) {
             System.out.println("ready");
             while (true) {

@@ -43,8 +43,7 @@ final class Spaces implements AutoCloseable {
             for each in "p wan" "p lan" "c provider" "c internet" "i eth" "l eth"; do
               ip -n $name${each% *} link set ${each#* } up
             done
-            ip -n ${name}c route add 198.51.100.0/24 via 192.0.2.1
-            ip -n ${name}c route add 169.254.77.7/32 via 192.0.2.1
+            ip -n ${name}c route add default via 192.0.2.1
             """;
 
     /** The provider behind router a and the consumer behind router b. Neither does hairpinning. */
@@ -72,6 +71,39 @@ final class Spaces implements AutoCloseable {
             home 2 b c
             """;
 
+    /**
+     * The consumer behind router b, with a VPN to l by a plain route and by a table of its own. In the world i, port 25 answers as port 80
+     * does.
+     */
+    private static final String HOME =
+            """
+            for each in c b i l; do
+              ip netns add $name$each
+              ip netns exec $name$each sysctl -qw net.ipv6.conf.all.disable_ipv6=1 net.ipv6.conf.default.disable_ipv6=1 net.ipv4.ip_forward=1
+              ip -n $name$each link set lo up
+            done
+            up() { ip -n $name$1 address add $3/24 dev $2; ip -n $name$1 link set $2 up; }
+            link() { ip -n $name$1 link add $3 type veth peer name $3 netns $name$2; up $1 $3 $4; up $2 $3 $5; }
+            link c b lan 192.168.77.2 192.168.77.1
+            link b i wan 203.0.113.1 203.0.113.2
+            link c l vpn 10.8.0.2 10.8.0.1
+            ip -n ${name}i address add 198.51.100.7/32 dev lo
+            ip -n ${name}l address add 198.51.100.65/32 dev lo
+            ip -n ${name}l address add 198.51.100.81/32 dev lo
+            ip -n ${name}b route add default via 203.0.113.2
+            ip -n ${name}c route add default via 192.168.77.1
+            ip -n ${name}c route add 198.51.100.64/28 via 10.8.0.1
+            ip -n ${name}c route add 198.51.100.80/28 via 10.8.0.1 table 52
+            ip -n ${name}c rule add table 52
+            ip netns exec ${name}b nft 'table ip home {
+              chain own { type filter hook input priority 0; iifname wan meta l4proto tcp reject with tcp reset; }
+              chain out { type nat hook postrouting priority 100; oifname wan masquerade; }
+            }'
+            ip netns exec ${name}i nft 'table ip mail {
+              chain in { type nat hook prerouting priority -100; tcp dport 25 redirect to 80; }
+            }'
+            """;
+
     private final String name = "omerta-vm-" + ProcessHandle.current().pid();
     private final List<Process> inside = new ArrayList<>();
 
@@ -85,6 +117,10 @@ final class Spaces implements AutoCloseable {
 
     static Spaces twoHomes() throws IOException {
         return new Spaces("public=" + Miniupnpd.PUBLIC_PREFIX + "\n" + HOMES);
+    }
+
+    static Spaces home() throws IOException {
+        return new Spaces(HOME);
     }
 
     /** From now on no UDP of the mesh passes the consumer's firewall. */
