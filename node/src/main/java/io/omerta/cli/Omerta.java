@@ -57,7 +57,7 @@ public final class Omerta implements Callable<Integer> {
         int code = CliExit.INTERNAL_ERROR.code();
         try {
             findHome();
-            Proxies.install(System::getenv, System.err::println);
+            Proxies.install(System::getenv);
             StandardOutput out = new StandardOutput();
             Terminal terminal = Terminal.ofProcess(out);
             System.setOut(System.err); // standard output belongs to results; DSOL's loggers, for one, write to it

@@ -82,8 +82,12 @@ record Diagnosis(URI address, Optional<Proxies.Choice> proxy, Trust trust, List<
                 Kind.LASTING, address, "has a certificate " + problem + " (" + detail + ")", remedy, causes.get(0));
     }
 
+    private String variable() {
+        return proxy.map(Proxies.Choice::variable).orElseGet(() -> Proxies.variableFor(address));
+    }
+
     private HttpException unreachable(Kind kind, String why, Throwable failure) {
-        String variable = Proxies.variableFor(address);
+        String variable = variable();
         return new HttpException(
                 kind,
                 address,
@@ -98,7 +102,7 @@ record Diagnosis(URI address, Optional<Proxies.Choice> proxy, Trust trust, List<
 
     HttpException proxyRefusal(int status) {
         boolean wantsLogin = status == Http.PROXY_WANTS_LOGIN;
-        String variable = Proxies.variableFor(address);
+        String variable = variable();
         return new HttpException(
                 wantsLogin ? Kind.INVALID : RetryRule.isTransient(status) ? Kind.TRANSIENT : Kind.LASTING,
                 address,

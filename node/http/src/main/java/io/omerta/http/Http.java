@@ -22,7 +22,6 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.BooleanSupplier;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -53,15 +52,10 @@ public final class Http {
     /**
      * @param environment gives the value of a variable, or null
      * @param caFolders hold further CAs, as files {@code *.crt}; an error recommends the first
-     * @param warn gets a line if a variable is ignored
      */
-    public Http(
-            Function<String, @Nullable String> environment,
-            List<Path> caFolders,
-            Consumer<String> warn,
-            BooleanSupplier cancelled) {
+    public Http(Function<String, @Nullable String> environment, List<Path> caFolders, BooleanSupplier cancelled) {
         Proxies.allowLogins();
-        this.proxies = new Proxies(environment, Proxies.javasOwn(), warn);
+        this.proxies = new Proxies(environment, Proxies.javasOwn());
         this.trust = new Trust(Objects.toString(environment.apply(Trust.VARIABLE), ""), List.copyOf(caFolders));
         this.cancelled = cancelled;
     }
@@ -108,7 +102,7 @@ public final class Http {
     public Response send(Request request) throws IOException {
         URI address = request.address();
         Optional<Proxies.Choice> proxy = proxies.choose(address);
-        proxies.warnOfSocks(address);
+        proxies.refuseSocks(address);
         String login = proxy.map(Proxies.Choice::login).orElse("");
         String encodedLogin = Base64.getEncoder().encodeToString(login.getBytes(StandardCharsets.UTF_8));
         List<String> secrets = new ArrayList<>(request.secrets());

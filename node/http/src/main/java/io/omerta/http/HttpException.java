@@ -17,7 +17,7 @@ public final class HttpException extends IOException {
         UNREACHABLE,
         /** A refusal, or a server that cannot be trusted. */
         LASTING,
-        /** The user's own mistake: a proxy's login, or a header that HTTP does not allow. */
+        /** The user's own mistake: an unusable proxy or its login, or a header that HTTP does not allow. */
         INVALID
     }
 

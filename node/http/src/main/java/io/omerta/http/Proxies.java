@@ -13,23 +13,27 @@ import java.net.URI;
 import java.net.URLDecoder;
 import java.net.UnknownHostException;
 import java.nio.charset.StandardCharsets;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Chooses a request's proxy by {@code HTTPS_PROXY}, {@code HTTP_PROXY} and {@code NO_PROXY}. Java's own properties take precedence. */
+/**
+ * Chooses a request's proxy by {@code HTTPS_PROXY}, {@code HTTP_PROXY}, {@code ALL_PROXY} and {@code NO_PROXY}. Java's own properties take
+ * precedence. A proxy that is set is used, or the request fails.
+ */
 public final class Proxies extends ProxySelector {
     private static final int HTTP_PORT = 80;
     private static final int HTTPS_PORT = 443;
     private static final String THIS_COMPUTER = "localhost,127.0.0.0/8,0.0.0.0,::1";
+    private static final List<String> SCHEMES = List.of("http", "https");
     private static final String TUNNEL_SCHEMES = "jdk.http.auth.tunneling.disabledSchemes";
     private static final String OCTET = "(25[0-5]|2[0-4][0-9]|1?[0-9]{1,2})";
     private static final Pattern FORM = Pattern.compile(
@@ -37,36 +41,41 @@ public final class Proxies extends ProxySelector {
 
     private final Function<String, @Nullable String> environment;
     private final ProxySelector otherwise;
-    private final Consumer<String> warn;
-    private final Set<String> warned = ConcurrentHashMap.newKeySet();
 
     /** @param login USER:PASSWORD, or "" */
-    record Choice(String host, int port, String login) {
+    record Choice(String variable, String host, int port, String login) {
         @Override
         public String toString() {
             return host + ":" + port;
         }
     }
 
-    Proxies(Function<String, @Nullable String> environment, ProxySelector otherwise, Consumer<String> warn) {
+    Proxies(Function<String, @Nullable String> environment, ProxySelector otherwise) {
         this.environment = environment;
         this.otherwise = otherwise;
-        this.warn = warn;
     }
 
-    /** Applies {@code HTTPS_PROXY} to the other clients of this process, such as a plug-in's. Call it before any request. */
-    public static void install(Function<String, @Nullable String> environment, Consumer<String> warn) {
+    /** Applies the variables to the other clients of this process, such as a plug-in's. Call it before any request. */
+    public static void install(Function<String, @Nullable String> environment) {
         allowLogins();
-        Proxies proxies = new Proxies(withoutHttpProxy(environment), javasOwn(), warn);
-        if (!proxies.value("HTTPS_PROXY").isEmpty()) {
+        Proxies proxies = new Proxies(environment, javasOwn());
+        if (SCHEMES.stream().anyMatch(scheme -> proxies.variable(scheme).isPresent())) {
             setDefault(proxies);
             Authenticator.setDefault(proxies.new Login());
         }
     }
 
-    /** The same variables, for a client that sends plain HTTP directly. */
-    public static Function<String, @Nullable String> withoutHttpProxy(Function<String, @Nullable String> environment) {
-        return name -> name.equalsIgnoreCase("HTTP_PROXY") ? null : environment.apply(name);
+    /** The same choice for a program such as apt, which reads only the variables in lower case, and wants a scheme in them. */
+    public static Map<String, String> inLowerCase(Function<String, @Nullable String> environment) {
+        Proxies proxies = new Proxies(environment, javasOwn());
+        Map<String, String> variables = new HashMap<>();
+        for (String scheme : SCHEMES) {
+            proxies.variable(scheme).map(proxies::value).ifPresent(proxy -> {
+                variables.put(scheme + "_proxy", proxy.contains("://") ? proxy : "http://" + proxy);
+                variables.put("no_proxy", ("localhost,127.0.0.1," + proxies.value("NO_PROXY")).replaceAll(",$", ""));
+            });
+        }
+        return variables;
     }
 
     /** What Java's properties choose. */
@@ -79,11 +88,13 @@ public final class Proxies extends ProxySelector {
     private final class Login extends Authenticator {
         @Override
         protected @Nullable PasswordAuthentication getPasswordAuthentication() {
-            return named("HTTPS_PROXY")
+            return SCHEMES.stream()
+                    .flatMap(scheme -> variable(scheme).flatMap(Proxies.this::parse).stream())
                     .filter(proxy -> getRequestorType() == RequestorType.PROXY
                             && proxy.host().equalsIgnoreCase(getRequestingHost())
                             && proxy.port() == getRequestingPort()
                             && !proxy.login().isEmpty())
+                    .findFirst()
                     .map(proxy -> proxy.login().split(":", 2))
                     .map(login -> new PasswordAuthentication(login[0], login[1].toCharArray()))
                     .orElse(null);
@@ -105,20 +116,47 @@ public final class Proxies extends ProxySelector {
         return (lower.isBlank() ? Objects.toString(environment.apply(variable), "") : lower).strip();
     }
 
-    /** The proxy that the variables give for an address. */
-    Optional<Choice> choose(URI target) {
-        String variable = variableFor(target);
-        if (value(variable).isEmpty()
-                || System.getProperty(target.getScheme() + ".proxyHost") != null
+    /** The variable that sets the proxy of a scheme, in upper case. */
+    private Optional<String> variable(String scheme) {
+        return Stream.of(scheme.toUpperCase(Locale.ROOT) + "_PROXY", "ALL_PROXY")
+                .filter(variable -> SCHEMES.contains(scheme) && !value(variable).isEmpty())
+                .findFirst();
+    }
+
+    /**
+     * The proxy that the variables give for an address.
+     *
+     * @throws HttpException if it cannot be used
+     */
+    Optional<Choice> choose(URI target) throws HttpException {
+        String scheme = String.valueOf(target.getScheme()).toLowerCase(Locale.ROOT);
+        Optional<String> variable = variable(scheme);
+        if (variable.isEmpty()
+                || !System.getProperty(scheme + ".proxyHost", "").isEmpty()
                 || Pattern.compile("[,\\s]+")
                         .splitAsStream(THIS_COMPUTER + "," + value("NO_PROXY").toLowerCase(Locale.ROOT))
                         .anyMatch(exception -> covers(exception, target))) {
             return Optional.empty();
         }
-        return named(variable);
+        String lower = variable.get().toLowerCase(Locale.ROOT);
+        String spelt = Objects.toString(environment.apply(lower), "").isBlank() ? variable.get() : lower;
+        return Optional.of(parse(variable.get())
+                .orElseThrow(() -> unusable(
+                        target,
+                        "the proxy in " + spelt,
+                        "write it as http://[USER:PASSWORD@]HOST:PORT, or list the host in NO_PROXY")));
     }
 
-    private Optional<Choice> named(String variable) {
+    private static HttpException unusable(URI target, String proxy, String remedy) {
+        return new HttpException(
+                HttpException.Kind.INVALID,
+                target,
+                "was not contacted, because " + proxy + " is not a plain HTTP proxy",
+                remedy,
+                null);
+    }
+
+    private Optional<Choice> parse(String variable) {
         Matcher address = FORM.matcher(value(variable));
         if (address.matches()) {
             int port = address.group("port") == null ? HTTP_PORT : Integer.parseInt(address.group("port"));
@@ -126,19 +164,16 @@ public final class Proxies extends ProxySelector {
                     ? ""
                     : decoded(address.group("user") + ":" + address.group("password"));
             if (port <= 0xFFFF) {
-                return Optional.of(new Choice(address.group("host"), port, login));
+                return Optional.of(new Choice(variable, address.group("host"), port, login));
             }
-        }
-        if (warned.add(variable)) {
-            warn.accept("warning: " + variable + " is ignored; write it as http://[USER:PASSWORD@]HOST:PORT");
         }
         return Optional.empty();
     }
 
     /** The JDK's client would go past a SOCKS proxy without a word. */
-    void warnOfSocks(URI target) {
-        if (select(target).stream().anyMatch(proxy -> proxy.type() == Proxy.Type.SOCKS) && warned.add("SOCKS")) {
-            warn.accept("warning: Java's SOCKS proxy is ignored; set " + variableFor(target) + " to an HTTP proxy");
+    void refuseSocks(URI target) throws HttpException {
+        if (select(target).stream().anyMatch(proxy -> proxy.type() == Proxy.Type.SOCKS)) {
+            throw unusable(target, "Java's socksProxyHost", "set " + variableFor(target) + " to an HTTP proxy");
         }
     }
 
@@ -149,10 +184,14 @@ public final class Proxies extends ProxySelector {
 
     @Override
     public List<Proxy> select(URI target) {
-        return choose(target)
-                .map(proxy -> List.of(
-                        new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.host(), proxy.port()))))
-                .orElseGet(() -> otherwise.select(target));
+        try {
+            return choose(target)
+                    .map(proxy -> List.of(
+                            new Proxy(Proxy.Type.HTTP, InetSocketAddress.createUnresolved(proxy.host(), proxy.port()))))
+                    .orElseGet(() -> otherwise.select(target));
+        } catch (HttpException e) {
+            throw new IllegalArgumentException(e.getMessage(), e);
+        }
     }
 
     private static boolean covers(String exception, URI target) {

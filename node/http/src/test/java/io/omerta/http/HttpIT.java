@@ -151,7 +151,7 @@ class HttpIT {
     }
 
     private Http http() {
-        return new Http(environment::get, List.of(), line -> {}, () -> cancelled);
+        return new Http(environment::get, List.of(), () -> cancelled);
     }
 
     private static Request get(String address) {
@@ -205,7 +205,7 @@ class HttpIT {
         Path more = Files.createDirectory(folder.resolve("more"));
         Files.writeString(more.resolve("ca.crt"), ca);
         environment.put("SSL_CERT_FILE", folder + "/keys");
-        try (Response response = new Http(environment::get, List.of(more), line -> {}, () -> false).send(request)) {
+        try (Response response = new Http(environment::get, List.of(more), () -> false).send(request)) {
             assertEquals(200, response.status());
         }
         String other = "-----BEGIN EC PARAMETERS-----\nBggqhkjOPQMBBw==\n-----END EC PARAMETERS-----\n";
@@ -246,6 +246,20 @@ class HttpIT {
         assertTrue(
                 heads.get(0).startsWith("GET http://a.test/x ") && heads.get(0).contains(LOGIN), heads.get(0));
         assertRefusedAtOnce("HTTP 403 \\(\"no ", get("http://a.test/x"));
+    }
+
+    @Test
+    void aProxyThatCannotBeUsedEndsTheRequestBeforeAnyConnection() throws IOException {
+        // 127.0.0.1 as one number, which the built-in exceptions do not cover.
+        Request request = get("http://" + serve(says(OK)).replace("127.0.0.1", "2130706433"));
+        for (String variable : List.of("ALL_PROXY", "HTTP_PROXY", "http_proxy")) {
+            environment.put(variable, "socks5h://ann:p@ssword@127.0.0.1:1");
+            assertRefusedAtOnce("was not contacted.* " + variable + " ", request);
+        }
+        assertEquals(List.of(), heads);
+
+        environment.put("NO_PROXY", "2130706433");
+        assertEquals("ok", download(request));
     }
 
     @Test

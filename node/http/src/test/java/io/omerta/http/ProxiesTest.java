@@ -2,6 +2,8 @@ package io.omerta.http;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
+import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.net.Authenticator;
 import java.net.Authenticator.RequestorType;
@@ -9,8 +11,6 @@ import java.net.InetSocketAddress;
 import java.net.Proxy;
 import java.net.ProxySelector;
 import java.net.URI;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -19,13 +19,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Only the choice is tested here; nothing is contacted. */
 class ProxiesTest {
-    private final List<String> warnings = new ArrayList<>();
-
     private Proxy choose(String proxy, String exceptions, String target) {
-        return new Proxies(
-                        Map.of("HTTPS_PROXY", proxy, "no_proxy", exceptions)::get,
-                        ProxySelector.of(null),
-                        warnings::add)
+        return new Proxies(Map.of("HTTPS_PROXY", proxy, "no_proxy", exceptions)::get, ProxySelector.of(null))
                 .select(URI.create(target))
                 .get(0);
     }
@@ -69,27 +64,37 @@ class ProxiesTest {
         "http_proxy,NO_PROXY,http://b.test,false",
         "HTTP_PROXY,no_proxy,http://b.test,false",
         "HTTP_PROXY,no_proxy,http://b.test:81,true",
-        "HTTP_PROXY,no_proxy,http://localhost:8000,false"
+        "HTTP_PROXY,no_proxy,http://localhost:8000,false",
+        "ALL_PROXY,NO_PROXY,http://a.test,true",
+        "all_proxy,NO_PROXY,https://a.test,true",
+        "ALL_PROXY,NO_PROXY,http://b.test,false",
+        "ALL_PROXY,NO_PROXY,socket://a.test:53,false"
     })
-    void eachSchemeHasItsVariableInEitherCase(String variable, String exceptions, URI target, boolean isProxied) {
-        Proxies proxies = new Proxies(
-                Map.of(variable, "p.test:1", exceptions, "b.test:80")::get, ProxySelector.of(null), warnings::add);
+    void eachSchemeHasItsVariableInEitherCase(String variable, String exceptions, URI target, boolean isProxied)
+            throws HttpException {
+        Proxies proxies =
+                new Proxies(Map.of(variable, "p.test:1", exceptions, "b.test:80")::get, ProxySelector.of(null));
         assertEquals(isProxied, proxies.choose(target).isPresent());
     }
 
     @Test
-    void otherClientsOfTheProcessGetTheHttpsProxyAndOnlyItGetsTheLogin() {
+    void otherClientsOfTheProcessGetTheProxiesAndOnlyItsOwnGetsALogin() {
         ProxySelector selector = ProxySelector.getDefault();
         Authenticator authenticator = Authenticator.getDefault();
         try {
-            Proxies.install(Map.of("HTTPS_PROXY", "ann:a:b@p.test:1", "HTTP_PROXY", "p.test:2")::get, warnings::add);
+            Proxies.install(Map.of("HTTPS_PROXY", "ann:a:b@p.test:1", "HTTP_PROXY", "p.test:2")::get);
             assertEquals(
                     InetSocketAddress.createUnresolved("p.test", 1),
                     ProxySelector.getDefault()
                             .select(URI.create("https://a.test"))
                             .get(0)
                             .address());
-            assertEquals(List.of(Proxy.NO_PROXY), ProxySelector.getDefault().select(URI.create("http://a.test")));
+            assertEquals(
+                    InetSocketAddress.createUnresolved("p.test", 2),
+                    ProxySelector.getDefault()
+                            .select(URI.create("http://a.test"))
+                            .get(0)
+                            .address());
             assertEquals("a:b", password("p.test", RequestorType.PROXY));
             assertEquals("", password("q.test", RequestorType.PROXY));
             assertEquals("", password("p.test", RequestorType.SERVER));
@@ -106,35 +111,52 @@ class ProxiesTest {
     }
 
     @Test
-    void aSocksProxyInJavasPropertiesGetsOneWarning() {
-        Proxies proxies = new Proxies(name -> null, Proxies.javasOwn(), warnings::add);
+    void aSocksProxyInJavasPropertiesEndsTheRequest() throws HttpException {
+        Proxies proxies = new Proxies(name -> null, Proxies.javasOwn());
         URI target = URI.create("https://a.test");
-        proxies.warnOfSocks(target);
-        assertEquals(List.of(), warnings);
+        proxies.refuseSocks(target);
         System.setProperty("socksProxyHost", "p.test");
         try {
-            proxies.warnOfSocks(target);
-            proxies.warnOfSocks(target);
+            assertTrue(assertThrows(HttpException.class, () -> proxies.refuseSocks(target))
+                    .getMessage()
+                    .contains("socksProxyHost"));
         } finally {
             System.clearProperty("socksProxyHost");
         }
-        assertEquals(List.of("warning: Java's SOCKS proxy is ignored; set HTTPS_PROXY to an HTTP proxy"), warnings);
     }
 
     @Test
-    void theLowerCaseVariableWins() {
+    void theLowerCaseVariableWins() throws HttpException {
         Proxies proxies = new Proxies(
-                Map.of("https_proxy", "lower.test", "HTTPS_PROXY", "upper.test")::get,
-                ProxySelector.of(null),
-                warnings::add);
+                Map.of("https_proxy", "lower.test", "HTTPS_PROXY", "upper.test", "all_proxy", "socks5://all.test")::get,
+                ProxySelector.of(null));
         assertEquals(
                 "lower.test",
                 proxies.choose(URI.create("https://a.test")).orElseThrow().host());
     }
 
+    @ParameterizedTest
+    @ValueSource(strings = {"socks5://ann:secret@p.test:1", "https://ann:secret@p.test:1", "p.test:70000", "a secret"})
+    void anotherKindOfProxyFailsAnyClientWithoutShowingItsPassword(String proxy) {
+        String message = assertThrows(IllegalArgumentException.class, () -> choose(proxy, "", "https://a.test"))
+                .getMessage();
+        assertTrue(message.contains("HTTPS_PROXY"), message);
+        assertFalse(message.contains("secret"));
+        assertEquals(Proxy.NO_PROXY, choose(proxy, "a.test", "https://a.test"));
+    }
+
     @Test
-    void anotherKindOfProxyGetsAWarningWithoutItsPassword() {
-        assertEquals(Proxy.NO_PROXY, choose("socks5://ann:secret@p.test:1", "", "https://a.test"));
-        assertFalse(warnings.get(0).contains("secret"));
+    void aptGetsTheSameChoiceInTheVariablesThatItReads() {
+        assertEquals(Map.of(), Proxies.inLowerCase(Map.of("NO_PROXY", "a.test")::get));
+        assertEquals(
+                Map.of(
+                        "http_proxy",
+                        "http://p.test:1",
+                        "https_proxy",
+                        "socks5h://q.test:2",
+                        "no_proxy",
+                        "localhost,127.0.0.1,a.test"),
+                Proxies.inLowerCase(Map.of(
+                        "HTTP_PROXY", "p.test:1", "ALL_PROXY", "socks5h://q.test:2", "NO_PROXY", "a.test")::get));
     }
 }

@@ -2,7 +2,6 @@ package io.omerta.scenarios.live;
 
 import io.omerta.http.Http;
 import io.omerta.http.HttpException;
-import io.omerta.http.Proxies;
 import io.omerta.http.Request;
 import io.omerta.http.Response;
 import io.omerta.http.rules.ServerReason;
@@ -27,9 +26,7 @@ final class WebClient implements HttpPort {
     private final Http http;
 
     WebClient(Function<String, @Nullable String> environment, CancellationToken cancellation) {
-        // A model at an http address is on the user's own network, and a proxy would read its key and prompts.
-        this.http = new Http(
-                Proxies.withoutHttpProxy(environment), List.of(), System.err::println, cancellation::isCancelled);
+        this.http = new Http(environment, List.of(), cancellation::isCancelled);
     }
 
     @Override

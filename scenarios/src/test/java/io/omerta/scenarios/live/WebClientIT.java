@@ -81,11 +81,20 @@ class WebClientIT {
 
     @ParameterizedTest
     @EnumSource
-    void everyApiGoesPastTheProxyForPlainHttpAndQuotesTheServerWithoutTheKey(Api api) {
+    void everyApiUsesTheProxyForPlainHttpOrFailsAndQuotesTheServerWithoutTheKey(Api api) {
         environment.put("http_proxy", answerOnce("HTTP/1.1 502 Proxied\r\nContent-Length: 0\r\n\r\n"));
         // 127.0.0.1 as one number, which the built-in exceptions do not cover.
         String address = "http://2130706433:" + server.getAddress().getPort();
         String message = failure(UndecidedException.class, api, address, 1);
+        assertTrue(message.contains("said 502"), message);
+
+        environment.put("http_proxy", "socks5h://127.0.0.1:1");
+        message = failure(UnusableModelException.class, api, address, 5);
+        assertTrue(message.contains("the proxy in http_proxy"), message);
+        assertEquals(0, requests.get());
+
+        environment.put("no_proxy", "2130706433");
+        message = failure(UndecidedException.class, api, address, 1);
         assertTrue(message.endsWith("said 503 (no room for [hidden])"), message);
     }
 

@@ -78,7 +78,7 @@ public final class Registry {
             Retries.Pause pause) {
         this.reference = reference;
         this.login = new RegistryLogin(environment);
-        this.http = new Http(environment::get, caFolders(reference.registry(), environment), say, () -> false);
+        this.http = new Http(environment::get, caFolders(reference.registry(), environment), () -> false);
         this.cache = cache;
         this.say = say;
         this.pause = pause;

@@ -1,5 +1,6 @@
 package io.omerta.node.machine;
 
+import io.omerta.http.Proxies;
 import io.omerta.node.platform.Architecture;
 import java.io.File;
 import java.io.IOException;
@@ -172,8 +173,9 @@ final class DebianPackages {
         Path log = work.resolve("log");
         Process process;
         try {
-            process = new ProcessBuilder(command)
-                    .directory(work.toFile())
+            ProcessBuilder builder = new ProcessBuilder(command);
+            builder.environment().putAll(Proxies.inLowerCase(System::getenv));
+            process = builder.directory(work.toFile())
                     .redirectInput(new File("/dev/null"))
                     .redirectErrorStream(true)
                     .redirectOutput(log.toFile())

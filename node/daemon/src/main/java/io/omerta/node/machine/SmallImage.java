@@ -74,7 +74,7 @@ public final class SmallImage {
     public static Image makePinned(ImageStore store, Architecture architecture, String mirror, Consumer<String> say)
             throws IOException {
         PinnedPackages packages = PinnedPackages.of(architecture, mirror.isEmpty() ? configuredMirror() : mirror);
-        Http http = new Http(System::getenv, List.of(), say, () -> false);
+        Http http = new Http(System::getenv, List.of(), () -> false);
         return make(
                 store,
                 architecture,

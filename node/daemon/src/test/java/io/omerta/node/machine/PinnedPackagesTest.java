@@ -89,7 +89,7 @@ class PinnedPackagesTest {
             URI mirror = URI.create("http://127.0.0.1:" + server.getAddress().getPort() + "/debian/");
             return new PinnedPackages(mirror, List.of(pin))
                     .fetch(
-                            new Http(variable -> null, List.of(), line -> {}, () -> false),
+                            new Http(variable -> null, List.of(), () -> false),
                             waitsMillis::add,
                             kept,
                             work,
