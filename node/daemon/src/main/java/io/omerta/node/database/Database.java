@@ -1,5 +1,6 @@
 package io.omerta.node.database;
 
+import java.util.regex.Pattern;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.store.JournalException;
@@ -53,11 +54,14 @@ final class Database implements AutoCloseable {
 
     private static final String DAMAGE = "DAMAGED";
 
+    private static final Pattern READING = Pattern.compile("While p?read");
+
     // Outside the heap: two write buffers, a cache of blocks, and filters of 10 bits for each row.
     private static final long WRITE_BUFFER_BYTES = 16 << 20;
     private static final long CACHE_BYTES = 32 << 20;
 
     private final Path folder;
+    private final NativePath path;
     private final Mode mode;
     private final Deque<AbstractNativeReference> owned = new ArrayDeque<>();
     private final RocksDB rocks;
@@ -68,19 +72,26 @@ final class Database implements AutoCloseable {
 
     private volatile @Nullable JournalException failure;
 
+    /** Until a new database is open, it has no file that could be lost. */
+    private boolean isBeingCreated;
+
     Database(Path folder, Mode mode) {
         NativeCode.load(folder.toAbsolutePath().resolveSibling(""));
         this.folder = folder;
+        this.path = new NativePath(folder);
         this.mode = mode;
+        this.isBeingCreated = mode == Mode.WRITE && !Files.exists(folder.resolve("CURRENT"));
         try {
             this.unsynced = own(new WriteOptions());
             this.rocks = own(
                     mode == Mode.WRITE
-                            ? RocksDB.open(options(), folder.toString())
-                            : RocksDB.openReadOnly(options(), folder.toString()));
+                            ? RocksDB.open(options(), path.text())
+                            : RocksDB.openReadOnly(options(), path.text()));
+            isBeingCreated = false;
         } catch (RocksDBException e) {
+            JournalException refusal = fail(e);
             release();
-            throw fail(e);
+            throw refusal;
         }
     }
 
@@ -196,8 +207,9 @@ final class Database implements AutoCloseable {
     /** Makes a copy in a new folder, with hard links where it can. */
     void copyTo(Path other) {
         run(() -> {
-            try (Checkpoint checkpoint = Checkpoint.create(rocks)) {
-                checkpoint.createCheckpoint(other.toString());
+            try (Checkpoint checkpoint = Checkpoint.create(rocks);
+                    NativePath copy = new NativePath(other)) {
+                checkpoint.createCheckpoint(copy.text());
             }
         });
     }
@@ -205,10 +217,11 @@ final class Database implements AutoCloseable {
     /** Visits the rows with a prefix in one sorted file of a database, whatever has become of the others. Skips what it cannot read. */
     static void scanFile(Path file, List<byte[]> prefixes, BiConsumer<byte[], byte[]> action) {
         NativeCode.load(file.toAbsolutePath().resolveSibling(""));
-        try (Options options = new Options();
+        try (NativePath table = new NativePath(file);
+ Options options = new Options();
                 ReadOptions reading = new ReadOptions();
                 SstFileReader reader = new SstFileReader(options)) {
-            reader.open(file.toString());
+            reader.open(table.text());
             try (SstFileReaderIterator rows = reader.newIterator(reading)) {
                 for (byte[] prefix : prefixes) {
                     for (rows.seek(prefix); rows.isValid() && Keys.begins(rows.key(), prefix); rows.next()) {
@@ -219,6 +232,10 @@ final class Database implements AutoCloseable {
         } catch (RocksDBException unreadable) {
             // Neighbours have what is lost with it.
         }
+    }
+
+    boolean isWritable() {
+        return mode == Mode.WRITE;
     }
 
     void requireUsable() {
@@ -257,8 +274,8 @@ final class Database implements AutoCloseable {
 
     private JournalException fail(RocksDBException cause) {
         Status status = cause.getStatus();
-        String what = String.valueOf(cause.getMessage());
-        if (status != null && (status.getCode() == Status.Code.Corruption || isLostFile(what))) {
+        String what = path.inOwnersTerms(String.valueOf(cause.getMessage()));
+        if (status != null && path.isIntact() && (status.getCode() == Status.Code.Corruption || isLostFile(what))) {
             return damaged(what, cause);
         }
         return remember(JournalException.ofHistory(
@@ -271,8 +288,11 @@ final class Database implements AutoCloseable {
                 cause));
     }
 
-    private static boolean isLostFile(String what) {
-        return what.contains("No such file") || what.contains("Input/output error") && what.contains("read");
+    /** A sector that the disk cannot read is lost like a file. The reason ends the message, whatever the path says. */
+    private boolean isLostFile(String what) {
+        return !isBeingCreated
+                && (what.endsWith("No such file or directory")
+                        || (what.endsWith("Input/output error") && READING.matcher(what).find()));
     }
 
     /** The failure for rows that are not what was written. */
@@ -309,5 +329,6 @@ final class Database implements AutoCloseable {
         while (!owned.isEmpty()) {
             owned.pop().close();
         }
+        path.close();
     }
 }

@@ -173,8 +173,9 @@ public final class DiskStore implements Store, AutoCloseable {
 
     @Override
     public <K, V> Table<K, V> history(String name, Codec<K> keys, Codec<V> rows) {
-        return table(name, keys, rows, () -> {
-            DiskTable<K, V> table = new DiskTable<>(database, cache, name, keys, rows);
+        return table(name, () -> {
+            StoredShape shape = new StoredShape(database, name, keys, Keys.ofHistory(name), value -> 0);
+            DiskTable<K, V> table = new DiskTable<>(database, cache, name, keys, shape.open(rows, descriptions));
             sections.add(table);
             return table;
         });
@@ -182,27 +183,17 @@ public final class DiskStore implements Store, AutoCloseable {
 
     @Override
     public <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows) {
-        return table(name, keys, rows, () -> {
-            DiskSummary<K, V> table = new DiskSummary<>(database, name, keys, rows);
+        return table(name, () -> {
+            StoredShape shape = new StoredShape(database, name, keys, Keys.ofSummary(name), DiskSummary::rowStart);
+            DiskSummary<K, V> table = new DiskSummary<>(database, name, keys, shape.open(rows, descriptions));
             sections.add(table::moveChangesTo);
             return table;
         });
     }
 
-    /** Rows of another shape could decode without an error, and mean something else. */
     @SuppressWarnings("unchecked") // a name has one type
-    private <T> T table(String name, Codec<?> keys, Codec<?> rows, Supplier<T> open) {
-        if (!tables.containsKey(name)) {
-            byte[] shape = (keys.shape() + " " + rows.shape()).getBytes(StandardCharsets.UTF_8);
-            byte[] stored = database.get(Keys.ofShape(name));
-            if (stored == null) {
-                descriptions.put(Keys.ofShape(name), shape);
-            } else if (!Arrays.equals(stored, shape)) {
-                throw database.damaged("another version of omerta has written its table " + name, null);
-            }
-            tables.put(name, open.get());
-        }
-        return (T) tables.get(name);
+    private <T> T table(String name, Supplier<T> open) {
+        return (T) tables.computeIfAbsent(name, unused -> open.get());
     }
 
     /** Brings all changes to the disk. */

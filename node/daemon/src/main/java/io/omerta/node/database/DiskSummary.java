@@ -31,7 +31,7 @@ final class DiskSummary<K, V> extends AbstractMap<K, V> {
         this.values = values;
         this.prefix = Keys.ofSummary(name);
         database.scan(prefix, (place, bytes) -> {
-            int split = Integer.BYTES + ByteBuffer.wrap(bytes).getInt();
+            int split = rowStart(bytes);
             Row row = new Row(
                     Keys.number(place),
                     Section.decode(keys, Arrays.copyOfRange(bytes, Integer.BYTES, split), database),
@@ -40,6 +40,11 @@ final class DiskSummary<K, V> extends AbstractMap<K, V> {
             rows.put(row.key, row);
             insertions = row.number + 1;
         });
+    }
+
+    /** A stored value is the key's length, the key and the row. */
+    static int rowStart(byte[] value) {
+        return Integer.BYTES + ByteBuffer.wrap(value).getInt();
     }
 
     /** See {@link Section}. A row that has come and gone since the last commit is never written. */

@@ -1,5 +1,6 @@
 package io.omerta.node.database;
 
+import java.util.stream.LongStream;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNull;
@@ -160,11 +161,78 @@ class DiskStoreTest {
     }
 
     @Test
-    void rowsOfAnotherShapeAreNotRead() {
+    void rowsOfAnUnknownShapeAreRefusedAndAreNoDamage() {
         fill(1);
         try (DiskStore store = DiskStore.open(folder)) {
-            assertThrows(DamagedHistoryException.class, () -> store.history("table", Codec.LONG, Codec.TEXT));
+            JournalException refusal =
+                    assertThrows(JournalException.class, () -> store.history("table", Codec.LONG, Codec.TEXT));
+
+            assertTrue(refusal.getMessage().endsWith("upgrade omerta"), refusal.getMessage());
+            assertFalse(refusal instanceof DamagedHistoryException);
         }
+        try (DiskStore store = DiskStore.open(folder)) {
+            assertEquals(List.of(0L), rows(store));
+        }
+    }
+
+    /** Rows that were numbers and are texts now. A conversion is cut off at one of them. */
+    private static Codec<String> texts(long crashAt) {
+        return Codec.TEXT.replacing(List.of(Codec.LONG.map(
+                number -> {
+                    if (number == crashAt) {
+                        throw new IllegalStateException("crash");
+                    }
+                    return "row " + number;
+                },
+                text -> 0L)));
+    }
+
+    private static void assertConverted(DiskStore store, Codec<String> codec, int count) {
+        List<String> expected =
+                LongStream.range(0, count).mapToObj(i -> "row " + i).toList();
+        Table<Long, String> table = store.history("table", Codec.LONG, codec);
+        assertEquals(expected, LongStream.range(0, count).mapToObj(table::get).toList());
+        assertEquals(
+                expected,
+                List.copyOf(store.summary("summary", Codec.LONG, codec).values()));
+    }
+
+    @Test
+    void rowsOfAnEarlierShapeAreConvertedOnceAlsoThroughACrash() {
+        int count = 6_000;
+        try (DiskStore store = DiskStore.open(folder)) {
+            for (long i = 0; i < count; i++) {
+                table(store).put(i, i);
+                summary(store).put(-i, i);
+            }
+            store.commit();
+        }
+        try (DiskStore store = DiskStore.read(folder)) {
+            assertConverted(store, texts(-1), count);
+        }
+
+        try (DiskStore store = DiskStore.open(folder)) {
+            assertThrows(IllegalStateException.class, () -> store.summary("summary", Codec.LONG, texts(count - 1)));
+        }
+        try (DiskStore store = DiskStore.read(folder)) {
+            assertTrue(assertThrows(JournalException.class, () -> store.summary("summary", Codec.LONG, texts(-1)))
+                    .isPassing());
+        }
+        try (DiskStore store = DiskStore.open(folder)) {
+            assertConverted(store, texts(-1), count);
+        }
+
+        try (DiskStore store = DiskStore.open(folder)) {
+            assertConverted(store, Codec.TEXT, count);
+        }
+    }
+
+    @Test
+    void aDatabaseThatCannotBeCreatedIsNotDamaged() {
+        JournalException refusal = assertThrows(
+                JournalException.class, () -> new Database(folder.resolve("absent/history"), Database.Mode.WRITE));
+
+        assertFalse(refusal instanceof DamagedHistoryException, refusal.getMessage());
     }
 
     @Test

@@ -33,6 +33,41 @@ public interface Codec<T> {
         return new DerivedCodec<>(type, true);
     }
 
+    /** How earlier releases wrote the rows of this codec's table. */
+    default List<Codec<T>> earlier() {
+        return List.of();
+    }
+
+    /**
+     * For a table whose rows a release changes: a store on disk converts them when it first opens the table. Apply it last.
+     *
+     * @param earlier one codec for each shape that a release has written, {@linkplain #map mapped} to today's rows
+     */
+    default Codec<T> replacing(List<Codec<T>> earlier) {
+        Codec<T> today = this;
+        return new Codec<>() {
+            @Override
+            public byte[] encode(T item) {
+                return today.encode(item);
+            }
+
+            @Override
+            public String shape() {
+                return today.shape();
+            }
+
+            @Override
+            public T decode(byte[] bytes) {
+                return today.decode(bytes);
+            }
+
+            @Override
+            public List<Codec<T>> earlier() {
+                return earlier;
+            }
+        };
+    }
+
     /** For a type that is stored as a {@code T}. */
     default <U> Codec<U> map(Function<T, U> read, Function<U, T> write) {
         Codec<T> stored = this;
