@@ -22,7 +22,8 @@ import picocli.CommandLine.Option;
 /** Looks whether a node could start, and why a running one is not connected. */
 @Command(
         name = "doctor",
-        description = "Diagnose a running or stopped node. Exits with status 3 if it could not start.",
+        description =
+                "Diagnose a running or stopped node. Exits with status 3 if it could not start, or has lost data.",
         sortOptions = false)
 final class NodeDoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
     private final Terminal terminal;
@@ -51,11 +52,14 @@ final class NodeDoctorCommand implements Callable<Integer>, TidyEnd.Wanted {
                 System.getProperty("java.vm.version") + ", " + System.getProperty("java.vendor")));
         for (NodeExamination.Finding finding :
                 NodeExamination.of(node.folder(), node.passphrase(), recomputes ? terminal.err()::println : null)) {
-            boolean good = finding.problem().isEmpty();
             checks.add(new MachineCheck(
                     finding.what(),
-                    good ? MachineCheck.Status.OK : MachineCheck.Status.FAIL,
-                    good ? "can be used" : finding.problem(),
+                    switch (finding.verdict()) {
+                        case USED -> MachineCheck.Status.OK;
+                        case COPIED -> MachineCheck.Status.WARN;
+                        case LOST, REFUSED -> MachineCheck.Status.FAIL;
+                    },
+                    finding.problem().isEmpty() ? "can be used" : finding.problem(),
                     ""));
         }
         checks.add(SocketBufferCheck.run());

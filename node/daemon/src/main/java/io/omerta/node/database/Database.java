@@ -1,6 +1,5 @@
 package io.omerta.node.database;
 
-import java.util.regex.Pattern;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.store.JournalException;
@@ -14,6 +13,7 @@ import java.util.Optional;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractNativeReference;
 import org.rocksdb.BlockBasedTableConfig;
@@ -218,7 +218,7 @@ final class Database implements AutoCloseable {
     static void scanFile(Path file, List<byte[]> prefixes, BiConsumer<byte[], byte[]> action) {
         NativeCode.load(file.toAbsolutePath().resolveSibling(""));
         try (NativePath table = new NativePath(file);
- Options options = new Options();
+                Options options = new Options();
                 ReadOptions reading = new ReadOptions();
                 SstFileReader reader = new SstFileReader(options)) {
             reader.open(table.text());
@@ -292,7 +292,8 @@ final class Database implements AutoCloseable {
     private boolean isLostFile(String what) {
         return !isBeingCreated
                 && (what.endsWith("No such file or directory")
-                        || (what.endsWith("Input/output error") && READING.matcher(what).find()));
+                        || (what.endsWith("Input/output error")
+                                && READING.matcher(what).find()));
     }
 
     /** The failure for rows that are not what was written. */

@@ -8,11 +8,9 @@ import io.omerta.protocol.v3.store.Codec;
 import io.omerta.protocol.v3.store.Store;
 import io.omerta.protocol.v3.store.Table;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -76,9 +74,9 @@ public final class DiskStore implements Store, AutoCloseable {
         return Files.exists(folderIn(nodeFolder).resolve("CURRENT")) || syncedCommits(nodeFolder) > 0;
     }
 
-    /** False also for a store whose mark is lost, which may then lack its last commits unnoticed. */
-    public static boolean isMarkedIn(Path nodeFolder) {
-        return Files.exists(nodeFolder.resolve(MARK));
+    /** A store whose mark is lost may lack its last commits unnoticed. */
+    public static Path markIn(Path nodeFolder) {
+        return nodeFolder.resolve(MARK);
     }
 
     /** Opens the store of a node, or begins one. */

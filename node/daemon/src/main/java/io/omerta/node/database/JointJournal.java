@@ -48,9 +48,9 @@ public final class JointJournal implements Journal {
         outbox.complete(journal);
     }
 
-    /** Whether a journal is a new one in the place of that which the store has fed. */
-    public static boolean isLost(DiskStore store, FileJournal journal) {
-        return new Outbox(store).isEmptied(journal);
+    /** Whether an empty journal would be a new one in the place of that which the store has fed. */
+    public static boolean hasFed(DiskStore store) {
+        return new Outbox(store).hasFed();
     }
 
     /** The machine that a host with this journal must run in place of one that acts on the store. */

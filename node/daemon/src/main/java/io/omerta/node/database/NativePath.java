@@ -73,15 +73,14 @@ final class NativePath implements AutoCloseable {
 
     /** A message of RocksDB, with the path that the owner knows. */
     String inOwnersTerms(String message) {
-        return isIntact()
-                ? message.replace(text(), file.toString())
-                : "the link " + link + " to it was removed";
+        return isIntact() ? message.replace(text(), file.toString()) : "the link " + link + " to it was removed";
     }
 
     @Override
     public void close() {
         if (link != null) {
-            boolean unused = link.toFile().delete() && link.resolveSibling("").toFile().delete();
+            boolean unused =
+                    link.toFile().delete() && link.resolveSibling("").toFile().delete();
         }
     }
 }

@@ -63,9 +63,9 @@ final class Outbox {
         journalEnd = end;
     }
 
-    /** Whether the journal has had entries, and has none now. */
-    boolean isEmptied(FileJournal journal) {
-        return journal.isEmpty() && journalEnd > journal.end();
+    /** Whether the journal has had entries that the store cannot give it again. */
+    boolean hasFed() {
+        return FileJournal.hadEntries(journalEnd);
     }
 
     /** Gives the journal what a crash has kept from it. */

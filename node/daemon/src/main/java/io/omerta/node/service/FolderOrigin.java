@@ -90,6 +90,11 @@ final class FolderOrigin {
         write(mark, () -> DOUBTFUL);
     }
 
+    /** Whether a restore, a repair or a start has decided so. */
+    boolean isDoubted() {
+        return says(DOUBTFUL::equals);
+    }
+
     /** The folder is no node, whatever is in it, until it is {@linkplain #doubt doubted}. */
     void beginRestoring() {
         write(mark, () -> RESTORING);
@@ -119,7 +124,7 @@ final class FolderOrigin {
     }
 
     private String read() throws IOException {
-        return Files.readString(mark, StandardCharsets.UTF_8).strip();
+        return Files.readString(mark, StandardCharsets.ISO_8859_1).strip();
     }
 
     private interface Content {

@@ -6,9 +6,12 @@ import io.omerta.node.api.NodeRequests;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.config.NodeConfig;
+import io.omerta.node.database.DamagedHistoryException;
+import io.omerta.node.database.DiskStore;
+import io.omerta.node.database.JointJournal;
+import io.omerta.node.database.StoreFolders;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.identity.BootstrapPeer;
-import io.omerta.node.identity.Identity;
 import io.omerta.node.link.AddressText;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.rent.RentException;
@@ -21,26 +24,41 @@ import java.net.InetSocketAddress;
 import java.net.ServerSocket;
 import java.net.SocketException;
 import java.nio.file.Files;
-import java.security.SecureRandom;
-import java.util.ArrayList;
+import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Looks whether a node could start, for every reason for which one does not, and changes nothing. */
-public final class NodeExamination {
+/** Reads a folder with the code of a start, and says what that would do. It goes on after a refusal, and changes nothing. */
+public final class NodeExamination implements FolderFiles.Parts {
     /** A node writes little, but must never be unable to. */
     static final long DISK_BYTES_MIN = 16 << 20;
+
+    private static final String AS_RESTORED = "acts as a restored one and fetches what its neighbours have";
+
+    /** What a start makes of a part of the folder, the mildest first. */
+    public enum Verdict {
+        USED,
+        /** The node starts as a restored one, since the folder was copied, restored or repaired. */
+        COPIED,
+        /** The same, since something is lost or damaged. */
+        LOST,
+        REFUSED
+    }
 
     /**
      * Something that a node needs.
      *
      * @param problem what is wrong with it; an empty text if nothing is
      */
-    public record Finding(String what, String problem) {}
+    public record Finding(String what, Verdict verdict, String problem) {}
 
     private final NodeFolder folder;
-    private final List<Finding> findings = new ArrayList<>();
+    private final Map<String, Finding> findings = new LinkedHashMap<>();
 
     private NodeExamination(NodeFolder folder) {
         this.folder = folder;
@@ -62,67 +80,95 @@ public final class NodeExamination {
         if (examination.isGood("folder", folder::requireNode)) {
             examination.look(passphrase, recomputing);
         }
-        return List.copyOf(examination.findings);
+        return List.copyOf(examination.findings.values());
     }
 
     private void look(char @Nullable [] passphrase, @Nullable Consumer<String> recomputing) {
-        boolean hasConfig = isGood("configuration", () -> NodeConfig.read(folder.config()));
-        isGood("network key", folder::network);
-        boolean isV3 =
-                isGood("terms", folder::networkTerms) && folder.networkTerms().v3() != null;
-        boolean hasIdentity = isGood(
-                "identity",
-                () -> folder.chainOf(NodeFolder.inProtocol(
-                        folder.identity(passphrase, new SecureRandom()).signer())));
-        boolean hasJournal = isGood("journal", () -> {
-            if (Files.exists(folder.journal())) {
-                FileJournal.read(folder.journal(), folder.synced());
-            } else if (isV3 && folder.origin().hadHistory()) {
-                throw new NodeRefusedException(folder.journal() + ": it is missing. Put it back if you have moved it;"
-                        + " else start the node, which acts as a restored one and fetches what its neighbours have");
-            }
+        Optional<NodeConfig> config = read("configuration", () -> NodeConfig.read(folder.config()));
+        Optional<LivePeer.Self> self = FolderFiles.read(folder, config.orElseGet(NodeConfig::initial), passphrase, this)
+                .map(FolderFiles::self);
+        Optional<LivePeer.Self> v3 = self.filter(own -> own.terms().v3() != null);
+        Optional<Boolean> hasFedJournal = v3.flatMap(own -> read("history", () -> readHistory(own)));
+        Optional<Long> writtenMillis = read("journal", () -> {
+            List<byte[]> journal = readJournal(hasFedJournal.orElseGet(folder.origin()::hadHistory));
+            return self.map(own -> own.lastWrittenMillis(journal)).orElse(0L);
         });
-        boolean hasHistory = isV3 && isGood("history", () -> NodeHistory.verify(folder));
-        if (recomputing != null && hasHistory && hasConfig && hasIdentity) {
-            isGood("ledger", () -> recompute(passphrase, recomputing));
-        } else if (recomputing != null && !isV3) {
+        isGood("origin", () -> readOrigin(v3.isPresent()));
+        if (recomputing != null && hasFedJournal.isPresent() && config.isPresent()) {
+            isGood("ledger", () -> recompute(v3.orElseThrow(), recomputing));
+        } else if (recomputing != null && self.isPresent() && v3.isEmpty()) {
             recomputing.accept("nothing is recomputed, since only a node of protocol v3 stores its ledger");
         }
         isGood("disk", () -> requireRoom(folder));
-        if (hasConfig) {
-            isGood("machines", () -> RentingSettings.requirePrograms(NodeConfig.read(folder.config())));
-        }
+        config.ifPresent(own -> isGood("machines", () -> RentingSettings.requirePrograms(own)));
         // Under protocol v3 neither an early clock nor a restore keeps a node from paying.
-        if (!isV3 && hasConfig && hasIdentity && hasJournal) {
-            NodeConfig config = NodeConfig.read(folder.config());
-            isGood("clock", () -> {
-                Identity identity = folder.identity(passphrase, new SecureRandom());
-                List<byte[]> journal = Files.exists(folder.journal())
-                        ? FileJournal.read(folder.journal(), folder.synced())
-                        : List.of();
-                NeighbourClocks.requireNotBehind(
-                        System.currentTimeMillis(),
-                        PeerSetup.self(folder, identity, config).lastWrittenMillis(journal));
-            });
+        if (self.isPresent() && v3.isEmpty() && config.isPresent() && writtenMillis.isPresent()) {
+            isGood("clock", () -> NeighbourClocks.requireNotBehind(System.currentTimeMillis(), writtenMillis.get()));
             isGood("signing", () -> NodeRestore.requireSigning(folder, passphrase));
         }
-        if (hasConfig && !runs()) {
-            NodeConfig config = NodeConfig.read(folder.config());
-            isGood(
-                    "port",
-                    () -> requireUdp(new InetSocketAddress(
-                            config.get(ConfigKey.LISTEN_ADDRESS), config.get(ConfigKey.LISTEN_PORT))));
-            config.get(ConfigKey.HTTP).ifPresent(where -> isGood("HTTP port", () -> requireTcp(where)));
+        config.filter(any -> !runs()).ifPresent(this::tryPorts);
+    }
+
+    private void tryPorts(NodeConfig config) {
+        isGood(
+                "port",
+                () -> requireUdp(new InetSocketAddress(
+                        config.get(ConfigKey.LISTEN_ADDRESS), config.get(ConfigKey.LISTEN_PORT))));
+        config.get(ConfigKey.HTTP).ifPresent(where -> isGood("HTTP port", () -> requireTcp(where)));
+    }
+
+    /** Reads every block too, which a start does not. Returns whether the history has fed the journal. */
+    private boolean readHistory(LivePeer.Self self) {
+        NodeHistory.requireNotLost(folder);
+        if (new StoreFolders(folder.root()).awaitsRebuild()) {
+            note("history", Verdict.COPIED, "the next start rebuilds it; the node then " + AS_RESTORED);
+        }
+        if (!NodeHistory.isInUse(folder)) {
+            return false;
+        }
+        try (DiskStore store = new NodeHistory(folder, self).read()) {
+            store.verify();
+            return JointJournal.hasFed(store);
         }
     }
 
-    private void recompute(char @Nullable [] passphrase, Consumer<String> progress) {
+    private List<byte[]> readJournal(boolean hadEntries) {
+        FileJournal.Found journal = FileJournal.inspect(folder.journal(), folder.synced());
+        if (journal.isDoubtful() || (hadEntries && journal.entries().isEmpty())) {
+            noteLoss("journal", folder.journal());
+        }
+        return journal.entries();
+    }
+
+    private void readOrigin(boolean isV3) {
+        try {
+            if (folder.origin().isCopy()) {
+                note("origin", Verdict.COPIED, "this folder was copied, restored or repaired; the node " + AS_RESTORED);
+            }
+        } catch (IOException e) {
+            throw new NodeRefusedException(FileTrouble.describe(e, folder.root()), e);
+        }
+        if (isV3 && !new StoreFolders(folder.root()).awaitsRebuild()) {
+            V3Folder.lostMark(folder).ifPresent(mark -> noteLoss("origin", mark));
+        }
+    }
+
+    /** After a restore or a repair the owner knows of it. */
+    private void noteLoss(String what, Path file) {
+        if (!folder.origin().isDoubted()) {
+            note(
+                    what,
+                    Verdict.LOST,
+                    file + (Files.exists(file) ? ": its end is lost" : ": it is missing")
+                            + ". Put it back if you have it; else start the node, which " + AS_RESTORED);
+        }
+    }
+
+    private void recompute(LivePeer.Self self, Consumer<String> progress) {
         if (!NodeHistory.isInUse(folder)) {
             progress.accept("nothing is recomputed, since the node's next start builds its ledger");
             return;
         }
-        LivePeer.Self self = PeerSetup.self(
-                folder, folder.identity(passphrase, new SecureRandom()), NodeConfig.read(folder.config()));
         try {
             new NodeHistory(folder, self)
                     .recompute(() -> freeBytes(folder), System.currentTimeMillis(), progress)
@@ -170,14 +216,29 @@ public final class NodeExamination {
     }
 
     private boolean isGood(String what, Runnable look) {
+        return read(what, () -> {
+                    look.run();
+                    return true;
+                })
+                .isPresent();
+    }
+
+    @Override
+    public <T> Optional<T> read(String what, Supplier<T> reading) {
+        note(what, Verdict.USED, "");
         try {
-            look.run();
-            findings.add(new Finding(what, ""));
-            return true;
+            return Optional.of(reading.get());
         } catch (RuntimeException e) {
-            findings.add(new Finding(what, String.valueOf(e.getMessage())));
-            return false;
+            note(
+                    what,
+                    e instanceof DamagedHistoryException ? Verdict.LOST : Verdict.REFUSED,
+                    String.valueOf(e.getMessage()));
+            return Optional.empty();
         }
+    }
+
+    private void note(String what, Verdict verdict, String problem) {
+        findings.put(what, new Finding(what, verdict, problem));
     }
 
     /** @throws NodeRefusedException if the disk is all but full */

@@ -55,6 +55,11 @@ final class NodeHistory {
         return checked(DiskStore.open(root));
     }
 
+    /** The same without changing anything. The node may be running. */
+    DiskStore read() {
+        return checked(DiskStore.read(root));
+    }
+
     private DiskStore checked(DiskStore store) {
         try {
             String owner = self.identity().peerId().toHex() + " in "
@@ -196,7 +201,7 @@ final class NodeHistory {
     }
 
     private Optional<String> recomputeIn(Path scratch, long nowMillis, Consumer<String> progress) throws IOException {
-        try (DiskStore stored = checked(DiskStore.read(root));
+        try (DiskStore stored = read();
                 OldStore old = OldStore.of(stored, scratch)) {
             boolean unused = copyNotes(old, scratch);
             try (DiskStore fresh = DiskStore.open(scratch)) {

@@ -30,7 +30,6 @@ import io.omerta.protocol.peer.PeerRefusal;
 import io.omerta.protocol.wire.PeerId;
 import io.prometheus.metrics.model.registry.PrometheusRegistry;
 import java.io.IOException;
-import java.security.SecureRandom;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -113,8 +112,9 @@ public final class RunningNode implements AutoCloseable {
             if (file.isDoubtful()) {
                 folder.origin().doubt();
             }
-            this.identity = folder.identity(start.passphrase(), new SecureRandom());
-            LivePeer.Self self = PeerSetup.self(folder, identity, config);
+            FolderFiles files = FolderFiles.require(folder, config, start.passphrase());
+            this.identity = files.identity();
+            LivePeer.Self self = files.self();
             ledger.open(file, self, this::opened);
             this.care = new JournalCare(
                     file,

@@ -16,6 +16,7 @@ import io.omerta.protocol.peer.v3.V3Setup;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -44,7 +45,7 @@ final class V3Folder {
         DiskStore own = openOrRebuild(history);
         opened.accept(own);
         store = own;
-        if (JointJournal.isLost(own, journal)) {
+        if (journal.isEmpty() && JointJournal.hasFed(own)) {
             folder.origin().doubt();
         }
         boolean isCopy = folder.origin().isCopy();
@@ -84,7 +85,7 @@ final class V3Folder {
         if (!folders.awaitsRebuild()) {
             try {
                 NodeHistory.requireNotLost(folder);
-                if (lacksMark()) {
+                if (lostMark(folder).isPresent()) {
                     folder.origin().doubt();
                 }
                 return history.open();
@@ -104,10 +105,13 @@ final class V3Folder {
     }
 
     /** Without its marks a folder cannot show that it is whole. Only one from protocol v2 may never have had an origin. */
-    private boolean lacksMark() {
-        return folder.origin().exists()
-                ? folder.origin().hadHistory() && !DiskStore.isMarkedIn(folder.root())
-                : folder.networkTerms().base() == null;
+    static Optional<Path> lostMark(NodeFolder folder) {
+        if (!folder.origin().exists()) {
+            return Optional.of(folder.root().resolve(FolderOrigin.FILE))
+                    .filter(any -> folder.networkTerms().base() == null);
+        }
+        return Optional.of(DiskStore.markIn(folder.root()))
+                .filter(mark -> folder.origin().hadHistory() && !Files.exists(mark));
     }
 
     private String repairText(String damage, NodeHistory.Rebuilt rebuilt) {

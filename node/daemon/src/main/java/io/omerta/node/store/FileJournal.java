@@ -80,23 +80,38 @@ public final class FileJournal implements Journal, Closeable {
      * @throws JournalException if it is damaged, of something else, or cannot be read
      */
     public static List<byte[]> read(Path file) {
-        return entries(file, null);
+        return found(file, null).entries();
     }
 
     /** The same as {@link #open(Path, Path)} would find it: without what a power failure has torn. */
     public static List<byte[]> read(Path file, Path mark) {
-        return entries(file, mark);
+        return found(file, mark).entries();
     }
 
-    private static List<byte[]> entries(Path file, @Nullable Path mark) {
+    /** What {@link #open(Path, Path)} would find, with the answer of {@link #isDoubtful}. */
+    public record Found(List<byte[]> entries, boolean isDoubtful) {}
+
+    /** Changes nothing, and takes a missing file for an empty one, as opening does. Another process may be writing it. */
+    public static Found inspect(Path file, Path mark) {
+        try {
+            return Files.exists(file) ? found(file, mark) : new Found(List.of(), SyncedMark.read(mark) > 0);
+        } catch (IOException e) {
+            throw JournalException.unopened(file, e);
+        }
+    }
+
+    private static Found found(Path file, @Nullable Path mark) {
         try (FileChannel channel = FileChannel.open(file, StandardOpenOption.READ)) {
+            // A writer raises the mark after an append, and lowers it before a compaction.
+            long before = mark == null ? 0 : SyncedMark.read(mark);
             ByteBuffer content = content(channel);
+            long synced = mark == null ? 0 : Math.min(before, SyncedMark.read(mark));
             EntryOffsets offsets = new EntryOffsets();
             JournalScan scan = JournalScan.of(content, offsets);
-            if (scan.damage() != null && (mark == null || !scan.isTorn(content, SyncedMark.read(mark)))) {
+            if (scan.damage() != null && (mark == null || !scan.isTorn(content, synced))) {
                 throw JournalException.damaged(file, scan.goodBytes(), scan.entries(), scan.damage());
             }
-            return offsets.entriesOf(content);
+            return new Found(offsets.entriesOf(content), scan.isDoubtful(content, synced));
         } catch (NoSuchFileException e) {
             throw JournalException.foreign(file, "there is no such file");
         } catch (IOException e) {
@@ -163,7 +178,7 @@ public final class FileJournal implements Journal, Closeable {
         JournalScan scan = JournalScan.of(content, entry -> {});
         long synced = mark == null ? 0 : mark.read();
         boolean isTorn = scan.isTorn(content, synced);
-        doubtful = synced > scan.goodBytes() || (isTorn && synced == 0);
+        doubtful = scan.isDoubtful(content, synced);
         if (scan.damage() != null && !isTorn) {
             if (!recovering) {
                 throw JournalException.damaged(file, scan.goodBytes(), scan.entries(), scan.damage());
@@ -243,6 +258,11 @@ public final class FileJournal implements Journal, Closeable {
     /** Stands for all that the journal holds: its length and last checksum. */
     public long end() {
         return end(bytes(), checksum);
+    }
+
+    /** Whether a journal with that {@link #end} had entries. */
+    public static boolean hadEntries(long end) {
+        return end >>> Integer.SIZE > JournalFormat.MARK_BYTES;
     }
 
     private static long end(long bytes, int checksum) {

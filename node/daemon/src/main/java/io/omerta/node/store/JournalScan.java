@@ -71,6 +71,11 @@ record JournalScan(int entries, long goodBytes, int checksum, @Nullable String d
         return damage != null && hasGap(file) && (syncedBytes <= goodBytes || syncedBytes > file.limit());
     }
 
+    /** Whether something may be missing that was synced. */
+    boolean isDoubtful(ByteBuffer file, long syncedBytes) {
+        return syncedBytes > goodBytes || (syncedBytes == 0 && isTorn(file, syncedBytes));
+    }
+
     /**
      * Whether a part of the file behind the last intact entry was never written: a system that loses its power while a file grows
      * leaves zeros there, in whole sectors.

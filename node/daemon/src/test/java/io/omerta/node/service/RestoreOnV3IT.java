@@ -293,8 +293,8 @@ class RestoreOnV3IT {
         for (int i = 0; i < 3; i++) {
             NodeFolder folder = net.folder("ann " + i);
             NodeBackup.restore(root.resolve("backup " + i), folder, List.of(), null, null, null);
-            assertTrue(
-                    NodeExamination.of(folder, null, step -> {}).contains(new NodeExamination.Finding("ledger", "")));
+            assertTrue(NodeExamination.of(folder, null, step -> {})
+                    .contains(new NodeExamination.Finding("ledger", NodeExamination.Verdict.USED, "")));
         }
     }
 

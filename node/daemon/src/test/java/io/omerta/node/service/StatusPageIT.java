@@ -29,6 +29,8 @@ class StatusPageIT {
     void theBalanceIsServedOnlyIfTheOwnerOpensIt(String network, boolean isOpened) throws IOException {
         StoredFolders.unpack("release-0.5", stored);
         NodeFolder folder = new NodeFolder(stored.resolve(network).resolve("ann"));
+        Files.deleteIfExists(folder.peers());
+        Files.deleteIfExists(folder.bootstrap());
         int port;
         try (ServerSocket free = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
             port = free.getLocalPort();
