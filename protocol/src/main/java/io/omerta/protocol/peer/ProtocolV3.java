@@ -105,7 +105,11 @@ public final class ProtocolV3 implements ProtocolVersion {
         LedgerCommand command = LedgerCommand.of(input);
         if (command instanceof LedgerCommand.Pay pay) {
             ledger.reconcile(pay.payee());
-            await(pay.payee(), true, later -> ledger.obey(pay), turn);
+            if (pay.isPayeeAway()) {
+ledger.obey(pay);
+} else {
+await(pay.payee(), true, later -> ledger.obey(pay), turn);
+}
         } else if (command != null) {
             ledger.obey(command);
         } else if (SessionCommand.of(input) instanceof SessionCommand.Trigger trigger

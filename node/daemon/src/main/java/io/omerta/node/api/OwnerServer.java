@@ -57,7 +57,7 @@ public final class OwnerServer implements Closeable {
     /** Fewer than there are threads, so that prompt requests always find one. */
     private final Semaphore lastingPlaces = new Semaphore(LASTING_MAX);
 
-    private final Semaphore promptPlaces = new Semaphore(THREADS_MAX);
+    
     private final Map<Class<?>, Route> routes = new HashMap<>();
     private Duration routePatience;
 
@@ -110,17 +110,12 @@ public final class OwnerServer implements Closeable {
         notifyAll();
     }
 
-    /** Refuses these requests from now on, and waits a moment for those under way: one of them may have asked the node to stop. */
-    public void withdraw(Routes ending) throws InterruptedException {
+    /** Refuses these requests from now on. */
+    public synchronized void withdraw(Routes ending) {
         Route refusal = new Route(true, (request, client) -> {
             throw new NoAnswerException(STOPPING);
         });
-        synchronized (this) {
-            ending.all().keySet().forEach(type -> routes.put(type, refusal));
-        }
-        if (promptPlaces.tryAcquire(THREADS_MAX, 1, TimeUnit.SECONDS)) {
-            promptPlaces.release(THREADS_MAX);
-        }
+        ending.all().keySet().forEach(type -> routes.put(type, refusal));
     }
 
     private synchronized Route route(Request request) throws InterruptedException, NoAnswerException {
@@ -179,8 +174,8 @@ public final class OwnerServer implements Closeable {
     }
 
     /** A handler that is late is not interrupted, which would close any file that it is writing. */
-    private void answerPromptly(Request request, Route route, Client client) throws InterruptedException {
-        AtomicBoolean isAnswered = new AtomicBoolean();
+    private void answerPromptly(Request request, Route route, Client client) {
+AtomicBoolean isAnswered = new AtomicBoolean();
         Future<?> deadline = deadlines.schedule(
                 () -> {
                     if (!isAnswered.getAndSet(true)) {
@@ -194,7 +189,7 @@ public final class OwnerServer implements Closeable {
                 },
                 limits.answer().toNanos(),
                 TimeUnit.NANOSECONDS);
-        promptPlaces.acquire();
+        
         try {
             JsonNode answer = Objects.requireNonNull(route.handler().answer(request, client));
             if (!isAnswered.getAndSet(true)) {
@@ -205,7 +200,7 @@ public final class OwnerServer implements Closeable {
                 fail(client, e);
             }
         } finally {
-            promptPlaces.release();
+            
             deadline.cancel(false);
         }
     }

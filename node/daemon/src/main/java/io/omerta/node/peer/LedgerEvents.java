@@ -1,5 +1,6 @@
 package io.omerta.node.peer;
 
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
@@ -9,14 +10,20 @@ import java.util.concurrent.CopyOnWriteArrayList;
 
 /** Passes on what a ledger of protocol v3 does to any number of listeners, on the host's thread. */
 public final class LedgerEvents implements V3Observer {
-    private final List<V3Observer> listeners = new CopyOnWriteArrayList<>();
+    private final Orders orders = new Orders();
+private final List<V3Observer> listeners = new CopyOnWriteArrayList<>(List.of(orders));
 
     public void listen(V3Observer listener) {
         listeners.add(listener);
     }
 
-    public void forget(V3Observer listener) {
-        listeners.remove(listener);
+    Orders orders() {
+        return orders;
+    }
+
+    @Override
+    public void obeying(LedgerCommand command) {
+        listeners.forEach(listener -> listener.obeying(command));
     }
 
     @Override

@@ -14,7 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 
 /**
- * The ledger of a running peer of protocol v3, for other threads. Orders are carried out one at a time, so each gets its own answer.
+ * The ledger of a running peer of protocol v3, for other threads. No order waits for another.
  * An order that has had no effect throws {@link Refused}. After any other {@link IllegalStateException}, as when the peer has stopped,
  * it may have been carried out.
  */
@@ -25,7 +25,7 @@ public final class LiveLedger {
     public static final class Refused extends IllegalStateException {
         private static final long serialVersionUID = 1;
 
-        private Refused(String why) {
+        Refused(String why) {
             super(why);
         }
     }
@@ -67,24 +67,10 @@ public final class LiveLedger {
         return carryOut(command).orElseThrow();
     }
 
-    private synchronized Optional<Hash> carryOut(LedgerCommand command) {
-        CompletableFuture<Hash> outcome = new CompletableFuture<>();
-        V3Observer watch = new V3Observer() {
-            @Override
-            public void paid(PeerId payee, long micros, Hash payment) {
-                outcome.complete(payment);
-            }
-
-            @Override
-            public void refused(String why) {
-                outcome.completeExceptionally(new Refused(why));
-            }
-
-            /** A list can arrive while a payment waits for its payee, and says nothing about that payment. */
-            @Override
-            public void listIgnored(String why) {}
-        };
-        listen(watch);
+    private Optional<Hash> carryOut(LedgerCommand command) {
+        Orders orders = peer.book().ofLedger().orders();
+        Orders.Order order = orders.expect(command);
+        CompletableFuture<Hash> outcome = order.outcome();
         try {
             if (!peer.command(command.toInput())) {
                 throw new Refused("the node is too busy to take a command; try again in a moment");
@@ -96,7 +82,7 @@ public final class LiveLedger {
             var unused = await(peer.lookWhenSynced(synced -> true));
             return outcome.isDone() ? Optional.of(await(outcome)) : Optional.empty();
         } finally {
-            peer.book().ofLedger().forget(watch);
+            orders.forget(order);
         }
     }
 

@@ -7,6 +7,7 @@ import io.omerta.protocol.gossip.GossipNode;
 import io.omerta.protocol.wire.PeerId;
 import java.net.InetSocketAddress;
 import java.time.Instant;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,10 +36,16 @@ final class Neighbours {
         }
     }
 
-    private final PeerNames names;
+    private static final int AWAY_MAX = 4_096;
+
+private final PeerNames names;
     private final EventLog log;
     private final Consumer<Twin> onTwin;
     private final Set<PeerId> connected = ConcurrentHashMap.newKeySet();
+    
+    /** The one that went first comes first. */
+    private final Set<PeerId> away = new LinkedHashSet<>();
+
     private final Majority clocks = new Majority(System::nanoTime);
     private final Majority twins = new Majority(System::nanoTime);
 
@@ -54,6 +61,18 @@ final class Neighbours {
 
     boolean areConnected(PeerId peer) {
         return connected.contains(peer);
+    }
+
+    /** Whether a peer has left, or was waited for in vain, and has not come back. In a large network most are neither here nor away. */
+    synchronized boolean isAway(PeerId peer) {
+        return away.contains(peer) && !areConnected(peer);
+    }
+
+    /** Takes a peer for away unless it is connected. */
+    synchronized void missed(PeerId peer) {
+        if (!areConnected(peer) && away.add(peer) && away.size() > AWAY_MAX) {
+            away.remove(away.iterator().next());
+        }
     }
 
     boolean areThere() {
@@ -161,6 +180,7 @@ final class Neighbours {
             @Override
             public void left(PeerId peer) {
                 connected.remove(peer);
+missed(peer);
                 log.info("peer gone", "peer", names.text(peer));
                 next.left(peer);
             }

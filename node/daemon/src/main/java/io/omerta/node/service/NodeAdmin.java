@@ -1,5 +1,7 @@
 package io.omerta.node.service;
 
+import io.omerta.node.api.Client;
+import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -84,7 +86,7 @@ final class NodeAdmin {
         on(NodeRequests.LendingForm.class, request -> new Lending(node).read());
         on(NodeRequests.Lend.class, request -> new OwnerCommands(node).lend(Binding.write(request)));
         on(NodeRequests.Reload.class, request -> reload());
-        on(NodeRequests.Stop.class, request -> stop());
+        
         V3Commands.requests().forEach(type -> on(type, this::askLedger));
     }
 
@@ -93,7 +95,7 @@ final class NodeAdmin {
     }
 
     Routes routes() {
-        Routes routes = new Routes();
+        Routes routes = new Routes().lasting(NodeRequests.Stop.class, (request, client) -> stop(client));
         answers.keySet().forEach(type -> routes.prompt(type, this::answer));
         return routes;
     }
@@ -109,11 +111,17 @@ final class NodeAdmin {
         return node.ledger().answer(node, request);
     }
 
-    private ObjectNode stop() {
+    /** Answers first, since the node's end closes the connection. */
+    private @Nullable JsonNode stop(Client client) throws IOException {
         ObjectNode answer = JSON.createObjectNode().put("stopped", true);
         int machines = node.machines();
-        node.stop();
-        return machines == 0 ? answer : answer.put("machines_ended", machines);
+        try {
+            client.done(machines == 0 ? answer : answer.put("machines_ended", machines));
+        } finally {
+            node.stop();
+        }
+        client.hangUp();
+        return null;
     }
 
     ObjectNode status() {
@@ -257,12 +265,14 @@ final class NodeAdmin {
                 : answer;
     }
 
-    private synchronized ObjectNode admit(NodeRequests.Admit request) {
+    private ObjectNode admit(NodeRequests.Admit request) {
         Set<PeerId> peers = new LinkedHashSet<>();
         PeerLookup lookup = new PeerLookup(node);
         peers.add(lookup.findNewcomer(request.peer()));
         request.morePeers().forEach(text -> peers.add(lookup.findNewcomer(text)));
-        return node.admissions().admit(List.copyOf(peers), request.undo(), !request.noGrant());
+        synchronized (this) {
+return node.admissions().admit(List.copyOf(peers), request.undo(), !request.noGrant());
+}
     }
 
     private synchronized ObjectNode expel(NodeRequests.Expel request) {

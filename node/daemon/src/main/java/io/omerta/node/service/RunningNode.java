@@ -465,7 +465,11 @@ public final class RunningNode implements AutoCloseable {
         return neighbours.areConnected(other);
     }
 
-    /** All of whom the node has heard, neighbours or not. */
+    Neighbours neighbours() {
+return neighbours;
+}
+
+/** All of whom the node has heard, neighbours or not. */
     List<PeerId> members() {
         return await(mesh.members());
     }

@@ -2,8 +2,10 @@ package io.omerta.node.service;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
+import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.protocol.peer.v3.V3Observer;
@@ -12,6 +14,12 @@ import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Set;
+import java.util.HashSet;
+import java.time.Duration;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.CopyOnWriteArrayList;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -65,6 +73,56 @@ class PayOutcomeIT {
         TestNodes.await(() -> bob.connected().isEmpty());
 
         assertEquals(0, pay().path("peers_connected").asInt(-1));
+    }
+
+    /** For each payment from now on, whether it was ordered without a wait for its payee. */
+    private List<Boolean> awayInEachOrder() {
+        List<Boolean> away = new CopyOnWriteArrayList<>();
+        bob.v3().ledger().listen(new V3Observer() {
+            @Override
+            public void obeying(LedgerCommand command) {
+                if (command instanceof LedgerCommand.Pay pay) {
+                    away.add(pay.isPayeeAway());
+                }
+            }
+        });
+        return away;
+    }
+
+    @Test
+    void aPaymentDoesNotWaitForAMemberThatHasLeftUntilItIsBack() throws Exception {
+        List<Boolean> away = awayInEachOrder();
+        String payee = ann.peerId().toHex();
+        net.stop(ann);
+        TestNodes.await(() -> bob.neighbours().isAway(ann.peerId()));
+        assertEquals("paid", net.ask(bob, "pay", "peer", payee, "amount", "1").path("state").asText());
+
+        ann = net.start("ann");
+        TestNodes.await(() -> bob.isConnected(ann.peerId()));
+        assertEquals("paid", net.ask(bob, "pay", "peer", payee, "amount", "1").path("state").asText());
+
+        assertEquals(List.of(true, false), away);
+        net.awaitBalance(ann, ann.peerId(), V3Network.GRANT_MICROS + 2_000_000);
+    }
+
+    @Test
+    void ordersOvertakeAPaymentThatWaitsAndEachGetsItsOwnOutcome() throws Exception {
+        LiveLedger ledger = bob.v3().ledger();
+        PeerId silent = PeerId.of(new byte[PeerId.BYTES]);
+        List<FutureTask<Hash>> waiting = Stream.generate(() -> new FutureTask<>(() -> ledger.pay(silent, 1))).limit(20).toList();
+        waiting.forEach(payment -> new Thread(payment).start());
+        TestNodes.await(() -> ledger.read(own -> own.node().links().isReconcilingWith(silent)));
+
+        assertThrows(LiveLedger.Refused.class, () -> ledger.pay(ann.peerId(), V3Network.GRANT_MICROS));
+        Set<Hash> payments = new HashSet<>(Set.of(ledger.pay(ann.peerId(), 1)));
+
+        // One after the other, they would take a minute.
+        assertTimeout(Duration.ofSeconds(45), () -> {
+            for (FutureTask<Hash> payment : waiting) {
+                payments.add(payment.get());
+            }
+        });
+        assertEquals(21, payments.size());
     }
 
     @Test

@@ -25,19 +25,26 @@ public sealed interface LedgerCommand {
      * Pays without a session. The peer first reconciles with the payee, if that answers soon.
      *
      * @param request if given, all commands with this one pay once
+     * @param isPayeeAway whether the host knows that the payee will not answer, so that the payment does not wait for it
      */
-    record Pay(PeerId payee, long micros, @Nullable Hash request) implements LedgerCommand {
+    record Pay(PeerId payee, long micros, @Nullable Hash request, boolean isPayeeAway) implements LedgerCommand {
         private static final String NAME = "ledger-pay";
+        private static final String NAME_IF_AWAY = "ledger-pay-away";
 
         public Pay(PeerId payee, long micros) {
             this(payee, micros, null);
         }
 
+        public Pay(PeerId payee, long micros, @Nullable Hash request) {
+            this(payee, micros, request, false);
+        }
+
         @Override
         public Input.Command toInput() {
+            String name = isPayeeAway ? NAME_IF_AWAY : NAME;
             return request == null
-                    ? input(NAME, payee, new Value.Int(micros))
-                    : input(NAME, payee, new Value.Int(micros), request);
+                    ? input(name, payee, new Value.Int(micros))
+                    : input(name, payee, new Value.Int(micros), request);
         }
     }
 
@@ -180,11 +187,11 @@ public sealed interface LedgerCommand {
         Value first = fields.size() > 0 ? fields.get(0) : null;
         Value second = fields.size() > 1 ? fields.get(1) : null;
         return switch (input.name()) {
-            case Pay.NAME -> first instanceof PeerId payee && second instanceof Value.Int micros
+            case Pay.NAME, Pay.NAME_IF_AWAY -> first instanceof PeerId payee && second instanceof Value.Int micros
                     ? new Pay(
                             payee,
                             micros.value(),
-                            fields.size() > 2 && fields.get(2) instanceof Hash request ? request : null)
+                            fields.size() > 2 && fields.get(2) instanceof Hash request ? request : null, input.name().equals(Pay.NAME_IF_AWAY))
                     : null;
             case Grant.NAME -> first instanceof PeerId member && second instanceof Value.Int micros
                     ? new Grant(member, micros.value())

@@ -12,6 +12,9 @@ public interface V3Observer {
     /** The node has taken a statement that was new to it, its own ones included. */
     default void taken(Statement statement) {}
 
+    /** The node carries out a command now; a payment may have waited. The next {@link #paid} or {@link #refused} is about it. */
+    default void obeying(LedgerCommand command) {}
+
     /** The node has signed the payment that a {@link LedgerCommand.Pay} asked for. */
     default void paid(PeerId payee, long micros, Hash payment) {}
 

@@ -102,6 +102,20 @@ class BadInputOnV3Test {
     }
 
     @Test
+    void aPaymentToAPayeeThatIsAwayIsSignedAtOnceWhileAnotherWaits() {
+        Town town = new Town(5, LedgerTerms.STANDARD).found(4, 1, setup -> setup);
+        Resident payer = town.get(2);
+        Resident payee = town.get(3);
+        town.isLost = (from, frame) -> from.equals(payee);
+
+        payer.pay(payee, 1);
+        assertEquals(0, payer.payments.size());
+        payer.take(new LedgerCommand.Pay(payee.id, 1, null, true).toInput());
+
+        assertEquals(1, payer.payments.size());
+    }
+
+    @Test
     void aLineOfForgedLocksCostsOneSignatureCheck() {
         Town town = Town.founded(3, 1);
         Resident provider = town.get(2);
