@@ -2,9 +2,9 @@ package io.omerta.cli.agent;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.swarm.RequestFields;
+import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.TaskPlan;
 import io.omerta.node.swarm.JobOrder;
-import io.omerta.node.swarm.JobPolicy;
-import io.omerta.node.swarm.TaskPlan;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;

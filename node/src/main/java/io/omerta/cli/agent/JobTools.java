@@ -5,7 +5,6 @@ import static io.omerta.node.swarm.ResultFiles.copyAll;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.Binding;
-import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.Uninterrupted;
@@ -188,8 +187,8 @@ final class JobTools {
     }
 
     private ObjectNode request(ToolArguments arguments, long micros) throws IOException {
-        ObjectNode machine =
-                Binding.write(Rent.of(rentals.wish(arguments, List.of(), arguments.number("minutes", 15) * 60)));
+        ObjectNode machine = Binding.write(rentals.wish(arguments, List.of(), arguments.number("minutes", 15) * 60)
+                .request());
         arguments.texts("providers").forEach(machine.putArray("from")::add); // the node knows names of offline ones too
         if (!arguments.has("job")) {
             // An older node would ignore the policy; it refuses job_submit.

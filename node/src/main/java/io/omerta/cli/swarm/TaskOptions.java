@@ -1,12 +1,12 @@
 package io.omerta.cli.swarm;
 
 import io.omerta.cli.options.Quantities;
+import io.omerta.node.api.TaskPlan;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.swarm.InputArchive;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.LeftOut;
-import io.omerta.node.swarm.TaskPlan;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.nio.file.Files;

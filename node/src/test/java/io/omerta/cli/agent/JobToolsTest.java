@@ -6,9 +6,9 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.omerta.node.api.JobPolicy;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentedMachines;
-import io.omerta.node.swarm.JobPolicy;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -6,8 +6,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.Binding;
-import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.machine.Guests;
+import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -67,7 +67,7 @@ class ExpelledProviderIT {
             network.await(
                     "ann knows bob and takes jobs",
                     () -> network.folder("ann").names().idOf("bob").isPresent() && Files.exists(socket));
-            ObjectNode machine = Binding.write(Rent.USUAL);
+            ObjectNode machine = Binding.write(Wish.of("small").request());
             machine.putArray("from").add("bob");
             ObjectNode job = DeskClient.command("job_submit")
                     .put("line", "true")

@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -163,7 +164,7 @@ class MembersIT {
             network.run("ann", line.split(" ")).refused(both);
         }
         try (DeskClient desk = DeskClient.open(network.folder("ann").machineSocket())) {
-            Rent request = Rent.USUAL.withFrom(List.of("bob"));
+            Rent request = Wish.of("small").request().withFrom(List.of("bob"));
             String why = assertThrows(RentException.class, () -> desk.ask(request, line -> {}))
                     .getMessage();
             assertTrue(why.contains(network.shortId("new")), why);

@@ -14,6 +14,7 @@ import io.omerta.cli.Transcript;
 import io.omerta.cli.process.ThisProgram;
 import io.omerta.node.api.OwnerServer;
 import io.omerta.node.api.StandInServer;
+import io.omerta.node.api.TaskPlan;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.service.NodeFolder;
 import java.io.IOException;

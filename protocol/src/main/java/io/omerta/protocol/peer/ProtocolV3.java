@@ -106,10 +106,10 @@ public final class ProtocolV3 implements ProtocolVersion {
         if (command instanceof LedgerCommand.Pay pay) {
             ledger.reconcile(pay.payee());
             if (pay.isPayeeAway()) {
-ledger.obey(pay);
-} else {
-await(pay.payee(), true, later -> ledger.obey(pay), turn);
-}
+                ledger.obey(pay);
+            } else {
+                await(pay.payee(), true, later -> ledger.obey(pay), turn);
+            }
         } else if (command != null) {
             ledger.obey(command);
         } else if (SessionCommand.of(input) instanceof SessionCommand.Trigger trigger

@@ -4,7 +4,6 @@ import com.fasterxml.jackson.core.JsonGenerator;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.rent.ProgressListener;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -16,10 +15,10 @@ import java.util.concurrent.ExecutionException;
 import java.util.concurrent.FutureTask;
 
 /** Whoever has sent a request. It gets lines with {@code say} while that takes its time, and one with {@code done} or {@code error}. */
-public record Client(SocketChannel channel) implements ProgressListener {
+public record Client(SocketChannel channel) {
     private static final JsonMapper JSON = new JsonMapper();
 
-    @Override
+    /** Reports progress. */
     public void line(String text) throws IOException {
         write(JSON.createObjectNode().put("say", text));
     }

@@ -4,8 +4,6 @@ import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.api.VmRequests.Rent;
-import io.omerta.node.swarm.JobPolicy;
-import io.omerta.node.swarm.TaskPlan;
 import java.util.List;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
@@ -15,7 +13,7 @@ public final class JobRequests {
     private JobRequests() {}
 
     /**
-     * Starts a job; see {@link io.omerta.node.swarm.JobOrder}.
+     * Starts a job; see {@code JobOrder}.
      *
      * @param files inputs that the node packs
      * @param inputs an archive of inputs that the client has packed, from {@code sources} and with {@code filter}

@@ -57,7 +57,6 @@ public final class OwnerServer implements Closeable {
     /** Fewer than there are threads, so that prompt requests always find one. */
     private final Semaphore lastingPlaces = new Semaphore(LASTING_MAX);
 
-    
     private final Map<Class<?>, Route> routes = new HashMap<>();
     private Duration routePatience;
 
@@ -175,7 +174,7 @@ public final class OwnerServer implements Closeable {
 
     /** A handler that is late is not interrupted, which would close any file that it is writing. */
     private void answerPromptly(Request request, Route route, Client client) {
-AtomicBoolean isAnswered = new AtomicBoolean();
+        AtomicBoolean isAnswered = new AtomicBoolean();
         Future<?> deadline = deadlines.schedule(
                 () -> {
                     if (!isAnswered.getAndSet(true)) {
@@ -189,7 +188,7 @@ AtomicBoolean isAnswered = new AtomicBoolean();
                 },
                 limits.answer().toNanos(),
                 TimeUnit.NANOSECONDS);
-        
+
         try {
             JsonNode answer = Objects.requireNonNull(route.handler().answer(request, client));
             if (!isAnswered.getAndSet(true)) {
@@ -200,7 +199,7 @@ AtomicBoolean isAnswered = new AtomicBoolean();
                 fail(client, e);
             }
         } finally {
-            
+
             deadline.cancel(false);
         }
     }

@@ -1,7 +1,5 @@
 package io.omerta.node.api;
 
-import io.omerta.node.rent.Wish;
-import io.omerta.protocol.wire.PeerId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -42,25 +40,6 @@ public final class VmRequests {
             @Default boolean lent,
             @Default long waitSeconds)
             implements Request {
-        /** A VM of the usual size for an hour. */
-        public static final Rent USUAL = of(Wish.of("small"));
-
-        public static Rent of(Wish wish) {
-            return new Rent(
-                    wish.image(),
-                    wish.size().cpus(),
-                    wish.size().memoryBytes(),
-                    wish.size().scratchBytes(),
-                    wish.seconds(),
-                    wish.microsPerHourMax(),
-                    wish.network(),
-                    wish.start().architecture(),
-                    wish.start().userData(),
-                    wish.from().stream().map(PeerId::toHex).toList(),
-                    wish.allow(),
-                    false,
-                    0);
-        }
 
         public Rent withFrom(List<String> providers) {
             return with(userData, providers, allow, lent, waitSeconds);

@@ -11,7 +11,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 /** Passes on what a ledger of protocol v3 does to any number of listeners, on the host's thread. */
 public final class LedgerEvents implements V3Observer {
     private final Orders orders = new Orders();
-private final List<V3Observer> listeners = new CopyOnWriteArrayList<>(List.of(orders));
+    private final List<V3Observer> listeners = new CopyOnWriteArrayList<>(List.of(orders));
 
     public void listen(V3Observer listener) {
         listeners.add(listener);

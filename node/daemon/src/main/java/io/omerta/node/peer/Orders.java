@@ -32,7 +32,10 @@ final class Orders implements V3Observer {
 
     @Override
     public synchronized void obeying(LedgerCommand command) {
-        current = waiting.stream().filter(order -> order.command().equals(command)).findFirst().orElse(null);
+        current = waiting.stream()
+                .filter(order -> order.command().equals(command))
+                .findFirst()
+                .orElse(null);
         waiting.remove(current);
     }
 

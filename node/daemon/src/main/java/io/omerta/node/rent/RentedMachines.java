@@ -2,7 +2,6 @@ package io.omerta.node.rent;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.api.VmRequests;
-import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.rent.consumer.RentingSteps;
 import io.omerta.node.rent.shell.Foreground;
 import io.omerta.node.rent.shell.MachineLine;
@@ -83,7 +82,7 @@ public final class RentedMachines implements AutoCloseable {
 
     /** The most that an hour would cost of a machine that is rented now. */
     public long microsPerHourMax(Wish wish) throws IOException {
-        return DeskClient.ask(socket, new VmRequests.Offers(Rent.of(wish)))
+        return DeskClient.ask(socket, new VmRequests.Offers(wish.request()))
                 .path("micros_per_hour_max")
                 .asLong(wish.microsPerHourMax());
     }
@@ -98,7 +97,7 @@ public final class RentedMachines implements AutoCloseable {
     public String rent(Wish wish, Consumer<String> say) throws IOException {
         List<String> locked = new ArrayList<>();
         try (DeskClient client = DeskClient.open(socket)) {
-            JsonNode machine = client.borrow(Rent.of(wish), line -> {
+            JsonNode machine = client.borrow(wish.request(), line -> {
                 RentingSteps.locked(line).ifPresent(locked::add);
                 say.accept(line);
             });

@@ -1,5 +1,6 @@
 package io.omerta.node.rent;
 
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.protocol.wire.PeerId;
@@ -88,6 +89,25 @@ public record Wish(
     @API(status = API.Status.INTERNAL)
     public Wish in(JobOrder job) {
         return new Wish(from, image, size, seconds, microsPerHourMax, allow, job.id(), job.away(), start);
+    }
+
+    /** What a node is asked for it. */
+    @API(status = API.Status.INTERNAL)
+    public Rent request() {
+        return new Rent(
+                image,
+                size.cpus(),
+                size.memoryBytes(),
+                size.scratchBytes(),
+                seconds,
+                microsPerHourMax,
+                network,
+                start.architecture(),
+                start.userData(),
+                from.stream().map(PeerId::toHex).toList(),
+                allow,
+                false,
+                0);
     }
 
     /** A machine of the usual size for an hour, from whoever is the cheapest. */

@@ -38,11 +38,11 @@ final class Neighbours {
 
     private static final int AWAY_MAX = 4_096;
 
-private final PeerNames names;
+    private final PeerNames names;
     private final EventLog log;
     private final Consumer<Twin> onTwin;
     private final Set<PeerId> connected = ConcurrentHashMap.newKeySet();
-    
+
     /** The one that went first comes first. */
     private final Set<PeerId> away = new LinkedHashSet<>();
 
@@ -180,7 +180,7 @@ private final PeerNames names;
             @Override
             public void left(PeerId peer) {
                 connected.remove(peer);
-missed(peer);
+                missed(peer);
                 log.info("peer gone", "peer", names.text(peer));
                 next.left(peer);
             }

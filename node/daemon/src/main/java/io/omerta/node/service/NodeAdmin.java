@@ -1,12 +1,11 @@
 package io.omerta.node.service;
 
-import io.omerta.node.api.Client;
-import java.io.IOException;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.Binding;
+import io.omerta.node.api.Client;
 import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.api.NodeRequests;
 import io.omerta.node.api.Request;
@@ -25,6 +24,7 @@ import io.omerta.protocol.chain.Chain;
 import io.omerta.protocol.peer.Peer;
 import io.omerta.protocol.wire.ByteString;
 import io.omerta.protocol.wire.PeerId;
+import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
 import java.time.Instant;
@@ -86,7 +86,7 @@ final class NodeAdmin {
         on(NodeRequests.LendingForm.class, request -> new Lending(node).read());
         on(NodeRequests.Lend.class, request -> new OwnerCommands(node).lend(Binding.write(request)));
         on(NodeRequests.Reload.class, request -> reload());
-        
+
         V3Commands.requests().forEach(type -> on(type, this::askLedger));
     }
 
@@ -271,8 +271,8 @@ final class NodeAdmin {
         peers.add(lookup.findNewcomer(request.peer()));
         request.morePeers().forEach(text -> peers.add(lookup.findNewcomer(text)));
         synchronized (this) {
-return node.admissions().admit(List.copyOf(peers), request.undo(), !request.noGrant());
-}
+            return node.admissions().admit(List.copyOf(peers), request.undo(), !request.noGrant());
+        }
     }
 
     private synchronized ObjectNode expel(NodeRequests.Expel request) {

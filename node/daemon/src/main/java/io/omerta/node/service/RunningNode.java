@@ -466,10 +466,10 @@ public final class RunningNode implements AutoCloseable {
     }
 
     Neighbours neighbours() {
-return neighbours;
-}
+        return neighbours;
+    }
 
-/** All of whom the node has heard, neighbours or not. */
+    /** All of whom the node has heard, neighbours or not. */
     List<PeerId> members() {
         return await(mesh.members());
     }

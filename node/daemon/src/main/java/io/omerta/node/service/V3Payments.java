@@ -53,8 +53,9 @@ final class V3Payments {
         }
         Optional<Transfer> signed;
         try {
-            var unused = ledger.pay(new LedgerCommand.Pay(payee, micros, session, node.neighbours().isAway(payee)));
-node.neighbours().missed(payee);
+            var unused = ledger.pay(new LedgerCommand.Pay(
+                    payee, micros, session, node.neighbours().isAway(payee)));
+            node.neighbours().missed(payee);
             signed = find(session);
         } catch (LiveLedger.Refused e) {
             requireFunds(micros);

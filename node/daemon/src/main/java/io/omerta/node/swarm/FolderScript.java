@@ -2,6 +2,7 @@ package io.omerta.node.swarm;
 
 import static io.omerta.node.shell.ShellWord.quoted;
 
+import io.omerta.node.api.TaskPlan;
 import java.util.List;
 import java.util.stream.Collectors;
 

@@ -4,6 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.TaskPlan;
 import io.omerta.node.file.DurableFile;
 import io.omerta.protocol.job.JobSettings;
 import io.omerta.protocol.job.JobSettings.Option;

@@ -1,5 +1,6 @@
 package io.omerta.node.swarm;
 
+import io.omerta.node.api.TaskPlan;
 import io.omerta.node.file.DurableFile;
 import io.omerta.node.machine.Order;
 import io.omerta.node.swarm.FolderScript.Part;

@@ -9,8 +9,6 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.JobRequests.RetryJob;
 import io.omerta.node.api.JobRequests.SubmitJob;
-import io.omerta.node.swarm.JobPolicy;
-import io.omerta.node.swarm.TaskPlan;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;

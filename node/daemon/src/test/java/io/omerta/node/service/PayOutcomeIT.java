@@ -5,21 +5,21 @@ import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTimeout;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import java.util.stream.Stream;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.peer.LiveLedger;
+import io.omerta.protocol.peer.v3.LedgerCommand;
 import io.omerta.protocol.peer.v3.V3Observer;
 import io.omerta.protocol.v3.statement.Statement;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
 import java.nio.file.Path;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
-import java.util.HashSet;
-import java.time.Duration;
-import java.util.concurrent.FutureTask;
 import java.util.concurrent.CopyOnWriteArrayList;
-import io.omerta.protocol.peer.v3.LedgerCommand;
+import java.util.concurrent.FutureTask;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -95,11 +95,15 @@ class PayOutcomeIT {
         String payee = ann.peerId().toHex();
         net.stop(ann);
         TestNodes.await(() -> bob.neighbours().isAway(ann.peerId()));
-        assertEquals("paid", net.ask(bob, "pay", "peer", payee, "amount", "1").path("state").asText());
+        assertEquals(
+                "paid",
+                net.ask(bob, "pay", "peer", payee, "amount", "1").path("state").asText());
 
         ann = net.start("ann");
         TestNodes.await(() -> bob.isConnected(ann.peerId()));
-        assertEquals("paid", net.ask(bob, "pay", "peer", payee, "amount", "1").path("state").asText());
+        assertEquals(
+                "paid",
+                net.ask(bob, "pay", "peer", payee, "amount", "1").path("state").asText());
 
         assertEquals(List.of(true, false), away);
         net.awaitBalance(ann, ann.peerId(), V3Network.GRANT_MICROS + 2_000_000);
@@ -109,7 +113,9 @@ class PayOutcomeIT {
     void ordersOvertakeAPaymentThatWaitsAndEachGetsItsOwnOutcome() throws Exception {
         LiveLedger ledger = bob.v3().ledger();
         PeerId silent = PeerId.of(new byte[PeerId.BYTES]);
-        List<FutureTask<Hash>> waiting = Stream.generate(() -> new FutureTask<>(() -> ledger.pay(silent, 1))).limit(20).toList();
+        List<FutureTask<Hash>> waiting = Stream.generate(() -> new FutureTask<>(() -> ledger.pay(silent, 1)))
+                .limit(20)
+                .toList();
         waiting.forEach(payment -> new Thread(payment).start());
         TestNodes.await(() -> ledger.read(own -> own.node().links().isReconcilingWith(silent)));
 

@@ -14,7 +14,7 @@ import io.omerta.node.api.Mistakes;
 import io.omerta.node.api.NodeRequests;
 import io.omerta.node.api.RawRequest;
 import io.omerta.node.api.Request;
-import io.omerta.node.api.VmRequests.Rent;
+import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -88,7 +88,7 @@ class WrongRequestsIT {
                     .put("count", 1)
                     .put("machines", 1)
                     .put("tries", 1);
-            job.set("machine", Binding.write(Rent.USUAL));
+            job.set("machine", Binding.write(Wish.of("small").request()));
             job.putObject("policy").put("queue", true);
             assertTrue(RawRequest.ask(socket, job).has("done"));
             assertNotEquals(before, stored(folder), "a right request is seen to be stored");

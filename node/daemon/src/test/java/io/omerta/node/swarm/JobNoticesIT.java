@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.TaskPlan;
 import io.omerta.protocol.job.JobQueue;
 import io.omerta.protocol.job.ProviderRecord;
 import io.omerta.protocol.job.Waste;

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.TaskPlan;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -8,6 +8,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.JobPolicy;
+import io.omerta.node.api.TaskPlan;
 import io.omerta.node.file.DurableFile;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;

@@ -191,7 +191,8 @@ public sealed interface LedgerCommand {
                     ? new Pay(
                             payee,
                             micros.value(),
-                            fields.size() > 2 && fields.get(2) instanceof Hash request ? request : null, input.name().equals(Pay.NAME_IF_AWAY))
+                            fields.size() > 2 && fields.get(2) instanceof Hash request ? request : null,
+                            input.name().equals(Pay.NAME_IF_AWAY))
                     : null;
             case Grant.NAME -> first instanceof PeerId member && second instanceof Value.Int micros
                     ? new Grant(member, micros.value())

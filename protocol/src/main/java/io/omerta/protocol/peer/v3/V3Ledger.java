@@ -128,7 +128,7 @@ public final class V3Ledger implements PeerLedger {
 
     /** Carries a command out at once. */
     public void obey(LedgerCommand command) {
-setup.observer().obeying(command);
+        setup.observer().obeying(command);
         try {
             carryOut(command, clock.millis());
         } catch (IllegalStateException | IllegalArgumentException refusal) {

@@ -105,11 +105,11 @@ final class DeskCommands {
                 .prompt(VmRequests.EndInput.class, connections::endInput)
                 .prompt(VmRequests.Ended.class, connections::ended)
                 .lasting(VmRequests.FetchImage.class, (request, client) -> {
-                    tenant.imageChoice().fetchSmall(wishes.provider(request.provider()), client);
+                    tenant.imageChoice().fetchSmall(wishes.provider(request.provider()), client::line);
                     return object();
                 })
                 .lasting(VmRequests.Reclaim.class, (request, client) -> new TakeBack(provider.get(), pause, members)
-                        .answer(request, client))
+                        .answer(request, client::line))
                 .prompt(VmRequests.RentedOut.class, request -> rentedOut())
                 .prompt(
                         VmRequests.Provider.class,

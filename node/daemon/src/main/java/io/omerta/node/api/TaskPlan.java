@@ -1,11 +1,10 @@
-package io.omerta.node.swarm;
+package io.omerta.node.api;
 
 import com.fasterxml.jackson.annotation.JsonProperty;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.api.Default;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -92,7 +91,7 @@ public record TaskPlan(
                 false);
     }
 
-    TaskPlan withoutArguments() {
+    public TaskPlan withoutArguments() {
         return new TaskPlan(
                 ownFolder,
                 outputs,

@@ -1,10 +1,9 @@
-package io.omerta.node.swarm;
+package io.omerta.node.api;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
-import io.omerta.node.api.Default;
 import java.util.List;
 import java.util.stream.Stream;
 
