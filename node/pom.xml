@@ -77,7 +77,10 @@
             <manifest>
               <mainClass>io.omerta.cli.Omerta</mainClass>
             </manifest>
-            <manifestEntries><Class-Path>${jars.all}</Class-Path></manifestEntries>
+            <manifestEntries>
+              <Class-Path>${jars.all}</Class-Path>
+              <Enable-Native-Access>ALL-UNNAMED</Enable-Native-Access>
+            </manifestEntries>
           </archive>
         </configuration>
       </plugin>
