@@ -14,7 +14,7 @@ import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
-/** Whether the desktop runs {@code omerta node start --detach} for a folder at login. Each folder has a file of its own. */
+/** Whether the desktop starts the node of a folder at login. Each folder has a file of its own. */
 public final class LoginStart {
     private static final Path SERVICE_FOLDER = Path.of("/var/lib/omerta");
 
@@ -102,8 +102,7 @@ public final class LoginStart {
             synchronized (LoginStart.class) {
                 if (on && launcher != null) {
                     Files.createDirectories(file.getParent());
-                    DurableFile.write(
-                            file, format.text(id, launcher, List.of("node", "start", "--detach", "--data=" + node)));
+                    DurableFile.write(file, format.text(id, launcher, List.of("node", "start", "--data=" + node)));
                 } else {
                     Files.deleteIfExists(file);
                 }

@@ -62,12 +62,15 @@ class LoginStartIT {
         ProcessBuilder builder =
                 new ProcessBuilder(command).redirectErrorStream(true).redirectOutput(log.toFile());
         builder.environment().clear();
-        builder.environment().putAll(Map.of("HOME", home.toString(), "PATH", "/usr/bin:/bin"));
+        builder.environment().putAll(Map.of("HOME", home.toString(), "PATH", home + ":/usr/bin:/bin"));
         assertEquals(0, builder.start().waitFor(), Files.readString(log));
     }
 
-    @Test
-    void aDesktopRunsTheEntryWithItsPathsIntact() throws Exception {
+    /** Returns the words that a script has written. */
+    private List<String> logIn(String systemdRun) throws Exception {
+        assertTrue(Files.writeString(home.resolve("systemd-run"), "#!/bin/sh\n" + systemdRun)
+                .toFile()
+                .setExecutable(true));
         assertTrue(start(AWKWARD, "Linux", null).set(true).path("on").asBoolean());
 
         run("/usr/bin/desktop-file-validate", entry(".config/autostart").toString());
@@ -75,10 +78,27 @@ class LoginStartIT {
         while (Files.notExists(home.resolve("arguments"))) {
             Thread.sleep(20);
         }
+        return Files.readAllLines(home.resolve("arguments"));
+    }
 
+    @Test
+    void withoutSystemdADesktopRunsTheEntryWithItsPathsIntact() throws Exception {
+        assertEquals(List.of("node", "start", "--data=" + home.resolve(AWKWARD), "--detach"), logIn("exit 1"));
+    }
+
+    @Test
+    void withSystemdTheNodeIsTheMainProcessOfAUnitThatHasTimeForItsNotice() throws Exception {
+        List<String> words = logIn(Files.readString(launcher));
+
+        assertTrue(
+                words.containsAll(List.of(
+                        "--user", "--property=KillMode=mixed", "--property=TimeoutStopSec=90", "--setenv=HOME")),
+                words.toString());
         assertEquals(
-                List.of("node", "start", "--detach", "--data=" + home.resolve(AWKWARD)),
-                Files.readAllLines(home.resolve("arguments")));
+                Stream.of("/bin/sh", launcher.toString(), "node", "start", "--data=" + home.resolve(AWKWARD))
+                        .map(word -> word.replace("$", "$$"))
+                        .toList(),
+                words.stream().dropWhile(word -> word.startsWith("--")).toList());
     }
 
     @Test
@@ -109,7 +129,7 @@ class LoginStartIT {
                 .getChildNodes();
 
         assertEquals(
-                List.of(launcher.toString(), "node", "start", "--detach", "--data=" + home.resolve(AWKWARD)),
+                List.of(launcher.toString(), "node", "start", "--data=" + home.resolve(AWKWARD), "--detach"),
                 IntStream.range(0, words.getLength())
                         .mapToObj(i -> words.item(i).getTextContent())
                         .toList());
