@@ -1,14 +1,18 @@
 package io.omerta.cli.devnet;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.machine.MachineSsh;
+import io.omerta.node.api.Request;
+import io.omerta.node.api.VmRequests;
+import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.devnet.Devnet;
 import io.omerta.node.devnet.StepFailedException;
 import io.omerta.node.machine.ImageStore;
+import io.omerta.node.machine.MachineSize;
 import io.omerta.node.machine.QemuCheck;
 import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
@@ -78,13 +82,15 @@ final class DevnetMachines {
             Thread server = new Thread(() -> serve(web), "web");
             server.setDaemon(true);
             server.start();
-            ObjectNode wish = DeskClient.command("request")
-                    .put("image", "small")
-                    .put("cpus", 1)
-                    .put("memory_bytes", 192L << 20)
-                    .put("seconds", SETUP_SECONDS + Math.max(0, seconds));
-            wish.putArray("from");
-            wish.putArray("allow").add("local:" + web.getLocalPort());
+            Rent wish = new Wish(
+                            List.of(),
+                            "small",
+                            new MachineSize(1, 192L << 20),
+                            SETUP_SECONDS + Math.max(0, seconds),
+                            Long.MAX_VALUE,
+                            List.of("local:" + web.getLocalPort()),
+                            "")
+                    .request();
             JsonNode rented = ask(wish);
             String id = rented.path("id").asText();
             MachineSsh ssh = new MachineSsh(socket, id, rented.path("key").asText());
@@ -93,7 +99,7 @@ final class DevnetMachines {
             require(page.equals(PAGE), "the VM has fetched \"" + page + "\" instead of the page");
             tell("it has fetched a page through its consumer");
             TimeUnit.SECONDS.sleep(Math.max(KEPT_SECONDS_MIN, seconds));
-            ask(DeskClient.command("release").put("id", id));
+            ask(new VmRequests.Release(id));
             tell("released");
             JsonNode over = awaitEnd(id, patienceSeconds);
             String paid = over.path("credits_paid").asText();
@@ -105,7 +111,7 @@ final class DevnetMachines {
         }
     }
 
-    private JsonNode ask(JsonNode command) throws IOException {
+    private JsonNode ask(Request command) throws IOException {
         try (DeskClient client = DeskClient.open(socket)) {
             return client.ask(command, this::tell);
         }
@@ -115,7 +121,7 @@ final class DevnetMachines {
             throws IOException, InterruptedException, StepFailedException {
         long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(patienceSeconds);
         while (true) {
-            for (JsonNode machine : ask(DeskClient.command("list")).path("machines")) {
+            for (JsonNode machine : ask(new VmRequests.ListVms()).path("machines")) {
                 if (machine.path("id").asText().equals(id)
                         && machine.path("state").asText().equals("over")) {
                     return machine;

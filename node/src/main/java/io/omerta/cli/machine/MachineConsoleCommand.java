@@ -3,6 +3,7 @@ package io.omerta.cli.machine;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.rent.socket.DeskClient;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -29,9 +30,7 @@ final class MachineConsoleCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        String text = desk.ask(DeskClient.command("console").put("id", id))
-                .path("text")
-                .asText();
+        String text = desk.ask(new VmRequests.Console(id)).path("text").asText();
         terminal.out().println(DeskClient.printable(text).stripTrailing());
         return CliExit.HELD.code();
     }

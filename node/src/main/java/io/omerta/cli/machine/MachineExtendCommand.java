@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.wallet.Amount;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.util.concurrent.Callable;
@@ -54,10 +54,10 @@ final class MachineExtendCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         JsonNode machine = desk.ask(
-                DeskClient.command("extend")
-                        .put("id", id)
-                        .put("seconds", time == null && hours == null ? 0 : MachineWishOptions.seconds(time, hours))
-                        .put("micros_per_hour_max", priceMax == null ? 0 : micros(priceMax)),
+                new VmRequests.Extend(
+                        id,
+                        time == null && hours == null ? 0 : MachineWishOptions.seconds(time, hours),
+                        priceMax == null ? 0 : micros(priceMax)),
                 terminal.err()::println);
         boolean isPending = machine.path("renewing").asBoolean();
         if (json) {

@@ -3,7 +3,7 @@ package io.omerta.cli.machine;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.api.VmRequests;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
@@ -45,14 +45,11 @@ final class MachineForwardCommand implements Callable<Integer> {
         }
         String[] each = ports.split(":", -1);
         if (close) {
-            desk.ask(DeskClient.command("close_forward").put("id", id).put("local_port", Integer.parseInt(each[0])));
+            desk.ask(new VmRequests.CloseForward(id, Integer.parseInt(each[0])));
             terminal.out().println("closed 127.0.0.1:" + each[0]);
             return CliExit.HELD.code();
         }
-        int port = desk.ask(DeskClient.command("forward")
-                        .put("id", id)
-                        .put("local_port", Integer.parseInt(each[0]))
-                        .put("machine_port", Integer.parseInt(each[1])))
+        int port = desk.ask(new VmRequests.Forward(id, Integer.parseInt(each[1]), Integer.parseInt(each[0])))
                 .path("port")
                 .asInt();
         terminal.out().println("127.0.0.1:" + port);

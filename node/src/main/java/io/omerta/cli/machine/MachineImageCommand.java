@@ -5,6 +5,7 @@ import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.container.ContainerArchive;
 import io.omerta.node.container.ContainerImage;
 import io.omerta.node.container.ContainerStart;
@@ -193,10 +194,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
 
         @Override
         public Integer call() throws IOException {
-            MachineDeskOptions.ask(
-                    folder(spec, node),
-                    DeskClient.command("fetch_image").put("provider", provider),
-                    terminal.err()::println);
+            MachineDeskOptions.ask(folder(spec, node), new VmRequests.FetchImage(provider), terminal.err()::println);
             describe(terminal, SMALL, store(spec, node).find(SMALL).orElseThrow());
             return CliExit.HELD.code();
         }

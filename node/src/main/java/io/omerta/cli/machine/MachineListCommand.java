@@ -5,6 +5,7 @@ import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.PeerNames;
 import java.time.Instant;
@@ -36,7 +37,7 @@ final class MachineListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode machines = desk.ask(DeskClient.command("list")).path("machines");
+        JsonNode machines = desk.ask(new VmRequests.ListVms()).path("machines");
         if (json) {
             terminal.out().println(machines.toPrettyString());
             return CliExit.HELD.code();

@@ -5,7 +5,7 @@ import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
-import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.service.PeerNames;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -39,7 +39,7 @@ final class MachineOffersCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode offers = desk.ask(DeskClient.command("offers")).path("offers");
+        JsonNode offers = desk.ask(new VmRequests.Offers(null)).path("offers");
         if (json) {
             terminal.out().println(offers.toPrettyString());
         } else if (offers.isEmpty()) {

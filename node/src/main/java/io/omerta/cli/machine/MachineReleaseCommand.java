@@ -3,7 +3,7 @@ package io.omerta.cli.machine;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.service.NodeRefusedException;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -36,9 +36,7 @@ final class MachineReleaseCommand implements Callable<Integer> {
         Set<String> refusals = new LinkedHashSet<>();
         for (String id : ids) {
             try {
-                String whole = desk.ask(DeskClient.command("release").put("id", id))
-                        .path("id")
-                        .asText();
+                String whole = desk.ask(new VmRequests.Release(id)).path("id").asText();
                 terminal.err().println("released " + whole);
             } catch (NodeRefusedException e) {
                 refusals.add(String.valueOf(e.getMessage())); // the others would go on costing money

@@ -4,8 +4,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.process.EndHook;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.api.VmRequests.Rent;
-import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.util.List;
@@ -79,7 +79,7 @@ final class MachineRunCommand implements Callable<Integer> {
     /** At once, so that the next command finds its place free. */
     private void release(String id) {
         try {
-            desk.ask(DeskClient.command("release").put("id", id));
+            desk.ask(new VmRequests.Release(id));
         } catch (NodeRefusedException stopped) {
             terminal.err().println("the VM " + id + " is released when the node runs again");
         }

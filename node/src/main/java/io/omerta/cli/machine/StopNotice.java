@@ -1,6 +1,7 @@
 package io.omerta.cli.machine;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeFolder;
@@ -85,7 +86,6 @@ public final class StopNotice {
     }
 
     private static JsonNode rentedOut(NodeFolder node) throws IOException {
-        return DeskClient.ask(node.machineSocket(), DeskClient.command("rented_out"))
-                .path("machines");
+        return DeskClient.ask(node.machineSocket(), new VmRequests.RentedOut()).path("machines");
     }
 }

@@ -1,12 +1,12 @@
 package io.omerta.cli.machine;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.options.Quantities;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.api.Request;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.service.OfferSwitch;
@@ -46,16 +46,9 @@ final class TakeBackOptions {
     }
 
     CliExit takeBack(NodeFolder folder, Terminal terminal) {
-        ObjectNode request = DeskClient.command("take_back");
-        if (vm != null) {
-            request.put("vm", vm);
-        }
-        if (consumer != null) {
-            request.put("consumer", consumer);
-        }
-        if (notice != null) {
-            request.put("seconds", notice.equals("0") ? 0 : Quantities.seconds("--notice", notice));
-        }
+        Long seconds =
+                notice == null ? null : Long.valueOf(notice.equals("0") ? 0 : Quantities.seconds("--notice", notice));
+        Request request = new VmRequests.Reclaim(vm, consumer, seconds);
         if (vm == null && consumer == null && !servesVms(folder)) {
             new OfferSwitch(folder).pause();
             terminal.out().println(PAUSED + "; the node is not up, so it hosts no VM");
@@ -75,7 +68,7 @@ final class TakeBackOptions {
     /** A node has no VMs before it can list them. */
     private static boolean servesVms(NodeFolder folder) {
         try {
-            JsonNode unused = MachineDeskOptions.ask(folder, DeskClient.command("rented_out"), line -> {});
+            JsonNode unused = MachineDeskOptions.ask(folder, new VmRequests.RentedOut(), line -> {});
             return true;
         } catch (NodeRefusedException notYet) {
             return false;

@@ -4,6 +4,7 @@ import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.process.ThisProgram;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.NodeConfig;
 import io.omerta.node.file.DurableFile;
@@ -110,7 +111,7 @@ record DetachedStart(NodeIdentityOptions node, NodeConfig config, Terminal termi
 
     private static boolean canRent(Path socket) {
         try {
-            return DeskClient.ask(socket, DeskClient.command("version"))
+            return DeskClient.ask(socket, new VmRequests.Version())
                     .path("ready")
                     .asBoolean();
         } catch (IOException notYet) {

@@ -1,10 +1,10 @@
 package io.omerta.cli.node;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.NodeRequests;
+import io.omerta.node.api.Request;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.util.ArrayList;
 import java.util.List;
@@ -48,13 +48,7 @@ final class NodeAdmitCommand implements Callable<Integer> {
         if (undoes && withoutGrant) {
             throw new InvalidInputException("--undo and --no-grant exclude each other; give one of them");
         }
-        ObjectNode request = JsonNodeFactory.instance
-                .objectNode()
-                .put("command", "admit")
-                .put("peer", peers.get(0))
-                .put("undo", undoes)
-                .put("no_grant", withoutGrant);
-        peers.stream().skip(1).forEach(request.putArray("more_peers")::add);
+        Request request = new NodeRequests.Admit(peers.get(0), peers.subList(1, peers.size()), undoes, withoutGrant);
         NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), json, terminal);
         return CliExit.HELD.code();
     }

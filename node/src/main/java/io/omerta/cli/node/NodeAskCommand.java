@@ -2,13 +2,15 @@ package io.omerta.cli.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.machine.StopNotice;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.api.NoAnswerException;
+import io.omerta.node.api.NodeRequests;
+import io.omerta.node.api.Request;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.provider.Hosting;
 import io.omerta.node.rent.socket.DeskClient;
@@ -19,6 +21,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -101,28 +104,7 @@ final class NodeAskCommand implements Callable<Integer> {
             print(JSON.createObjectNode().put("stopped", true), json, terminal);
             return CliExit.HELD.code();
         }
-        ObjectNode request = JSON.createObjectNode();
-        request.put("command", question.name().toLowerCase(Locale.ROOT));
-        if (question == NodeQuestion.WALLET && !json) {
-            request.put("for_people", true);
-        }
-        if (spec.commandLine().getParseResult().hasMatchedOption("--spend-disputed")) {
-            request.put("spend_disputed", true);
-        }
-        if (spec.commandLine().getParseResult().hasMatchedOption("--open-port")) {
-            request.put("open_port", true);
-        }
-        if (spec.commandLine().getParseResult().hasMatchedOption("--abandon-lost-heads")) {
-            request.put("abandon_lost_heads", true);
-        }
-        if (!spec.positionalParameters().isEmpty()) {
-            String argument = spec.positionalParameters().get(0).getValue();
-            if (argument != null && question == NodeQuestion.CHAIN) {
-                request.put(question.argument(), blocks(argument));
-            } else if (argument != null) {
-                request.put(question.argument(), argument);
-            }
-        }
+        Request request = request();
         if (question == NodeQuestion.STOP) {
             StopNotice.lines(node.folder()).forEach((json ? terminal.err() : terminal.out())::println);
         }
@@ -141,6 +123,34 @@ final class NodeAskCommand implements Callable<Integer> {
         return (isStillCalling ? CliExit.TRY_AGAIN : CliExit.HELD).code();
     }
 
+    private Request request() {
+        String given = spec.positionalParameters().isEmpty()
+                ? null
+                : spec.positionalParameters().get(0).getValue();
+        String argument = given == null ? "" : given;
+        Predicate<String> has = spec.commandLine().getParseResult()::hasMatchedOption;
+        return switch (question) {
+            case STATUS -> new NodeRequests.Status();
+            case PEERS -> new NodeRequests.Peers();
+            case MEMBERS -> new NodeRequests.MemberList();
+            case NAT -> new NodeRequests.Nat();
+            case RELAY -> new NodeRequests.Relay();
+            case PING -> new NodeRequests.Ping(argument);
+            case TX -> new NodeRequests.Tx(argument);
+            case CHAIN -> new NodeRequests.Blocks(given == null ? NodeRequests.Blocks.USUAL : blocks(given));
+            case WALLET -> new LedgerRequests.Wallet(!json, has.test("--spend-disputed"));
+            case TRUST -> new NodeRequests.Trust(argument);
+            case INVITE -> new NodeRequests.NewInvite(
+                    argument, has.test("--open-port"), NodeRequests.NewInvite.USUAL_HOURS);
+            case CONNECT -> new NodeRequests.Connect(argument);
+            case NAME -> new NodeRequests.Name(argument);
+            case HANDOVER -> new NodeRequests.Handover(argument);
+            case REKEY -> new NodeRequests.Rekey(argument, has.test("--abandon-lost-heads"));
+            case RELOAD -> new NodeRequests.Reload();
+            case STOP -> new NodeRequests.Stop();
+        };
+    }
+
     private static int blocks(String text) {
         if (!text.matches("[0-9]{1,9}")) {
             throw new InvalidInputException("a number of blocks is from 1 to 100, not \"" + text + "\"");
@@ -150,8 +160,8 @@ final class NodeAskCommand implements Callable<Integer> {
 
     /** The node drains by itself; this only shows how far it is. */
     private void drain() throws InterruptedException {
-        ObjectNode request = JSON.createObjectNode().put("command", "drain");
-        JsonNode state = answer(node.folder(), request.deepCopy().put("on", true));
+
+        JsonNode state = answer(node.folder(), new NodeRequests.Drain(true));
         int shown = 0;
         while (state.path("draining").asBoolean(true)) {
             if (state.path("rentals").asInt() != shown) {
@@ -162,7 +172,7 @@ final class NodeAskCommand implements Callable<Integer> {
             }
             Thread.sleep(500);
             try {
-                state = DeskClient.ask(node.folder().machineSocket(), request);
+                state = DeskClient.ask(node.folder().machineSocket(), new NodeRequests.Drain(null));
             } catch (IOException stopped) {
                 return;
             }
@@ -187,7 +197,7 @@ final class NodeAskCommand implements Callable<Integer> {
      *
      * @throws InvalidInputException if none runs there, or it refuses, with the reason
      */
-    static JsonNode answer(NodeFolder folder, JsonNode request) {
+    static JsonNode answer(NodeFolder folder, Request request) {
         try {
             return DeskClient.ask(folder.machineSocket(), request);
         } catch (RentException e) {
@@ -213,10 +223,10 @@ final class NodeAskCommand implements Callable<Integer> {
     }
 
     /** A node that has run since before an upgrade from release 0.5 can still be stopped, at a socket that only it has. */
-    private static JsonNode ofOlderNode(NodeFolder folder, JsonNode request) {
+    private static JsonNode ofOlderNode(NodeFolder folder, Request request) {
         String older = folder.root()
                 + ": the node runs an older release; restart it with \"omerta node stop\" and \"omerta node start\"";
-        if (!request.path("command").asText().equals("stop")) {
+        if (!(request instanceof NodeRequests.Stop)) {
             throw new InvalidInputException(older);
         }
         try {

@@ -1,10 +1,10 @@
 package io.omerta.cli.node;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.NodeRequests;
+import io.omerta.node.api.Request;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -47,9 +47,7 @@ final class NodeExpelCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ObjectNode request =
-                JsonNodeFactory.instance.objectNode().put("command", "expel").put("drop_unlisted", dropsUnlisted);
-        peers.forEach(request.putArray("peers")::add);
+        Request request = new NodeRequests.Expel(peers, dropsUnlisted);
         NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), json, terminal);
         return CliExit.HELD.code();
     }

@@ -7,6 +7,7 @@ import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.PeerNames;
@@ -38,7 +39,7 @@ final class NodeMachinesCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode answer = desk.ask(DeskClient.command("rented_out"));
+        JsonNode answer = desk.ask(new VmRequests.RentedOut());
         boolean isPaused = answer.path("paused").asBoolean()
                 || new OfferPause(desk.folder().root()).isOn();
         if (json) {

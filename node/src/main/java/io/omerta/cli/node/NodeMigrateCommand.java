@@ -1,11 +1,11 @@
 package io.omerta.cli.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.BufferedReader;
 import java.io.IOException;
@@ -68,11 +68,7 @@ final class NodeMigrateCommand implements Callable<Integer> {
             throw new InvalidInputException(
                     "--json cannot ask; add --dry-run to see the base, or --yes to move the network");
         }
-        ObjectNode request = JsonNodeFactory.instance.objectNode().put("command", "migrate");
-        if (settlement != null) {
-            request.put("settle", settlement);
-        }
-        JsonNode answer = NodeAskCommand.answer(node.folder(), request);
+        JsonNode answer = NodeAskCommand.answer(node.folder(), new LedgerRequests.Migrate(settlement, null));
         if (isDryRun || settlement != null) {
             NodeAskCommand.print(answer, json, terminal);
             return CliExit.HELD.code();
@@ -83,7 +79,9 @@ final class NodeMigrateCommand implements Callable<Integer> {
         if (!isConfirmed) {
             ask();
         }
-        ObjectNode done = (ObjectNode) NodeAskCommand.answer(node.folder(), request.set("base", answer.path("base")));
+        ObjectNode done = (ObjectNode) NodeAskCommand.answer(
+                node.folder(),
+                new LedgerRequests.Migrate(null, answer.path("base").asText()));
         NodeAskCommand.print(json ? done : done.retain("migrated", "next"), json, terminal);
         return CliExit.HELD.code();
     }

@@ -1,11 +1,11 @@
 package io.omerta.cli.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.json.JsonMapper;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.LedgerRequests;
+import io.omerta.node.api.Request;
 import io.omerta.node.identity.Invite;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.peer.GracePeriod;
@@ -102,11 +102,7 @@ final class NodeMoneyCommand implements Callable<Integer> {
             }
         }
         if (graceDays != null) {
-            JsonNode request = JsonNodeFactory.instance
-                    .objectNode()
-                    .put("command", "grace")
-                    .put("days", grace(graceDays).days())
-                    .put("hours", hours);
+            Request request = new LedgerRequests.Grace(grace(graceDays).days(), hours);
             NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), false, terminal);
         } else if (carriesOver) {
             list();
@@ -157,12 +153,7 @@ final class NodeMoneyCommand implements Callable<Integer> {
     }
 
     private void list() {
-        JsonNode request = new JsonMapper()
-                .createObjectNode()
-                .put("command", "carry")
-                .put("hours", hours)
-                .put("without_absent", withoutAbsent)
-                .put("without_open", withoutOpen);
+        Request request = new LedgerRequests.Carry(hours, withoutAbsent, withoutOpen);
         JsonNode answer = NodeAskCommand.answer(node.folder(), request);
         if (answer.has("note")) {
             terminal.out().println("note: " + answer.path("note").asText());

@@ -8,6 +8,8 @@ import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.process.EndHook;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.LedgerRequests;
+import io.omerta.node.api.Request;
 import io.omerta.node.shell.ShellWord;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
@@ -73,11 +75,7 @@ final class NodePayCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws JsonProcessingException, InterruptedException {
-        ObjectNode request = command("pay")
-                .put("peer", peer)
-                .put("amount", amount)
-                .put("from_reserve", fromReserve || coversSplit)
-                .put("covers_split", coversSplit);
+
         if (id != null) {
             node.folder().requireV3("ids for payments");
             if (id.isBlank()) {
@@ -85,12 +83,16 @@ final class NodePayCommand implements Callable<Integer> {
             }
         }
         return node.folder().v3().isPresent()
-                ? payOnce(request, id == null ? UUID.randomUUID().toString() : id)
-                : payInSession(request);
+                ? payOnce(id == null ? UUID.randomUUID().toString() : id)
+                : payInSession();
+    }
+
+    private Request order(@Nullable String name) {
+        return new LedgerRequests.Pay(peer, amount, name, fromReserve || coversSplit, coversSplit);
     }
 
     /** Protocol v3. Without an answer the payment may have been signed, and only its id makes asking again safe. */
-    private int payOnce(ObjectNode request, String name) throws JsonProcessingException {
+    private int payOnce(String name) throws JsonProcessingException {
         String unknown =
                 "it is not known whether the node has paid; to pay at most once, repeat this command with --id "
                         + ShellWord.quoted(name);
@@ -98,7 +100,7 @@ final class NodePayCommand implements Callable<Integer> {
         EndHook ended = EndHook.add(() -> terminal.err().println(unknown));
         JsonNode payment;
         try {
-            payment = ask(request.put("id", name));
+            payment = ask(order(name));
         } catch (InvalidInputException e) {
             if (!wasRunning || !(e.getCause() instanceof IOException)) {
                 throw e;
@@ -137,8 +139,8 @@ final class NodePayCommand implements Callable<Integer> {
     }
 
     /** Protocol v2, where the payee takes a lock. */
-    private int payInSession(ObjectNode request) throws JsonProcessingException, InterruptedException {
-        JsonNode payment = ask(request);
+    private int payInSession() throws JsonProcessingException, InterruptedException {
+        JsonNode payment = ask(order(null));
         String session = payment.path("session").asText();
         String doNotRepeat = "so do not pay again; \"omerta node tx " + session + "\" shows how far it is";
         EndHook ended = EndHook.add(() -> terminal.err().println("the node goes on with this payment, " + doNotRepeat));
@@ -181,16 +183,12 @@ final class NodePayCommand implements Callable<Integer> {
         JsonNode now = payment;
         while (now.path("state").asText().equals(state) && System.nanoTime() - until < 0) {
             Thread.sleep(POLL_MILLIS);
-            now = ask(command("payment").put("session", payment.path("session").asText()));
+            now = ask(new LedgerRequests.Payment(payment.path("session").asText()));
         }
         return now;
     }
 
-    private static ObjectNode command(String name) {
-        return JSON.createObjectNode().put("command", name);
-    }
-
-    private JsonNode ask(JsonNode request) {
+    private JsonNode ask(Request request) {
         return NodeAskCommand.answer(node.folder(), request);
     }
 }

@@ -1,10 +1,10 @@
 package io.omerta.cli.node;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.NodeIdentityOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.LedgerRequests;
+import io.omerta.node.api.Request;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InviteLink;
 import io.omerta.node.service.NodeBackup;
@@ -98,8 +98,7 @@ final class NodeRestoreCommand implements Callable<Integer> {
             throw new InvalidInputException(
                     "--confirm is a later step: restore without it, start the node, and read what \"omerta node status\" says about the risk");
         }
-        ObjectNode request =
-                JsonNodeFactory.instance.objectNode().put("command", "restore").put("confirm", true);
+        Request request = new LedgerRequests.Restore(true);
         NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), false, terminal);
         return CliExit.HELD.code();
     }

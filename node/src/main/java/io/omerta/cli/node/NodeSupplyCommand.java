@@ -1,14 +1,15 @@
 package io.omerta.cli.node;
 
 import com.fasterxml.jackson.databind.JsonNode;
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.LedgerRequests;
+import io.omerta.node.api.Request;
 import io.omerta.scenarios.model.InvalidInputException;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -75,26 +76,20 @@ final class NodeSupplyCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        ObjectNode request = JsonNodeFactory.instance.objectNode();
-        Optional.ofNullable(reserve).ifPresent(amount -> request.put("reserve", amount));
-        Optional.ofNullable(target).ifPresent(amount -> request.put("target", amount));
-        Optional.ofNullable(portion).ifPresent(amount -> request.put("portion", amount));
-        Optional.ofNullable(grant).ifPresent(amount -> request.put("grant", amount));
-        Optional.ofNullable(received).ifPresent(amount -> request.put("received", amount));
+        Request request = new LedgerRequests.Supply(reserve, target, portion, grant, received, confirms);
         if (audited == null) {
-            request.put("command", "supply").put("confirm", confirms);
+
             NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), json, terminal);
             return CliExit.HELD.code();
         }
-        if (confirms || !request.isEmpty()) {
+        if (confirms || Stream.of(reserve, target, portion, grant, received).anyMatch(Objects::nonNull)) {
             throw new InvalidInputException(
                     "--audit only reads another node's chain; change this node's reserve in a separate command");
         }
         if (node.folder().v3().isEmpty()) {
             terminal.err().println("fetching and verifying the chain of " + audited);
         }
-        JsonNode report = NodeAskCommand.answer(
-                node.folder(), request.put("command", "audit").put("peer", audited));
+        JsonNode report = NodeAskCommand.answer(node.folder(), new LedgerRequests.Audit(audited));
         NodeAskCommand.print(report, json, terminal);
         return switch (report.path("verdict").asText()) {
             case "held" -> CliExit.HELD.code();

@@ -1,10 +1,10 @@
 package io.omerta.cli.node;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
-import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.NodeFolderOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.LedgerRequests;
+import io.omerta.node.api.Request;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.util.ArrayList;
 import java.util.List;
@@ -61,12 +61,7 @@ final class NodeWitnessesCommand implements Callable<Integer> {
             throw new InvalidInputException("--replace needs the witnesses to remove, as in --replace laptop");
         }
         node.folder().requireV3("named witnesses");
-        ObjectNode request = JsonNodeFactory.instance
-                .objectNode()
-                .put("command", "witnesses")
-                .put("replace", replaces)
-                .put("abandon_lost_heads", abandons);
-        peers.forEach(request.putArray("peers")::add);
+        Request request = new LedgerRequests.Witnesses(peers, replaces, abandons);
         NodeAskCommand.print(NodeAskCommand.answer(node.folder(), request), json, terminal);
         return CliExit.HELD.code();
     }

@@ -5,6 +5,7 @@ import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.node.PageStart.Outcome;
 import io.omerta.cli.node.PageStart.Stage;
+import io.omerta.node.api.NodeRequests;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.config.FreePorts;
 import io.omerta.node.config.InvalidConfigException;
@@ -20,7 +21,6 @@ import io.omerta.node.page.Call;
 import io.omerta.node.page.PageServer;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.peer.NetworkTerms;
-import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.AgreedTerms;
 import io.omerta.node.service.InviteDetails;
 import io.omerta.node.service.NodeFolder;
@@ -198,7 +198,7 @@ final class SetupPage {
             FreePorts.choose(folder.config());
         }
         if (call.flag("restart") && outcome.stage() == Stage.OLDER) {
-            var unused = NodeAskCommand.answer(folder, DeskClient.command("stop"));
+            var unused = NodeAskCommand.answer(folder, new NodeRequests.Stop());
             NodeAskCommand.awaitEnd(folder);
         }
         return startNode();

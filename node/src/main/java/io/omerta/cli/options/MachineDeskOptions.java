@@ -1,7 +1,9 @@
 package io.omerta.cli.options;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.api.Commands;
 import io.omerta.node.api.NoAnswerException;
+import io.omerta.node.api.Request;
 import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
@@ -31,11 +33,19 @@ public final class MachineDeskOptions {
      * @param say takes a line for each step
      */
     public JsonNode ask(JsonNode command, Consumer<String> say) {
-        return ask(folder(), command, say);
+        return ask(folder(), Commands.read(command), say);
+    }
+
+    public JsonNode ask(Request request) {
+        return ask(request, line -> {});
+    }
+
+    public JsonNode ask(Request request, Consumer<String> say) {
+        return ask(folder(), request, say);
     }
 
     /** The same for the node of any folder. */
-    public static JsonNode ask(NodeFolder folder, JsonNode command, Consumer<String> say) {
+    public static JsonNode ask(NodeFolder folder, Request command, Consumer<String> say) {
         return withClient(folder, client -> client.ask(command, once(say)));
     }
 

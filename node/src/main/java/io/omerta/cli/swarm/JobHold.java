@@ -1,6 +1,7 @@
 package io.omerta.cli.swarm;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.api.JobRequests;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
@@ -36,7 +37,7 @@ final class JobHold implements AutoCloseable {
             while (true) {
                 Thread.sleep(RETRY_MILLIS);
                 try (DeskClient again = DeskClient.open(socket)) {
-                    JsonNode unused = again.ask(DeskClient.command("job_hold").put("id", id), line -> {});
+                    JsonNode unused = again.ask(new JobRequests.HoldJob(id), line -> {});
                     awaitClose(again);
                 } catch (IOException stillDown) {
                     // Asked again in a moment.

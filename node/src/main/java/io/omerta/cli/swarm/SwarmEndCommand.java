@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.api.JobRequests;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -34,9 +34,9 @@ final class SwarmEndCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode job = desk.ask(DeskClient.command("swarm_end").put("id", id));
+        JsonNode job = desk.ask(new JobRequests.EndJob(id));
         if (forget) {
-            JsonNode unused = desk.ask(DeskClient.command("swarm_forget").put("id", id));
+            JsonNode unused = desk.ask(new JobRequests.ForgetJob(id));
         }
         terminal.out()
                 .println("job " + job.path("id").asText() + " is over: " + SwarmResults.done(job) + " of "

@@ -5,6 +5,7 @@ import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
+import io.omerta.node.api.JobRequests;
 import io.omerta.node.rent.socket.DeskClient;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
@@ -34,8 +35,8 @@ final class SwarmListCommand implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        JsonNode jobs =
-                desk.ask(DeskClient.command("swarm_list").put("brief", !json)).path("jobs");
+        JsonNode jobs = desk.ask(json ? new JobRequests.ListJobEnds() : new JobRequests.ListJobs())
+                .path("jobs");
         if (json) {
             terminal.out().println(jobs.toPrettyString());
         } else if (jobs.isEmpty()) {

@@ -4,7 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.api.JobRequests;
 import io.omerta.node.swarm.JobFolder;
 import io.omerta.node.swarm.TaskLog;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -56,10 +56,7 @@ final class SwarmLogsCommand implements Callable<Integer> {
     public Integer call() throws InterruptedException {
         int ends = 0;
         while (true) {
-            JsonNode job = desk.ask(DeskClient.command("swarm_view")
-                    .put("id", id)
-                    .put("ends", ends)
-                    .put("lines", Long.MAX_VALUE));
+            JsonNode job = desk.ask(new JobRequests.ViewJob(id, ends, Long.MAX_VALUE));
             if (task != null && (task < 0 || task >= job.path("tasks").asInt())) {
                 throw new InvalidInputException("there is no task " + task + "; the job has tasks 0 to "
                         + (job.path("tasks").asInt() - 1));

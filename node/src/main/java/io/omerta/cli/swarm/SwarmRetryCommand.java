@@ -4,6 +4,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.Terminal;
+import io.omerta.node.api.Commands;
 import io.omerta.node.rent.socket.DeskClient;
 import java.nio.file.Path;
 import java.util.List;
@@ -62,12 +63,10 @@ final class SwarmRetryCommand implements Callable<Integer> {
             changes.put("stored_inputs", true);
         }
         Optional<Path> inputs = options.pack(changes, desk.folder(), terminal.err()::println);
-        // An older node would ignore all changes but the limit; it refuses job_retry.
-        boolean isPlain = changes.size() == (changes.has("micros_max") ? 1 : 0);
+
         options.addOut(changes);
-        JsonNode job = desk.ask(DeskClient.command(isPlain ? "swarm_retry" : "job_retry")
-                .put("id", id)
-                .setAll(changes));
+        JsonNode job =
+                desk.ask(Commands.read(changes.put("command", "job_retry").put("id", id)));
         inputs.ifPresent(archive -> archive.toFile().delete());
         terminal.err()
                 .println("job " + job.path("id").asText() + ": "

@@ -6,7 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.process.EndHook;
 import io.omerta.cli.terminal.Terminal;
-import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.node.api.JobRequests;
 import io.omerta.node.service.NodeRefusedException;
 import java.nio.file.Path;
 import java.util.List;
@@ -100,7 +100,7 @@ final class SwarmRunCommand implements Callable<Integer> {
             return;
         }
         try {
-            desk.ask(DeskClient.command("swarm_end").put("id", id));
+            desk.ask(new JobRequests.EndJob(id));
             terminal.err()
                     .println("ended; its VMs are released, and finished results are kept: omerta swarm results " + id);
         } catch (NodeRefusedException e) {

@@ -3,7 +3,7 @@ package io.omerta.cli.node;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
-import com.fasterxml.jackson.databind.node.JsonNodeFactory;
+import io.omerta.node.api.NodeRequests;
 import io.omerta.node.peer.GracePeriod;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.store.FileJournal;
@@ -15,9 +15,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 class NodeAskCommandTest {
     private static String refusal(NodeFolder folder) {
-        return assertThrows(
-                        InvalidInputException.class,
-                        () -> NodeAskCommand.answer(folder, JsonNodeFactory.instance.objectNode()))
+        return assertThrows(InvalidInputException.class, () -> NodeAskCommand.answer(folder, new NodeRequests.Status()))
                 .getMessage();
     }
 

@@ -72,8 +72,8 @@ public final class JobRequests {
 
     public record ListJobs() implements Request {}
 
-    /** As {@link ListJobs}, but with the {@code ends} of their tasks after the first so many. */
-    public record ListJobEnds(@Default int ends, @Default boolean brief) implements Request {}
+    /** As {@link ListJobs}, but with the {@code ends} of their tasks . */
+    public record ListJobEnds() implements Request {}
 
     /** @param microsMax 0 takes only free VMs */
     public record StartPool(String line, long microsMax, Rent machine, @Default TaskPlan plan) implements Request {}

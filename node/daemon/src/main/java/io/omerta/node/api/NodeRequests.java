@@ -28,7 +28,9 @@ public final class NodeRequests {
     /** @param session the start of an id */
     public record Tx(@Default String session) implements Request {}
 
-    public record Blocks(@Default("10") int blocks) implements Request {}
+    public record Blocks(@Default("" + Blocks.USUAL) int blocks) implements Request {
+        public static final int USUAL = 10;
+    }
 
     /** @param peer {@code PEER=AMOUNT} */
     public record Trust(String peer) implements Request {}
@@ -43,8 +45,11 @@ public final class NodeRequests {
     public record MemberList() implements Request {}
 
     /** @param hours for which the invite is valid */
-    public record NewInvite(@Default String address, @Default boolean openPort, @Default("168") long hours)
-            implements Request {}
+    public record NewInvite(
+            @Default String address, @Default boolean openPort, @Default("" + NewInvite.USUAL_HOURS) long hours)
+            implements Request {
+        public static final long USUAL_HOURS = 168;
+    }
 
     /** @param peer {@code PEER=NAME} */
     public record Name(String peer) implements Request {}

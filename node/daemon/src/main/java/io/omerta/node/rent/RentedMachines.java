@@ -49,7 +49,7 @@ public final class RentedMachines implements AutoCloseable {
 
     /** Who rents out at which price: the fields of {@code omerta machine offers --json}. */
     public JsonNode offers() throws IOException {
-        return DeskClient.ask(socket, DeskClient.command("offers")).path("offers");
+        return DeskClient.ask(socket, new VmRequests.Offers(null)).path("offers");
     }
 
     /** What is rented, and what it has cost: the fields of {@code omerta machine list --json}. */
@@ -59,13 +59,13 @@ public final class RentedMachines implements AutoCloseable {
 
     /** The stored images, each with {@code name} and {@code bytes}. */
     public JsonNode images() throws IOException {
-        return DeskClient.ask(socket, DeskClient.command("images")).path("images");
+        return DeskClient.ask(socket, new VmRequests.Images()).path("images");
     }
 
     /** The key of a reachable provider that is given by its name or the start of an id; empty if the node cannot tell. */
     @API(status = API.Status.INTERNAL)
     public String providerKey(String nameOrId) throws IOException {
-        return DeskClient.ask(socket, DeskClient.command("provider").put("name", nameOrId))
+        return DeskClient.ask(socket, new VmRequests.Provider(nameOrId))
                 .path("provider")
                 .asText();
     }
@@ -227,12 +227,7 @@ public final class RentedMachines implements AutoCloseable {
      * @return the port of this computer
      */
     public int forward(String id, int localPort, int machinePort) throws IOException {
-        return DeskClient.ask(
-                        socket,
-                        DeskClient.command("forward")
-                                .put("id", id)
-                                .put("local_port", localPort)
-                                .put("machine_port", machinePort))
+        return DeskClient.ask(socket, new VmRequests.Forward(id, machinePort, localPort))
                 .path("port")
                 .asInt();
     }
@@ -246,12 +241,7 @@ public final class RentedMachines implements AutoCloseable {
      */
     public JsonNode extend(String id, long seconds, long microsPerHourMax, Consumer<String> say) throws IOException {
         try (DeskClient client = DeskClient.open(socket)) {
-            return client.ask(
-                    DeskClient.command("extend")
-                            .put("id", id)
-                            .put("seconds", seconds)
-                            .put("micros_per_hour_max", microsPerHourMax),
-                    say);
+            return client.ask(new VmRequests.Extend(id, seconds, microsPerHourMax), say);
         }
     }
 
@@ -261,7 +251,7 @@ public final class RentedMachines implements AutoCloseable {
         if (line != null) {
             line.hangUp();
         }
-        JsonNode unused = DeskClient.ask(socket, DeskClient.command("release").put("id", id));
+        JsonNode unused = DeskClient.ask(socket, new VmRequests.Release(id));
     }
 
     /** Ends the connections; the machines stay rented. */

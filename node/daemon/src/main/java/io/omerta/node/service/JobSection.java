@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
+import io.omerta.node.api.JobRequests;
 import io.omerta.node.ops.StatusPage;
 import io.omerta.node.rent.socket.DeskClient;
 import java.io.IOException;
@@ -56,8 +57,7 @@ final class JobSection {
 
     private static JsonNode jobs(Path socket) {
         try {
-            return DeskClient.ask(socket, DeskClient.command("swarm_list").put("ends", Integer.MAX_VALUE))
-                    .path("jobs");
+            return DeskClient.ask(socket, new JobRequests.ListJobs()).path("jobs");
         } catch (IOException starting) {
             return MissingNode.getInstance();
         }

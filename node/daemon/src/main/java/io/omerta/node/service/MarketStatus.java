@@ -2,6 +2,7 @@ package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.ops.StatusPage;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.protocol.job.Ranking;
@@ -116,7 +117,7 @@ final class MarketStatus {
 
     private List<List<String>> ask() {
         try {
-            return DeskClient.ask(node.folder().machineSocket(), DeskClient.command("offers"))
+            return DeskClient.ask(node.folder().machineSocket(), new VmRequests.Offers(null))
                     .path("offers")
                     .valueStream()
                     .sorted(Comparator.comparingInt(offer -> offer.path("rank").asInt()))

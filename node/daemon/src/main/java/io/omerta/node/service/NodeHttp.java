@@ -1,6 +1,7 @@
 package io.omerta.node.service;
 
 import com.fasterxml.jackson.databind.JsonNode;
+import io.omerta.node.api.VmRequests;
 import io.omerta.node.config.ConfigKey;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.link.AddressText;
@@ -107,7 +108,7 @@ final class NodeHttp {
 
     private static List<List<String>> noticesAndQueue(RunningNode node) {
         try {
-            JsonNode answer = DeskClient.ask(node.folder().machineSocket(), DeskClient.command("rented_out"));
+            JsonNode answer = DeskClient.ask(node.folder().machineSocket(), new VmRequests.RentedOut());
             return RentedOutText.lines(answer, node.names()::text).stream()
                     .map(List::of)
                     .toList();

@@ -57,9 +57,7 @@ final class SwarmCommands {
                         JobRequests.ViewJob.class,
                         request -> views.of(find(request.id()), request.ends(), request.lines()))
                 .prompt(JobRequests.ListJobs.class, request -> views.list(jobs.all(), Integer.MAX_VALUE))
-                .prompt(
-                        JobRequests.ListJobEnds.class,
-                        request -> views.list(jobs.all(), request.brief() ? Integer.MAX_VALUE : request.ends()))
+                .prompt(JobRequests.ListJobEnds.class, request -> views.list(jobs.all(), 0))
                 .prompt(
                         JobRequests.JobOutcome.class,
                         request -> JobViews.outcome(
