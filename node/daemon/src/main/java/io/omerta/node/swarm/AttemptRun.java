@@ -169,10 +169,6 @@ final class AttemptRun {
     private Result collect(Symptoms symptoms) throws IOException {
         String outputs = files.collect(machine, attempt, files.createFolder(attempt), say);
         String checkpoint = symptoms.exitCode() == 0 || isFresh ? "" : fetchCheckpoint(false);
-        if (symptoms.hidesAKill()) {
-            say.accept(
-                    "it exited with 0, but the VM ran out of memory and killed a process; check the result, and raise --memory");
-        }
         String problem = Stream.of(symptoms.problem(), outputs, checkpoint)
                 .filter(each -> !each.isEmpty())
                 .collect(Collectors.joining("; "));

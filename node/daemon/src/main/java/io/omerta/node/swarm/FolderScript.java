@@ -99,7 +99,7 @@ final class FolderScript {
                             .formatted(quoted("./" + plan.checkpoint())));
         }
         // Until here the folder may hold half a checkpoint, which must not replace the whole one.
-        return script + ": >\"$OMERTA_TASK_DIR.started\"\n" + limited("sh -c " + exports + "\"$2\"");
+        return script + ": >\"$OMERTA_TASK_DIR.started\"\n" + limited("sh -ec " + exports + "\"$2\"");
     }
 
     /** Replaces the shell by a command. The VM enforces the time limit itself, since the node may be offline. */

@@ -18,7 +18,7 @@ record Symptoms(int exitCode, List<String> words) {
                 : limit();
     }
 
-    /** A full disk counts whatever the exit status is: many programs do not notice that their files are cut short. */
+    /** A full disk and a kill for memory count whatever the exit status is: many programs notice neither. */
     private Cause limit() {
         if (words.contains("full") || words.contains("cut")) {
             return Cause.DISK;
@@ -26,12 +26,7 @@ record Symptoms(int exitCode, List<String> words) {
         if (exitCode == KILLED && words.contains("late")) {
             return Cause.TASK_TIME;
         }
-        return exitCode != 0 && words.contains("oom") ? Cause.MEMORY : Cause.NONE;
-    }
-
-    /** Whether the command reports success although the kernel has killed a process. */
-    boolean hidesAKill() {
-        return exitCode == 0 && words.contains("oom");
+        return words.contains("oom") ? Cause.MEMORY : Cause.NONE;
     }
 
     /** The limit that was reached and the option that raises it, or an empty text. */

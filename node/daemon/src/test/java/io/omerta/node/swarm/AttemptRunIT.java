@@ -146,6 +146,29 @@ class AttemptRunIT {
     }
 
     @Test
+    void aScriptStopsAtItsFirstFailedLine() throws IOException {
+        AttemptRun.Result result = finish(task("echo 1 >a; false || true\n(exit 7)\necho 2 >b", "{'outputs':['?']}"));
+
+        assertEquals(7, result.exitCode());
+        assertEquals("a=2", outputs());
+    }
+
+    /** The stand-in for grep shows the kernel's count of kills, which the task raises. */
+    @Test
+    void aKillForMemoryFailsATaskThatExitsWithZero() throws IOException {
+        vm.run("""
+                rm bin/grep; echo 'oom_kill 0' >kills
+                printf '#!/bin/sh\\n[ "$2" != ^oom_kill ] || exec cat "$HOME/kills"\\nexec busybox grep "$@"' >bin/grep
+                chmod +x bin/grep""");
+        assertEquals("", finish(task("[ $OMERTA_TASK = 0 ] || echo 'oom_kill 1' >~/kills", "{}")).problem());
+
+        AttemptRun.Result killed = finish(follow(SECOND));
+
+        assertEquals(0, killed.exitCode());
+        assertEquals("the VM ran out of memory; raise --memory", killed.problem());
+    }
+
+    @Test
     void outputsSurviveAConnectionThatBreaksAnywhere() throws IOException {
         AttemptRun run = task("echo 1 >a; head -c 9000 /dev/zero >b", "{'outputs':['a','b']}");
         for (int bytes : new int[] {5, 14, 300, 1026, 1538, 6000, 10_754}) {
