@@ -87,7 +87,10 @@ class ProviderSummary:
 
 @dataclass(frozen=True)
 class JobStatus:
-    """`state` is running, done or ended. `results` is in task order; `events` has the latest messages and warnings."""
+    """`state` is running, done or ended. `results` is in task order; `events` has the latest messages and warnings.
+
+    `stopped_because` says why a job has ended by itself with tasks left, as at its budget.
+    """
 
     state: str
     tasks: int
@@ -96,6 +99,7 @@ class JobStatus:
     results: list[TaskResult]
     providers: list[ProviderSummary]
     events: list[str]
+    stopped_because: str = ""
 
     @property
     def succeeded(self) -> bool:
@@ -144,7 +148,8 @@ class Job:
             for each in view["providers"]
         ]
         credits = Decimal(view["credits"])
-        return JobStatus(view["state"], view["tasks"], credits, view["waiting_for"], results, providers, view["lines"])
+        state, tasks, why = view["state"], view["tasks"], view.get("stopped_because", "")
+        return JobStatus(state, tasks, credits, view["waiting_for"], results, providers, view["lines"], why)
 
     def wait(self, timeout: float | None = None) -> JobStatus:
         """Wait until the job is over. After `timeout` seconds, raise TimeoutError and leave it running."""

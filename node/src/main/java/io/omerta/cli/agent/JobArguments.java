@@ -61,7 +61,7 @@ final class JobArguments {
                         "minutes",
                         1,
                         MachineTools.MINUTES_MAX,
-                        "Rent and renew VMs in steps of this length, which the sum must cover (default: 15).")
+                        "Rent and renew VMs in steps of this length. Shorter steps let the sum pay for more VMs at once (default: 15).")
                 .optionalNumber(
                         "tries", 1, 100, "How many lost VMs end a task (default: 3, and more while it makes progress).")
                 .optionalTexts(

@@ -231,6 +231,11 @@ final class JobTools {
         if (view.has("waiting_since")) {
             answer.set("waiting_since", view.get("waiting_since"));
         }
+        if (isOver(view) && view.path("ends").size() < view.path("tasks").asInt()) {
+            String why = view.path("stopped_because").asText();
+            answer.put("unfinished", view.path("tasks").asInt() - view.path("ends").size())
+                    .put("error", (why.isEmpty() ? "the job was ended" : why) + "; swarm_retry runs the unfinished tasks");
+        }
         List<JsonNode> failed = view.path("ends")
                 .valueStream()
                 .filter(end -> end.path("exit_code").asInt() != 0

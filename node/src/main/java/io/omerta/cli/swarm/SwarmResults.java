@@ -273,6 +273,9 @@ final class SwarmResults {
         tell(failed, "failed");
         tell(missing, "brought no result");
         tell(twice, "may have run more than once");
+        if (!view.path("stopped_because").asText().isEmpty()) {
+            terminal.err().println("stopped: " + DeskClient.printable(view.path("stopped_because").asText()));
+        }
         keepPartial(view, missing);
         if (outputs != null) {
             terminal.err().println("output files: " + outputs.resolve("TASK"));

@@ -171,11 +171,11 @@ class ReservedLockTest {
     }
 
     @Test
-    void aLockForLessThanTenMinutesIsTurnedAway() throws InterruptedException {
+    void aLockForLessThanAMinuteIsTurnedAway() throws InterruptedException {
         Request small = new Request(4, 1).reservedAt(6 * CREDIT);
-        small.begin(CREDIT - 1, 6 * CREDIT);
+        small.begin(CREDIT / 10 - 1, 6 * CREDIT);
 
-        await(() -> log.stream().anyMatch(line -> line.endsWith("is refused: it pays for less than ten minutes"))
+        await(() -> log.stream().anyMatch(line -> line.endsWith("is refused: it pays for less than a minute"))
                 || small.payment.standing(small.session).stage() != Payment.Stage.LOCKING);
         assertEquals(
                 Payment.Stage.LOCKING, small.payment.standing(small.session).stage());

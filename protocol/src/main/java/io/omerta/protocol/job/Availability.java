@@ -50,7 +50,7 @@ final class Availability {
             boolean isAvailable = provider.load() > 0
                     || (offer != null
                             && offer.free() > 0
-                            && offer.micros() <= freeMicros
+                            && offer.leastMicros() <= freeMicros
                             && !offer.record().isPaused(board.nowMillis));
             provider.unavailableSinceMillis =
                     isAvailable ? Provider.NEVER : Math.min(provider.unavailableSinceMillis, board.nowMillis);
@@ -82,7 +82,7 @@ final class Availability {
         for (Provider provider : board.providers.values()) {
             boolean isExpected = provider.hasOffered
                     && provider.refusalsInARow < REFUSALS_MAX
-                    && provider.offer.micros() <= board.settings.microsMax()
+                    && provider.offer.leastMicros() <= board.settings.microsMax()
                     && provider.absentSinceMillis > board.nowMillis - board.ticks(absentTicks.applyAsLong(provider))
                     && provider.unavailableSinceMillis > board.nowMillis - board.ticks(busyTicks);
             if ((provider.vms > 0 || isExpected) && !provider.isOutvoted && suits.test(provider)) {

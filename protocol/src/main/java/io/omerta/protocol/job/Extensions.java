@@ -8,6 +8,9 @@ final class Extensions {
     private static final long AGAIN_MILLIS = 20_000;
     private static final long STEP_SECONDS_MIN = 60;
 
+    /** Only a VM's first lock bounds its cost. After a renewal the provider may also take what is paid ahead. */
+    private static final long AHEAD_SECONDS = 60;
+
     private final Board board;
     private final boolean isOn;
     private long longestTaskMillis;
@@ -35,7 +38,7 @@ final class Extensions {
         long microsPerSecond = (vm.microsPerHour + 3_599) / 3_600;
         long seconds = Math.min(
                 Math.max(board.settings.vmSeconds(), STEP_SECONDS_MIN),
-                microsPerSecond == 0 ? Long.MAX_VALUE : board.freeMicros() / microsPerSecond);
+                microsPerSecond == 0 ? Long.MAX_VALUE : board.freeMicros() / microsPerSecond - AHEAD_SECONDS);
         if (!isOn) {
             answered(
                     vm,

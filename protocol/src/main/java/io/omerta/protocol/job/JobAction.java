@@ -8,7 +8,7 @@ public sealed interface JobAction {
     /** Answer with {@link JobEvent.Offers}. */
     record AskOffers() implements JobAction {}
 
-    /** Answer with {@link JobEvent.Rented} or {@link JobEvent.NotRented}. */
+    /** Rent a VM for the job's time, or for as long as the amount pays. Answer with {@link JobEvent.Rented} or {@link JobEvent.NotRented}. */
     record Rent(String provider, long microsMax) implements JobAction {}
 
     /** Answer with {@link JobEvent.Extended}. */

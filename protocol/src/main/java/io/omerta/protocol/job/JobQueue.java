@@ -61,7 +61,7 @@ public final class JobQueue {
      *
      * @param demand equal for jobs that ask the same providers for the same VMs
      * @param offers that suit the demand
-     * @param microsMax the dearest VM for which it starts
+     * @param microsMax the most that its shortest rental may cost
      * @param useless providers that can take none of its waiting tasks
      * @param reserving providers whose offers do not show its latest rental yet
      */
@@ -97,7 +97,7 @@ public final class JobQueue {
 
         private List<VmOffer> affordable() {
             return useful().stream()
-                    .filter(offer -> offer.micros() <= microsMax)
+                    .filter(offer -> offer.leastMicros() <= microsMax)
                     .toList();
         }
     }

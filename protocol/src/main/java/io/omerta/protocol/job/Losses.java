@@ -33,7 +33,7 @@ final class Losses {
         board.rateWork(vm);
         List<Attempt> attempts = board.release(vm);
         if (!attempts.isEmpty()) {
-            charge(attempts.get(0), hasRunOut); // the others only waited there
+            charge(attempts.get(0), hasRunOut, why); // the others only waited there
         }
         attempts.forEach(attempt -> outcomes.review(attempt.task));
         String again = attempts.stream()
@@ -47,12 +47,12 @@ final class Losses {
     /** The owner wants fewer VMs. */
     void dismiss(Vm vm) {
         for (Attempt attempt : board.release(vm)) {
-            useTry(attempt);
+            useTry(attempt, "the job was to have fewer VMs");
             outcomes.review(attempt.task);
         }
     }
 
-    private void charge(Attempt attempt, boolean hasRunOut) {
+    private void charge(Attempt attempt, boolean hasRunOut, String why) {
         Task task = attempt.task;
         Vm vm = attempt.vm;
         boolean isOwnFault = vm.isGone || (hasRunOut && wasNeglected(vm));
@@ -65,7 +65,7 @@ final class Losses {
         if (hasRunOut && !isOwnFault && vm.tasksEnded == 0 && task.checkpointBy.isEmpty()) {
             giveUp(attempt, "it outlasted a VM's whole --time; raise --time, or allow renewal with a sufficient --sum");
         } else {
-            useTry(attempt);
+            useTry(attempt, hasRunOut ? "its time ran out; raise --time" : why);
         }
     }
 
@@ -94,9 +94,9 @@ final class Losses {
                 : availability.offering().stream().allMatch(other -> other.offer.micros() == 0);
     }
 
-    private void useTry(Attempt attempt) {
+    private void useTry(Attempt attempt, String why) {
         if (++attempt.task.triesUsed >= board.settings.tries()) {
-            giveUp(attempt, "");
+            giveUp(attempt, "it has no try left, and its last VM was lost: " + why);
         }
     }
 

@@ -5,6 +5,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.List;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 
 /** Rents VMs for the waiting tasks within the spending limit, spreads them over providers, and backs off from those that fail. */
@@ -77,9 +78,9 @@ final class Renting {
                 }
             }
             if (!rent(constraint, wanted, ranking)) {
-                isTooDear |= candidates(constraint, Long.MAX_VALUE).findAny().isPresent();
+                isTooDear |= candidates(constraint).findAny().isPresent();
                 waitingFor = isTooDear
-                        ? "another VM may cost more than is left of the spending limit, since all of its --time counts"
+                        ? "the rest of the spending limit pays for no further VM"
                         : whyNone(constraint);
             }
         }
@@ -96,7 +97,7 @@ final class Renting {
                 && availability.offering().stream()
                         .noneMatch(provider -> provider.offer.free() > 0
                                 && !isUseless(provider)
-                                && (provider.offer.micros() <= board.freeMicros() || !waitsForCheaper()));
+                                && (provider.offer.leastMicros() <= board.freeMicros() || !waitsForCheaper()));
     }
 
     boolean isUseless(Provider provider) {
@@ -124,22 +125,33 @@ final class Renting {
     /** False if there are too few offers. */
     private boolean rent(Constraint constraint, int wanted, Ranking<VmOffer> ranking) {
         for (int i = 0; i < wanted && board.hasRoom(); i++) {
-            Provider best = candidates(constraint, board.freeMicros())
+            Provider best = candidates(constraint)
+                    .filter(affordable())
                     .min(preference(ranking))
                     .orElse(null);
             if (best == null) {
                 return false;
             }
-            best.renting.add(best.offer.micros());
-            board.act(new JobAction.Rent(best.id, best.offer.micros()));
+            long micros = Math.min(best.offer.micros(), board.freeMicros());
+            best.renting.add(micros);
+            board.act(new JobAction.Rent(best.id, micros));
         }
         return true;
     }
 
-    private Stream<Provider> candidates(Constraint constraint, long microsMax) {
+    /**
+     * A job without a VM takes one for as long as the rest of its limit pays. Further VMs need their whole time: shared among many, a
+     * limit could end every task before its result.
+     */
+    private Predicate<Provider> affordable() {
+        long freeMicros = board.freeMicros();
+        boolean isFirst = board.vms.isEmpty() && board.renting() == 0;
+        return provider -> (isFirst ? provider.offer.leastMicros() : provider.offer.micros()) <= freeMicros;
+    }
+
+    private Stream<Provider> candidates(Constraint constraint) {
         return availability.offering().stream()
                 .filter(provider -> provider.offer.free() > provider.renting.size()
-                        && provider.offer.micros() <= microsMax
                         && isWelcome(constraint, provider));
     }
 
@@ -155,11 +167,11 @@ final class Renting {
 
     /** The full providers at which the job would rent a VM now. */
     List<String> awaited() {
-        long freeMicros = board.freeMicros();
+        Predicate<Provider> affordable = affordable();
         List<Constraint> constraints = wantsMore() ? board.constraints() : List.of();
         return availability.offering().stream()
                 .filter(provider -> provider.offer.free() == 0
-                        && provider.offer.micros() <= freeMicros
+                        && affordable.test(provider)
                         && constraints.stream().anyMatch(constraint -> isWelcome(constraint, provider)))
                 .map(provider -> provider.id)
                 .toList();
@@ -184,7 +196,7 @@ final class Renting {
     boolean hasReplacement() {
         return !board.hasRoom()
                 && board.waiting() > board.renting()
-                && candidates(board.constraints().get(0), board.freeMicros())
+                && candidates(board.constraints().get(0)).filter(affordable())
                         .anyMatch(provider -> !isSuspect(provider));
     }
 
@@ -226,7 +238,7 @@ final class Renting {
         return board.vms.isEmpty()
                 && board.renting() == 0
                 && !waitsForCheaper()
-                && !availability.anyUsable(provider -> provider.offer.micros() <= freeMicros
+                && !availability.anyUsable(provider -> provider.offer.leastMicros() <= freeMicros
                         && board.constraints().stream().anyMatch(constraint -> rerouting.suits(constraint, provider)));
     }
 

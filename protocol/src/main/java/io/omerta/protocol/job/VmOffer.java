@@ -7,13 +7,15 @@ import io.omerta.protocol.risk.Risk;
  *
  * @param name of the provider in messages
  * @param free VMs that it would rent out now; may be 0
- * @param micros the most that one of them costs without an extension
+ * @param micros the most that one of them costs for the job's whole time, without an extension
+ * @param leastMicros what the shortest rental may cost
  */
 public record VmOffer(
         String provider,
         String name,
         long free,
         long micros,
+        long leastMicros,
         boolean isAccelerated,
         ProviderRecord record,
         boolean isAdmitted,
@@ -54,7 +56,7 @@ public record VmOffer(
             boolean isAccelerated,
             ProviderRecord record,
             boolean isAdmitted) {
-        this(provider, name, free, micros, isAccelerated, record, isAdmitted, Risk.NONE);
+        this(provider, name, free, micros, micros, isAccelerated, record, isAdmitted, Risk.NONE);
     }
 
     /** In a network without a member list. */

@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.protocol.job.JobSettings.Option;
 import io.omerta.protocol.rental.Notice;
+import io.omerta.protocol.risk.Risk;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -266,7 +267,7 @@ final class FakeHost {
                 waitForTurns();
             });
         } else if (action instanceof JobAction.Rent rent) {
-            rent(provider(rent.provider()));
+            rent(provider(rent.provider()), rent.microsMax());
         } else if (action instanceof JobAction.Extend extend) {
             answer(2_000, () -> guest(extend.vm()).ifPresent(guest -> {
                 guest.seconds += extend.seconds();
@@ -382,14 +383,17 @@ final class FakeHost {
                         provider.id,
                         free,
                         provider.microsPerSecond * vmSeconds,
+                        provider.microsPerSecond * Math.min(60, vmSeconds),
                         provider.isAccelerated,
-                        provider.record));
+                        provider.record,
+                        true,
+                        Risk.NONE));
             }
         }
         return offers;
     }
 
-    private void rent(FakeProvider provider) {
+    private void rent(FakeProvider provider, long micros) {
         if (provider.places != null && provider.places.free(this) == 0) {
             answer(100, () -> tell(new JobEvent.NotRented(provider.id, false, "it is taken")));
             return;
@@ -397,7 +401,7 @@ final class FakeHost {
         Guest guest = new Guest();
         guest.id = name + provider.id + "-" + ++provider.rentals;
         guest.provider = provider;
-        guest.seconds = vmSeconds;
+        guest.seconds = provider.microsPerSecond == 0 ? vmSeconds : Math.min(vmSeconds, micros / provider.microsPerSecond);
         guests.put(guest.id, guest);
         assertTrue(guests.size() <= vmsMax, "no more VMs than allowed");
         if (provider.places != null) {

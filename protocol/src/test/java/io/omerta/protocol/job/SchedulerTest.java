@@ -203,6 +203,29 @@ class SchedulerTest {
     }
 
     @Test
+    void aLimitBelowTheWholeTimeOfAVmBuysAShorterOne() {
+        host.microsMax = 15 * 60 * a.microsPerSecond;
+        host.run();
+        assertEquals(List.of(12L, 1), List.of(host.right(), a.rentals));
+    }
+
+    @Test
+    void aJobStopsOnlyWhenItsLimitIsSpent() {
+        host.microsMax = 330 * a.microsPerSecond;
+        host.run();
+        assertTrue(host.isOutOfMoney);
+        assertEquals(5, host.right());
+    }
+
+    @Test
+    void aTaskWithoutATryLeftSaysWhatBecameOfItsVm() {
+        host.options.remove(Option.SPARE_TRIES);
+        a.lifeMillis = 30_000;
+        host.run();
+        assertEquals(12, problems("its last VM was lost: "));
+    }
+
+    @Test
     void aQueuedJobWaitsForAnOfferThatItCanAfford() {
         host.microsMax = 0;
         host.provider("friend").microsPerSecond = 0;

@@ -36,6 +36,7 @@ class RiskBudgetTest {
                         "",
                         1,
                         micros.applyAsInt(i),
+                        0,
                         false,
                         ProviderRecord.NONE,
                         true,

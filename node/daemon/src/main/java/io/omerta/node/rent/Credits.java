@@ -1,5 +1,7 @@
 package io.omerta.node.rent;
 
+import java.math.BigInteger;
+
 /** What time costs. */
 public final class Credits {
     public static final long MICROS = 1_000_000;
@@ -7,6 +9,14 @@ public final class Credits {
     private static final long HOUR_SECONDS = 3_600;
 
     private Credits() {}
+
+    /** The whole seconds that an amount pays for, at a price above 0. */
+    public static long seconds(long microsPerHour, long micros) {
+        return BigInteger.valueOf(micros)
+                .multiply(BigInteger.valueOf(HOUR_SECONDS))
+                .divide(BigInteger.valueOf(microsPerHour))
+                .longValueExact();
+    }
 
     /** What a time costs, rounded up; more than anybody has where that cannot be counted. */
     public static long price(long microsPerHour, long seconds) {

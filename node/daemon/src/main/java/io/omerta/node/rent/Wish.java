@@ -85,6 +85,12 @@ public record Wish(
         return new Wish(from, image, size, seconds, microsPerHour, allow, network, mayLeave, start);
     }
 
+    /** The same for another time. */
+    @API(status = API.Status.INTERNAL)
+    public Wish lasting(long otherSeconds) {
+        return new Wish(from, image, size, otherSeconds, microsPerHourMax, allow, network, mayLeave, start);
+    }
+
     /** The same for a job, whose machines share a private network. */
     @API(status = API.Status.INTERNAL)
     public Wish in(JobOrder job) {

@@ -17,9 +17,14 @@ public interface Fleet {
      *
      * @param free machines that it would rent out now
      * @param micros most that one of them costs
+     * @param leastMicros what the shortest rental may cost
      * @param isAccelerated whether its VMs are not emulated
      */
-    record Place(PeerId provider, long free, long micros, boolean isAccelerated) {
+    record Place(PeerId provider, long free, long micros, long leastMicros, boolean isAccelerated) {
+        public Place(PeerId provider, long free, long micros, boolean isAccelerated) {
+            this(provider, free, micros, micros, isAccelerated);
+        }
+
         public Place(PeerId provider, long free, long micros) {
             this(provider, free, micros, false);
         }
@@ -141,7 +146,7 @@ public interface Fleet {
      */
     Machine rent(PeerId provider, Consumer<String> say) throws IOException;
 
-    /** The same, unless the price has risen beyond what the job has reckoned with. For a fleet whose prices change. */
+    /** The same for no longer than an amount pays. For a fleet whose prices or times vary. */
     default Machine rent(PeerId provider, long microsMax, Consumer<String> say) throws IOException {
         return rent(provider, say);
     }

@@ -87,6 +87,7 @@ public final class Job implements AutoCloseable {
 
     static final int FAILURES_MAX = 5;
     static final String ENDED_FILE = "ended";
+    private static final String OUT_OF_MONEY = "the rest of the spending limit pays for no VM";
 
     private final JobOrder order;
     private final Fleet fleet;
@@ -309,9 +310,9 @@ public final class Job implements AutoCloseable {
         } else if (action instanceof JobAction.Say say) {
             tell(say.line());
         } else if (action instanceof JobAction.OutOfMoney) {
-            store.markEnded();
+            store.markEnded(OUT_OF_MONEY);
             unwanted = true;
-            tell("the rest of the spending limit pays for no VM"
+            tell(OUT_OF_MONEY
                     + (isPool()
                             ? ""
                             : "; to run the remaining tasks: omerta swarm retry " + order.id() + " --sum CREDITS"));
@@ -360,7 +361,7 @@ public final class Job implements AutoCloseable {
         cannotUnpack.add(provider);
         if (cannotUnpack.containsAll(market.offering())
                 && workers.values().stream().map(Worker::provider).allMatch(cannotUnpack::contains)) {
-            end();
+            end(why);
         }
     }
 
@@ -518,9 +519,13 @@ public final class Job implements AutoCloseable {
     }
 
     /** Ends it: its machines are given back, and what they have not finished is lost. */
-    public synchronized void end() throws IOException {
+    public void end() throws IOException {
+        end("");
+    }
+
+    private synchronized void end(String why) throws IOException {
         if (state() == State.RUNNING) {
-            store.markEnded();
+            store.markEnded(why);
             unwanted = true;
             report(new JobEvent.Cancelled());
             List.copyOf(workers.values()).forEach(this::release); // even if a full disk holds the actions up

@@ -91,8 +91,8 @@ final class JobStarter {
         return switch (verdict) {
             case LOADED, START, NO_OFFER -> "";
             case NO_OTHER_PROVIDER -> JobQueue.SECOND_PROVIDER;
-            case TOO_DEAR -> "every suitable VM may cost more than the spending limit, since all of its --time counts;"
-                    + " the job waits for a cheaper offer, or you can end it and retry with a higher --sum or a shorter --time";
+            case TOO_DEAR -> "the spending limit pays for no minute of any suitable VM;"
+                    + " the job waits for a cheaper offer, or you can end it and retry with a higher --sum";
             case TAKEN -> "all suitable VMs are taken; the job waits until their consumers release one, and this node's"
                     + " earlier jobs come first";
             case BEHIND -> "another job of this node gets the next VM first; \"omerta swarm list\" shows the order, and"

@@ -122,8 +122,18 @@ final class JobStore implements Closeable {
         return Files.exists(folder.resolve(Job.ENDED_FILE));
     }
 
-    void markEnded() throws IOException {
-        DurableFile.write(folder.resolve(Job.ENDED_FILE), "");
+    /** @param why is empty if the owner has ended the job */
+    void markEnded(String why) throws IOException {
+        DurableFile.write(folder.resolve(Job.ENDED_FILE), why);
+    }
+
+    /** What {@link #markEnded} was told; empty also for a job that is not ended. */
+    static String whyEnded(Path folder) {
+        try {
+            return Files.readString(folder.resolve(Job.ENDED_FILE));
+        } catch (IOException notEnded) {
+            return "";
+        }
     }
 
     /** Keeps a retry from reusing the unverified results of some tasks. Their files stay until new ones arrive. */

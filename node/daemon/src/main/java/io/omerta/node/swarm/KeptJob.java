@@ -144,6 +144,11 @@ public final class KeptJob {
         return loaded != null ? loaded.state() : summary.state();
     }
 
+    /** Why it has ended by itself with tasks left, or an empty text. */
+    public String stoppedBecause() {
+        return state() == Job.State.ENDED ? JobStore.whyEnded(folder) : "";
+    }
+
     /** The sum of its receipts. */
     public Fleet.Cost cost() {
         return fleet().cost();

@@ -29,14 +29,15 @@ public record TaskEnd(
     }
 
     static TaskEnd of(TaskState state, TaskResult end) {
+        boolean isGivenUp = end.kind() == TaskResult.Kind.GIVEN_UP;
         return new TaskEnd(
                 state.task(),
                 end.vm(),
                 end.exitCode(),
                 end.millis() / 1e3,
                 state.begun(),
-                end.kind() == TaskResult.Kind.GIVEN_UP,
-                end.problem(),
+                isGivenUp,
+                isGivenUp && end.problem().isEmpty() ? "its VMs were lost" : end.problem(), // as earlier releases stored it
                 end.provider());
     }
 

@@ -17,6 +17,17 @@ function state(job) {
   return job.state === 'ended' ? ['off', 'Stopped'] : job.failed ? ['bad', `${count(job.failed, 'task')} failed`] : ['good', 'Finished'];
 }
 
+/** The list shows the first line of a script. @param {string} text @param {boolean} isOpened */
+function script(text, isOpened) {
+  const [first, ...rest] = text.trim().split('\n');
+  if (!isOpened) {
+    return element('code.command', {}, first + (rest.length > 0 ? ' …' : ''));
+  }
+  return rest.length > 0 ? element('pre', {'tabindex': 0, 'role': 'group', 'aria-label': 'Script'}, text) : element('code', {}, text);
+}
+
+const logBoxes = () => [...byId('logs').querySelectorAll('pre')];
+
 /** @param {Job} job @param {boolean} isOpened */
 function card(job, isOpened) {
   const [colour, word] = state(job);
@@ -24,10 +35,11 @@ function card(job, isOpened) {
   return element('div.card', {'data-key': job.id},
     element('div.stack.tight', {},
       element('div.row.spread', {}, element('h2', {}, 'Job ' + job.id), element('span.dot.' + colour, {}, word)),
-      element(isOpened ? 'code' : 'code.command', {}, command(job.command)),
+      script(command(job.command), isOpened),
       runs && element('progress', {'max': job.tasks, 'value': job.done, 'aria-label': 'Tasks that have ended'}),
       element('p.hint', {}, `${job.done} of ${count(job.tasks, 'task')} ended${runs ? `, ${job.running} running` : ''}. ${credits(job.credits)} credits. Started ${time(job.since)}.`),
-      runs && job.waiting_for && element('p.hint', {}, withCommands(sentence(job.waiting_for)))),
+      runs && job.waiting_for && element('p.hint', {}, withCommands(sentence(job.waiting_for))),
+      job.stopped_because && element('p.problem', {}, withCommands(sentence(job.stopped_because)))),
     element('div.row', {},
       !isOpened && element('a.button', {href: '#jobs/' + job.id}, 'Logs'),
       job.done > 0 && button('', 'results', 'Download results', job.id),
@@ -41,6 +53,7 @@ function drawJob(job) {
       element('ul.list', {}, job.failures.map(end => finding('bad', `Task ${end.task}: ${end.problem || 'exit status ' + end.exit_code}`))),
       (job.failed ?? 0) > job.failures.length && element('p.hint', {}, 'The results list all of them in tasks.csv.')));
   const isTask = /^\d*$/.test(task.value.trim()) && Number(task.value) < job.tasks;
+  const scrolledBack = logBoxes().filter(box => box.scrollHeight - box.scrollTop - box.clientHeight > 2);
   show('logs', job.logs.length === 0 && (isTask ? element('p.quiet', {}, job.state === 'running' ? 'No output yet.' : 'No output.')
     : element('p.problem', {}, `This job's tasks have the numbers 0 to ${job.tasks - 1}.`)),
     job.more_logs && element('p.hint', {}, 'These are the last logs. The results have all of them.'),
@@ -49,6 +62,7 @@ function drawJob(job) {
       return element('div.stack.tight', {'data-key': log.title + log.is_error},
         element('h3', {}, title), element('pre', {'tabindex': 0, 'role': 'group', 'aria-label': title}, printed(log.text)));
     }));
+  logBoxes().filter(box => !scrolledBack.includes(box)).forEach(box => box.scrollTop = box.scrollHeight);
 }
 
 /** @param {{count: number, jobs: Job[]}} all */

@@ -19,7 +19,7 @@
  * @typedef {{revision: string, lends: boolean, vms: number, cores: number, memory_mib: number, hours: string, price: string,
  *   free_for: string[], cores_max: number, memory_mib_max: number, obstacle: string}} Lending
  * @typedef {{id: string, state: string, since: string, command: string, tasks: number, done: number, running: number,
- *   waiting_for: string, credits: string, failed?: number}} Job
+ *   waiting_for: string, stopped_because: string, credits: string, failed?: number}} Job
  * @typedef {Job & {failures: {task: number, exit_code: number, problem: string}[], more_logs: boolean,
  *   logs: {title: string, is_error: boolean, is_cut: boolean, text: string}[]}} JobDetail
  */

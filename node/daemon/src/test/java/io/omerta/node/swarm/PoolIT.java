@@ -69,7 +69,7 @@ class PoolIT {
         await(() -> pool.poll().workers().containsKey(2));
         awaitCommands();
         pool.scale(3, Set.of());
-        await(() -> pool.poll().waitingFor().contains("may cost more"));
+        await(() -> pool.poll().waitingFor().contains("pays for no further VM"));
         assertEquals(3_000_000, pool.poll().micros());
 
         pool.scale(1, Set.of("m2"));

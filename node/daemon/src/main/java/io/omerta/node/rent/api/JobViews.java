@@ -92,6 +92,7 @@ final class JobViews {
                 .put("machines", view.machines())
                 .put("machines_coming", view.coming())
                 .put("waiting_for", members.annotate(view.waitingFor()))
+                .put("stopped_because", members.annotate(job.stoppedBecause()))
                 .put("handed_over", view.isHandedOver())
                 .put("goes_on_alone", view.isAlone())
                 .put("credits_at_most", Amount.text(view.spentMicros()))

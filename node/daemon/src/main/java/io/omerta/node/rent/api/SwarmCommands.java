@@ -13,6 +13,7 @@ import io.omerta.node.egress.EgressRules;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.consumer.ConsumerService;
+import io.omerta.node.rent.consumer.JobFleet;
 import io.omerta.node.rent.consumer.Members;
 import io.omerta.node.rent.consumer.WishReader;
 import io.omerta.node.rent.offer.Offer;
@@ -97,6 +98,7 @@ final class SwarmCommands {
         JobOrder order = read(
                 request, String.format(Locale.ROOT, "%08x", new SecureRandom().nextInt()), System.currentTimeMillis());
         requireOffer(order, request.path("command").asText().equals("pool") ? "" : QUEUE_HINT);
+        requireAffordable(order, 0);
         return order;
     }
 
@@ -127,6 +129,13 @@ final class SwarmCommands {
                 throw new RentException(
                         "--verify needs two providers, and only one has a matching offer; wait for another with --queue, or leave --verify out");
             }
+        }
+    }
+
+    /** A queued job that has cost nothing waits for a cheaper offer. */
+    private void requireAffordable(JobOrder order, long spentMicros) {
+        if (order.microsMax() < Long.MAX_VALUE && !(order.policy().queue() && spentMicros == 0)) {
+            JobFleet.requireAffordable(tenant, order, spentMicros);
         }
     }
 
@@ -194,6 +203,7 @@ final class SwarmCommands {
         if (request.has("machine") || request.has("policy")) {
             requireOffer(order, QUEUE_HINT);
         }
+        requireAffordable(order, job.cost().micros());
         return views.of(
                 jobs.retry(
                         job,

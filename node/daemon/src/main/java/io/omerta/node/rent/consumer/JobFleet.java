@@ -14,6 +14,7 @@ import io.omerta.node.swarm.Downloading;
 import io.omerta.node.swarm.Fleet;
 import io.omerta.node.swarm.JobOrder;
 import io.omerta.node.swarm.Repriced;
+import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.host.Machine;
 import io.omerta.protocol.job.JobEvent;
 import io.omerta.protocol.rental.Notice;
@@ -75,6 +76,22 @@ public final class JobFleet implements Fleet {
         return Credits.price(microsPerHour, Math.max(seconds, Offer.SECONDS_MIN));
     }
 
+    /**
+     * @param spentMicros what a job that is retried has cost
+     * @throws RentException if the rest of a limit pays for none of the suitable offers, with the least that would
+     */
+    public static void requireAffordable(ConsumerService tenant, JobOrder order, long spentMicros) {
+        long limitMicros = order.microsMax();
+        long least = new JobFleet(tenant, Path.of(""), order) // it connects to no VM
+                .places().stream().mapToLong(Place::leastMicros).min().orElse(0);
+        if (least > 0 && least > limitMicros - spentMicros) {
+            throw new RentException("a spending limit of " + Amount.text(limitMicros) + " credits pays for no VM"
+                    + (spentMicros == 0 ? "" : " after the " + Amount.text(spentMicros) + " that the job has cost")
+                    + "; the least that does is " + Amount.text(spentMicros + least)
+                    + ", for one minute at the cheapest suitable offer");
+        }
+    }
+
     @Override
     public List<Place> places() {
         return places(tenant.offers());
@@ -100,6 +117,7 @@ public final class JobFleet implements Fleet {
                         offer.provider(),
                         offer.free(),
                         price(offer.microsFor(wish), wish.seconds()),
+                        price(offer.microsFor(wish), 0),
                         offer.isAccelerated()))
                 .sorted(Comparator.comparingLong(Place::micros))
                 .toList();
@@ -119,11 +137,12 @@ public final class JobFleet implements Fleet {
     @Override
     public Machine rent(PeerId provider, long microsMax, Consumer<String> say) throws IOException {
         long rate = microsPerHour.getOrDefault(provider, 0L);
-        if (price(rate, wish.seconds()) > microsMax) {
+        if (price(rate, 0) > microsMax) {
             throw new IOException("its price has risen");
         }
+        long seconds = price(rate, wish.seconds()) <= microsMax ? wish.seconds() : Credits.seconds(rate, microsMax);
         try {
-            return new JobMachine(tenant.request(wish.from(provider).atMost(rate), say::accept));
+            return new JobMachine(tenant.request(wish.from(provider).atMost(rate).lasting(seconds), say::accept));
         } catch (RentException e) {
             if (e.lacksMoney()) {
                 throw new NoMoneyException(String.valueOf(e.getMessage()));
@@ -172,9 +191,11 @@ public final class JobFleet implements Fleet {
         return tenant.rentals().ever(wish.network()).stream()
                 .mapToLong(rented -> {
                     Payment.Standing standing = tenant.rentals().standing(rented);
-                    return standing.stage() == Payment.Stage.OVER
-                            ? standing.paidMicros()
-                            : tenant.rentals().rental(rented).costMicrosMax();
+                    if (standing.stage() == Payment.Stage.OVER) {
+                        return standing.paidMicros();
+                    }
+                    Rental rental = tenant.rentals().rental(rented);
+                    return rental instanceof PaidRental paid ? paid.billMicrosMax() : rental.costMicrosMax();
                 })
                 .sum();
     }

@@ -36,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  */
 final class PaidRental implements Rental {
 
+    /** The lock of a renewal has to outlast the wait for its turn. */
+    private static final long RENEWAL_SECONDS_MIN = 600;
+
     /** A reservation that the provider has not answered yet. */
     private record Request(
             Hash session,
@@ -134,6 +137,20 @@ final class PaidRental implements Rental {
         Term next = state.next;
         Term term = next == null ? state.current : next;
         return Credits.price(term.microsPerHourMax(), Math.max(term.seconds(), Offer.SECONDS_MIN));
+    }
+
+    /** The most that its bills can come to: its receipts once nobody can sign more, and until then all its time. */
+    synchronized long billMicrosMax() {
+        Term current = state.current;
+        boolean isSignedFor = stage(current).compareTo(Stage.RUNNING) > 0
+                && !isRenewing()
+                && payment.metering(current.session()).filter(metering -> !metering.hasMeters()).isPresent();
+        if (isSignedFor) {
+            return signedMicros();
+        }
+        // The first lock bounds what is paid ahead, and a renewal's does not.
+        boolean isRenewed = state.next != null || !current.session().equals(rented.session());
+        return costMicrosMax() + (isRenewed ? Credits.price(current.microsPerHourMax(), Offer.SECONDS_MIN) : 0);
     }
 
     @Override
@@ -373,7 +390,7 @@ final class PaidRental implements Rental {
             RenewalRequests.Quote quote = provider.quote(asked.answer().join(), asked.microsPerHourMax());
             RentingSteps.requireLockable(payment);
             long wanted = asked.seconds() - (nowMillis - state.startedMillis) / 1_000;
-            long seconds = Math.max(Offer.SECONDS_MIN, Math.min(wanted, quote.seconds()));
+            long seconds = Math.max(RENEWAL_SECONDS_MIN, Math.min(wanted, quote.seconds()));
             state.next = new Term(
                     asked.session(),
                     asked.seconds(),

@@ -41,8 +41,8 @@ public record Offer(
         Architecture architecture,
         long secondsLeft,
         long factorPermille) {
-    /** A lock must cover so much, or the VM would hardly be up. */
-    public static final long SECONDS_MIN = 600;
+    /** A lock must cover so much, which is the most that is paid ahead. */
+    public static final long SECONDS_MIN = 60;
 
     /** More than any VM may take to boot. */
     public static final long BOOT_MILLIS = 600_000;

@@ -45,7 +45,7 @@ public final class ProviderService implements AutoCloseable {
     /** A lock outlasts its machine's hours by the time to boot, and by what clocks may differ. */
     private static final long BEYOND_HOURS_MILLIS = Offer.BOOT_MILLIS + 120_000;
 
-    private static final String TOO_SHORT = "it pays for less than ten minutes";
+    private static final String TOO_SHORT = "it pays for less than a minute";
     private static final long HOUR_SECONDS = 3_600;
 
     /** Gives what machines wrote to their consoles last. */

@@ -171,7 +171,7 @@ class ProviderServiceTest {
         reserve(SESSION, 1, 3_600, 2_000_000);
         assertEquals("no VM is reserved for it", landlord.refusesLock(OTHER, SESSION, 2_000_000, 2_000_000));
         assertTrue(landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 1_999_999).startsWith("the price is 2 credits"));
-        assertEquals("it pays for less than ten minutes", landlord.refusesLock(CONSUMER, SESSION, 300_000, 2_000_000));
+        assertEquals("it pays for less than a minute", landlord.refusesLock(CONSUMER, SESSION, 33_333, 2_000_000));
         assertEquals("nobody pays so much", landlord.refusesLock(CONSUMER, SESSION, Long.MAX_VALUE, Long.MAX_VALUE));
     }
 
