@@ -233,8 +233,12 @@ final class JobTools {
         }
         if (isOver(view) && view.path("ends").size() < view.path("tasks").asInt()) {
             String why = view.path("stopped_because").asText();
-            answer.put("unfinished", view.path("tasks").asInt() - view.path("ends").size())
-                    .put("error", (why.isEmpty() ? "the job was ended" : why) + "; swarm_retry runs the unfinished tasks");
+            answer.put(
+                            "unfinished",
+                            view.path("tasks").asInt() - view.path("ends").size())
+                    .put(
+                            "error",
+                            (why.isEmpty() ? "the job was ended" : why) + "; swarm_retry runs the unfinished tasks");
         }
         List<JsonNode> failed = view.path("ends")
                 .valueStream()

@@ -27,6 +27,9 @@ final class ContainerImages {
     static final String IGNORE_CONFIG =
             "Ignore the container image's Env, User and WorkingDir: commands run as root in /root.";
 
+    static final String CACHE =
+            "Let providers keep the image, unencrypted, until a week after its last use. Otherwise they delete it with its last VM.";
+
     private static final String SMALL = "small";
 
     private ContainerImages() {}
@@ -43,7 +46,7 @@ final class ContainerImages {
             try {
                 ImageStore store = new ImageStore(folder.images());
                 if (store.find(name).isEmpty()) {
-                    pull(store, name, arch, true, progress);
+                    pull(store, name, arch, true, false, progress);
                 }
             } catch (IOException e) {
                 throw new InvalidInputException(FileTrouble.describe(e), e);
@@ -52,19 +55,26 @@ final class ContainerImages {
     }
 
     /** Pulls an image and stores it under its reference. An empty architecture stands for the small image's. */
-    static Image pull(ImageStore store, String name, String arch, boolean applyConfig, Consumer<String> progress) {
+    static Image pull(
+            ImageStore store,
+            String name,
+            String arch,
+            boolean applyConfig,
+            boolean isCached,
+            Consumer<String> progress) {
         try (LayerCache layers = new LayerCache(store.layers(), progress)) {
             ImageReference reference = ImageReference.parse(name);
             progress.accept("pulling " + name + " from " + reference.registry());
             Architecture architecture = arch.isEmpty()
                     ? store.find(SMALL).map(Image::architecture).orElseGet(Architecture::host)
                     : Architecture.parse(arch);
-            Registry.Pinned pinned = new Registry(reference, System.getenv(), layers, progress).resolve(architecture);
+            Registry registry = new Registry(reference, System.getenv(), layers, progress);
+            Registry.Pinned pinned = registry.resolve(architecture);
             List<Image.Part> parts =
                     new ArrayList<>(kernel(store, architecture, progress).parts());
             parts.add(rootDisk(store, pinned.image(), applyConfig, progress));
             Image image = new Image(parts, architecture);
-            store.name(name, image, pinned.image().start(pinned.source()));
+            store.name(name, image, pinned.image().start(pinned.source()), isCached || !registry.hasUsedLogin());
             layers.assignTo(name);
             progress.accept("pinned to " + pinned.source());
             return image;

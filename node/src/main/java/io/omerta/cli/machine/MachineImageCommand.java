@@ -101,6 +101,9 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
                 if (!source.isEmpty()) {
                     terminal.out().println("  pulled from " + source);
                 }
+                if (store.isCached(name)) {
+                    terminal.out().println("  providers may keep it");
+                }
             } catch (IOException damaged) {
                 terminal.err().println(String.valueOf(damaged.getMessage()));
             }
@@ -221,6 +224,9 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
         @Option(names = "--ignore-config", description = ContainerImages.IGNORE_CONFIG)
         private boolean ignoreConfig;
 
+        @Option(names = "--cache", description = ContainerImages.CACHE)
+        private boolean isCached;
+
         @Option(
                 names = "--arch",
                 paramLabel = "ARCH",
@@ -238,7 +244,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
                     terminal,
                     name,
                     ContainerImages.pull(
-                            store(spec, node), name, architecture, !ignoreConfig, terminal.err()::println));
+                            store(spec, node), name, architecture, !ignoreConfig, isCached, terminal.err()::println));
             return CliExit.HELD.code();
         }
     }
@@ -290,6 +296,9 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
 
         @Option(names = "--ignore-config", description = ContainerImages.IGNORE_CONFIG)
         private boolean ignoreConfig;
+
+        @Option(names = "--cache", description = ContainerImages.CACHE)
+        private boolean isCached;
 
         @Option(
                 names = "--cloud",
@@ -400,7 +409,7 @@ final class MachineImageCommand implements Callable<Integer>, TidyEnd.Wanted {
             try {
                 ImageStore.requireName(name);
                 Image image = new Image(parts(store), architecture(store));
-                store.name(name, image, start);
+                store.name(name, image, start, isCached);
                 describe(terminal, name, image);
                 return CliExit.HELD.code();
             } catch (IOException e) {

@@ -274,7 +274,9 @@ final class SwarmResults {
         tell(missing, "brought no result");
         tell(twice, "may have run more than once");
         if (!view.path("stopped_because").asText().isEmpty()) {
-            terminal.err().println("stopped: " + DeskClient.printable(view.path("stopped_because").asText()));
+            terminal.err()
+                    .println("stopped: "
+                            + DeskClient.printable(view.path("stopped_because").asText()));
         }
         keepPartial(view, missing);
         if (outputs != null) {

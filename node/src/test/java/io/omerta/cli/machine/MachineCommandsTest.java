@@ -81,12 +81,14 @@ class MachineCommandsTest {
         Files.createSymbolicLink(real.resolve("inner"), Path.of("../file"));
         Files.createSymbolicLink(here.resolve("folder"), real);
         Files.createSymbolicLink(here.resolve("file"), data);
+        Files.writeString(real.resolve(".env"), "KEY=1");
         output(consumer, "machine", "copy", here + "/folder", here + "/file", id + ":~/linked");
 
         output(consumer, "machine", "copy", id + ":/root/linked/.", here + "/all");
         output(consumer, "machine", "copy", id + ":linked/folder/inner", here + "/one");
 
         assertEquals("data", Files.readString(here.resolve("all/file")));
+        assertFalse(Files.exists(here.resolve("all/folder/.env")));
         assertFalse(Files.isSymbolicLink(here.resolve("all/file")) || Files.isSymbolicLink(here.resolve("all/folder")));
         assertEquals(Path.of("../file"), Files.readSymbolicLink(here.resolve("all/folder/inner")));
         assertEquals("data", Files.readString(here.resolve("one/inner")));

@@ -14,6 +14,7 @@ import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.peer.ProtocolV3;
 import io.omerta.protocol.wire.PeerId;
 import io.omerta.protocol.wire.Value;
+import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -166,6 +167,35 @@ class RentingOnV3IT {
                 "the lab is paid",
                 () -> balance("lab", "lab") > GRANT
                         && balance("bob", "bob") + balance("bob", "lab") == 2 * GRANT - FEE);
+    }
+
+    /** At 3.6 credits an hour, the default --time costs 24 times the limit. */
+    @Test
+    void aJobFitsItsVmToASmallLimitAndLeavesNoPrivateImageBehind() throws Exception {
+        found("");
+        admitBob();
+        network.await("the lab knows bob", () -> balance("lab", "bob") == GRANT);
+        Path disk = Files.writeString(temporary.resolve("disk"), "private".repeat(1_024));
+        ClientTools.addImage(network.folder("bob"), "own", "--root", disk);
+        atBob("swarm", "run", "--count=1", "--sum=0.05", "--", "true").refused("the least that does is 0.06");
+
+        String out = atBob(
+                        "swarm",
+                        "run",
+                        "--count=3",
+                        "--sum=0.15",
+                        "--image=own",
+                        "--memory=192MiB",
+                        "--",
+                        "head -c 7 /dev/vda")
+                .succeeded();
+
+        assertEquals("private".repeat(3), out);
+        network.await("the lab is paid", () -> balance("bob", "lab") > GRANT);
+        assertTrue(balance("bob", "lab") <= GRANT + 150_000);
+        File parts = network.folder("lab").images().resolve("parts").toFile();
+        network.await("the disk is deleted", () -> Stream.of(parts.listFiles())
+                .noneMatch(part -> part.length() == 7 * 1_024));
     }
 
     @Test

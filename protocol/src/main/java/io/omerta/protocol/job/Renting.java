@@ -79,9 +79,7 @@ final class Renting {
             }
             if (!rent(constraint, wanted, ranking)) {
                 isTooDear |= candidates(constraint).findAny().isPresent();
-                waitingFor = isTooDear
-                        ? "the rest of the spending limit pays for no further VM"
-                        : whyNone(constraint);
+                waitingFor = isTooDear ? "the rest of the spending limit pays for no further VM" : whyNone(constraint);
             }
         }
         foundNone = board.renting() == before;
@@ -151,8 +149,7 @@ final class Renting {
 
     private Stream<Provider> candidates(Constraint constraint) {
         return availability.offering().stream()
-                .filter(provider -> provider.offer.free() > provider.renting.size()
-                        && isWelcome(constraint, provider));
+                .filter(provider -> provider.offer.free() > provider.renting.size() && isWelcome(constraint, provider));
     }
 
     private boolean isWelcome(Constraint constraint, Provider provider) {
@@ -196,7 +193,8 @@ final class Renting {
     boolean hasReplacement() {
         return !board.hasRoom()
                 && board.waiting() > board.renting()
-                && candidates(board.constraints().get(0)).filter(affordable())
+                && candidates(board.constraints().get(0))
+                        .filter(affordable())
                         .anyMatch(provider -> !isSuspect(provider));
     }
 

@@ -401,7 +401,8 @@ final class FakeHost {
         Guest guest = new Guest();
         guest.id = name + provider.id + "-" + ++provider.rentals;
         guest.provider = provider;
-        guest.seconds = provider.microsPerSecond == 0 ? vmSeconds : Math.min(vmSeconds, micros / provider.microsPerSecond);
+        guest.seconds =
+                provider.microsPerSecond == 0 ? vmSeconds : Math.min(vmSeconds, micros / provider.microsPerSecond);
         guests.put(guest.id, guest);
         assertTrue(guests.size() <= vmsMax, "no more VMs than allowed");
         if (provider.places != null) {

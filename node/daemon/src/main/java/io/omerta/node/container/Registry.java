@@ -54,6 +54,7 @@ public final class Registry {
     private final Retries.Pause pause;
     private URI repository;
     private String authorization = "";
+    private volatile boolean hasUsedLogin;
 
     /**
      * An image whose layers are downloaded when it is flattened.
@@ -131,6 +132,11 @@ public final class Registry {
                 ContainerImage.of(top.json(), manifests, new CachedBlobs(), architecture));
     }
 
+    /** Whether anything so far was requested with the user's login, so that the image may be private. */
+    public boolean hasUsedLogin() {
+        return hasUsedLogin;
+    }
+
     /** A TLS server answers plain HTTP with status 400, with an alert or not at all. */
     private boolean wantsTls() {
         try (Response response = http.send(Request.get(repository.resolve("/v2/")))) {
@@ -159,6 +165,7 @@ public final class Registry {
             String challenge = response.header("WWW-Authenticate");
             if (request.hasOriginOf(response.address())) {
                 Optional<RegistryLogin.Credentials> credentials = login.find(reference.registry());
+                hasUsedLogin |= credentials.isPresent();
                 authorization = answer(challenge, credentials);
                 response =
                         follow(request(request.address(), authorization, offset).hiding(secret(credentials)));

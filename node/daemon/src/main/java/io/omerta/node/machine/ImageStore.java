@@ -31,6 +31,7 @@ import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Locale;
@@ -39,12 +40,14 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * The images of a node: parts by their hashes, shared by all machines, and names that its owner gave to some. The inputs that it keeps
- * for consumers lie among the parts, so that they expire and make room by the same rules.
+ * for consumers lie among the parts, so that they expire and make room by the same rules. A part that a consumer has not let it keep
+ * is private: it serves only that consumer, and goes with its last VM.
  */
 public final class ImageStore {
     private static final JsonMapper JSON = new JsonMapper();
@@ -52,6 +55,8 @@ public final class ImageStore {
     private static final String SUFFIX = ".json";
     private static final String FETCHED = "fetched";
     private static final String INPUTS = "inputs-";
+    private static final String PRIVATE = "private-";
+    private static final String CACHED = "cached_by_providers";
 
     /** For how long a part is kept that nobody uses and no name leads to. */
     private static final Duration KEPT = Duration.ofDays(7);
@@ -62,15 +67,15 @@ public final class ImageStore {
     private final Path folder;
     private final Path parts;
 
-    /** Begins the names of the files of parts. */
-    private final String prefix;
+    /** Begins the name of a part's file. */
+    private final Function<Hash, String> prefix;
 
     /** @throws IOException if the folder cannot be made */
     public ImageStore(Path folder) throws IOException {
-        this(folder, Files.createDirectories(folder.resolve("parts")), "");
+        this(folder, Files.createDirectories(folder.resolve("parts")), any -> "");
     }
 
-    private ImageStore(Path folder, Path parts, String prefix) {
+    private ImageStore(Path folder, Path parts, Function<Hash, String> prefix) {
         this.folder = folder;
         this.parts = parts;
         this.prefix = prefix;
@@ -78,7 +83,35 @@ public final class ImageStore {
 
     /** The same store with parts of its own for one consumer. No hash leads to them from this store, or from another consumer's. */
     public ImageStore inputsOf(PeerId consumer) {
-        return new ImageStore(folder, parts, INPUTS + consumer.toHex() + "-");
+        return new ImageStore(folder, parts, any -> INPUTS + consumer.toHex() + "-");
+    }
+
+    /** The same store as one VM sees it. No hash leads to its private parts from this store, or from another consumer's VM. */
+    public ImageStore seenBy(Order order) {
+        return new ImageStore(
+                folder,
+                parts,
+                hash -> order.privateParts().contains(hash)
+                        ? PRIVATE + order.consumer().toHex() + "-"
+                        : "");
+    }
+
+    /** Deletes the private parts that none of these VMs needs; returns whether any are left. */
+    public boolean forgetPrivate(List<Order> needing) throws IOException {
+        List<Path> needed = needing.stream()
+                .flatMap(order -> order.imageFiles(this).stream())
+                .toList();
+        boolean hasAny = false;
+        try (DirectoryStream<Path> files = Files.newDirectoryStream(parts, PRIVATE + "*")) {
+            for (Path file : files) {
+                if (needed.contains(file)) {
+                    hasAny = true;
+                } else {
+                    Files.deleteIfExists(file);
+                }
+            }
+        }
+        return hasAny;
     }
 
     /** The files of all consumers' inputs, by consumer; those first that were used longest ago. */
@@ -106,7 +139,11 @@ public final class ImageStore {
 
     /** Where a part is, or will be. */
     public Path file(Image.Part part) {
-        return parts.resolve(prefix + part.hash().toHex());
+        return file(part.hash());
+    }
+
+    private Path file(Hash part) {
+        return parts.resolve(prefix.apply(part) + part.toHex());
     }
 
     /** Whether a part is there, and whole. */
@@ -129,7 +166,7 @@ public final class ImageStore {
      * @throws IOException if there is no such part
      */
     public byte[] read(Hash part, long offset, int bytesMax) throws IOException {
-        return read(parts.resolve(prefix + part.toHex()), offset, bytesMax);
+        return read(file(part), offset, bytesMax);
     }
 
     /** The same of any file. */
@@ -223,6 +260,11 @@ public final class ImageStore {
 
     /** Names an image and records what it runs. The name may be a registry reference. */
     public void name(String name, Image image, ContainerStart start) throws IOException {
+        name(name, image, start, false);
+    }
+
+    /** @param isCached whether providers may keep the image after its last VM */
+    public void name(String name, Image image, ContainerStart start, boolean isCached) throws IOException {
         if (!ImageReference.isValid(name)) {
             requireName(name);
         }
@@ -230,7 +272,7 @@ public final class ImageStore {
         if (!start.equals(ContainerStart.NONE)) {
             json.set("container", JSON.valueToTree(start));
         }
-        json.put("architecture", image.architecture().word());
+        json.put("architecture", image.architecture().word()).put(CACHED, isCached);
         ArrayNode list = json.putArray("parts");
         image.parts().forEach(part -> list.addObject()
                 .put("role", part.role().name().toLowerCase(Locale.ROOT))
@@ -277,7 +319,8 @@ public final class ImageStore {
         Files.delete(fileOf(name));
         long freed = 0;
         for (Path file : unused(List.of())) {
-            if (image != null && image.parts().stream().map(this::file).anyMatch(file::equals)) {
+            if (image != null
+                    && image.parts().stream().anyMatch(part -> file(part).equals(file))) {
                 freed += Files.size(file);
                 Files.delete(file);
             }
@@ -290,6 +333,42 @@ public final class ImageStore {
         return find(name).isEmpty()
                 ? ContainerStart.NONE
                 : ContainerStart.of(JSON.readTree(fileOf(name).toFile()).path("container"));
+    }
+
+    /** Whether providers may keep the image of a name. They may not keep one that an earlier release has stored. */
+    public boolean isCached(String name) throws IOException {
+        return find(name).isPresent()
+                && JSON.readTree(fileOf(name).toFile()).path(CACHED).booleanValue();
+    }
+
+    /** The parts of an image that a provider may keep: all if its owner has said so, and otherwise those of the small image. */
+    public List<Hash> cachedParts(String name, Image image) throws IOException {
+        List<Image.Part> cached = isCached(name)
+                ? find(name).map(Image::parts).orElse(List.of())
+                : DefaultImage.find(this, image.architecture())
+                        .map(Image::parts)
+                        .orElse(List.of());
+        return image.parts().stream()
+                .filter(cached::contains)
+                .map(Image.Part::hash)
+                .toList();
+    }
+
+    /** The parts of a consumer's image that are private here: it has not let this node keep them, and no name leads to them. */
+    public Set<Hash> privateParts(Image image, List<Hash> cached) {
+        List<Hash> own;
+        try {
+            own = all().values().stream()
+                    .flatMap(each -> each.parts().stream())
+                    .map(Image.Part::hash)
+                    .toList();
+        } catch (IOException unreadable) {
+            own = List.of();
+        }
+        Set<Hash> hashes = image.parts().stream().map(Image.Part::hash).collect(Collectors.toCollection(HashSet::new));
+        cached.forEach(hashes::remove);
+        own.forEach(hashes::remove);
+        return hashes;
     }
 
     /** No name or reference contains a plus sign, so it can stand for the slash. */
@@ -364,8 +443,9 @@ public final class ImageStore {
         return Hash.of(digest.digest());
     }
 
-    /** Drops what an earlier life of the node was receiving when it ended. */
+    /** Drops what an earlier life of the node was receiving when it ended, and the private parts of its VMs. */
     public void forgetHalfReceived() throws IOException {
+        boolean unused = forgetPrivate(List.of());
         try (DirectoryStream<Path> drafts = Files.newDirectoryStream(parts, FETCHED + "*")) {
             for (Path draft : drafts) {
                 Files.delete(draft);
@@ -385,11 +465,15 @@ public final class ImageStore {
                 boolean old = Files.getLastModifiedTime(file)
                         .toInstant()
                         .isBefore(Instant.now().minus(KEPT));
-                if (old && named.stream().noneMatch(hash -> file.endsWith(hash.toHex()))) {
+                if (old && !isPrivate(file) && named.stream().noneMatch(hash -> file.endsWith(hash.toHex()))) {
                     Files.delete(file);
                 }
             }
         }
+    }
+
+    private static boolean isPrivate(Path file) {
+        return String.valueOf(file.getFileName()).startsWith(PRIVATE);
     }
 
     private List<Hash> named() throws IOException {
@@ -402,7 +486,7 @@ public final class ImageStore {
 
     /**
      * The files of parts that no name leads to and that some images do not need, those first that were used longest ago. None if it
-     * cannot be told where a name leads.
+     * cannot be told where a name leads. Private parts are not among them.
      */
     public List<Path> unused(List<Image> needed) {
         try (Stream<Path> files = Files.list(parts)) {
@@ -411,8 +495,9 @@ public final class ImageStore {
             needed.forEach(
                     image -> image.parts().forEach(part -> kept.add(part.hash().toHex())));
             Map<Path, Long> used = new TreeMap<>();
-            files.filter(file ->
-                            !file.toString().endsWith(".draft") && !kept.contains(String.valueOf(file.getFileName())))
+            files.filter(file -> !file.toString().endsWith(".draft")
+                            && !isPrivate(file)
+                            && !kept.contains(String.valueOf(file.getFileName())))
                     .forEach(file -> used.put(file, file.toFile().lastModified()));
             return oldestFirst(used);
         } catch (IOException | UncheckedIOException unreadable) {

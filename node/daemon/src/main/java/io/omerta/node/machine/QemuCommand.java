@@ -69,7 +69,10 @@ record QemuCommand(String program, boolean confined, boolean sandboxed, Architec
         for (Image.Part part : order.image().parts()) {
             parts.put(
                     part.role(),
-                    shown(images.file(part), "/" + part.role().name().toLowerCase(Locale.ROOT), command));
+                    shown(
+                            images.seenBy(order).file(part),
+                            "/" + part.role().name().toLowerCase(Locale.ROOT),
+                            command));
         }
         String key = scratch == null ? "" : shown(scratch.key(), "/key", command);
         Optional<String> inputs =

@@ -100,7 +100,7 @@ public final class QemuMachines implements Machines {
     }
 
     private @Nullable ScratchDisk disk(Hash session, Path folder, Order order) throws IOException {
-        CloudDisk.requireUsable(images, order.image(), order.size());
+        CloudDisk.requireUsable(images.seenBy(order), order.image(), order.size());
         Files.deleteIfExists(ScratchDisk.fileIn(folder)); // of an earlier start
         long bytes = order.size().scratchBytes();
         if (order.image().isCloud()) {

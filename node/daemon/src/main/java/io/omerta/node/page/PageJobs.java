@@ -86,7 +86,17 @@ final class PageJobs {
 
     private static ObjectNode summary(JsonNode job) {
         return job.<ObjectNode>deepCopy()
-                .retain("id", "state", "since", "command", "tasks", "done", "running", "waiting_for", "stopped_because", "credits");
+                .retain(
+                        "id",
+                        "state",
+                        "since",
+                        "command",
+                        "tasks",
+                        "done",
+                        "running",
+                        "waiting_for",
+                        "stopped_because",
+                        "credits");
     }
 
     private ObjectNode outcome(JsonNode job) throws IOException {

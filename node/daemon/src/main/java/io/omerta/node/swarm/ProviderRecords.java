@@ -135,7 +135,16 @@ public final class ProviderRecords {
                 && !record.isSuspect(nowMillis.getAsLong())) {
             record = record.plus(ProviderRecord.COMPLETED);
         }
-        return new VmOffer(id, id, place.free(), place.micros(), place.leastMicros(), place.isAccelerated(), record, isAdmitted, risk);
+        return new VmOffer(
+                id,
+                id,
+                place.free(),
+                place.micros(),
+                place.leastMicros(),
+                place.isAccelerated(),
+                record,
+                isAdmitted,
+                risk);
     }
 
     /** How many providers that are still admitted broke off their last session, whether or not they make an offer now. */

@@ -37,7 +37,9 @@ public record TaskEnd(
                 end.millis() / 1e3,
                 state.begun(),
                 isGivenUp,
-                isGivenUp && end.problem().isEmpty() ? "its VMs were lost" : end.problem(), // as earlier releases stored it
+                isGivenUp && end.problem().isEmpty()
+                        ? "its VMs were lost"
+                        : end.problem(), // as earlier releases stored it
                 end.provider());
     }
 

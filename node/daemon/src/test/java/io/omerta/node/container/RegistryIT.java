@@ -3,6 +3,7 @@ package io.omerta.node.container;
 import static io.omerta.node.container.TestImage.assertRefused;
 import static io.omerta.node.container.TestImage.tar;
 import static org.junit.jupiter.api.Assertions.assertEquals;
+import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import io.omerta.node.platform.Architecture;
@@ -30,6 +31,8 @@ class RegistryIT {
     @TempDir
     private Path folder;
 
+    private Registry client;
+
     RegistryIT() throws IOException {}
 
     @AfterEach
@@ -38,12 +41,12 @@ class RegistryIT {
     }
 
     private Registry.Pinned resolve(String version) throws IOException {
-        return new Registry(
-                        ImageReference.parse(registry.host() + "/team/app" + version),
-                        Map.of("DOCKER_CONFIG", folder.toString(), "PATH", folder.toString()),
-                        new LayerCache(Files.createTempDirectory(folder, "layers"), line -> {}),
-                        line -> {})
-                .resolve(Architecture.AMD64);
+        client = new Registry(
+                ImageReference.parse(registry.host() + "/team/app" + version),
+                Map.of("DOCKER_CONFIG", folder.toString(), "PATH", folder.toString()),
+                new LayerCache(Files.createTempDirectory(folder, "layers"), line -> {}),
+                line -> {});
+        return client.resolve(Architecture.AMD64);
     }
 
     private String pull(String version) throws IOException {
@@ -58,6 +61,7 @@ class RegistryIT {
                 registry.host() + "/team/app@" + TestImage.digest(image.index("linux/arm64", "linux/amd64")),
                 pinned.source());
         assertEquals(List.of("", "", ""), registry.storageAuthorizations);
+        assertFalse(client.hasUsedLogin());
     }
 
     @ParameterizedTest
@@ -84,6 +88,7 @@ class RegistryIT {
                 };
         Files.write(file, TestImage.json(config));
         assertEquals("a=first b=2", pull(":1"));
+        assertTrue(client.hasUsedLogin());
     }
 
     @Test

@@ -156,11 +156,15 @@ class AttemptRunIT {
     /** The stand-in for grep shows the kernel's count of kills, which the task raises. */
     @Test
     void aKillForMemoryFailsATaskThatExitsWithZero() throws IOException {
-        vm.run("""
+        vm.run(
+                """
                 rm bin/grep; echo 'oom_kill 0' >kills
                 printf '#!/bin/sh\\n[ "$2" != ^oom_kill ] || exec cat "$HOME/kills"\\nexec busybox grep "$@"' >bin/grep
                 chmod +x bin/grep""");
-        assertEquals("", finish(task("[ $OMERTA_TASK = 0 ] || echo 'oom_kill 1' >~/kills", "{}")).problem());
+        assertEquals(
+                "",
+                finish(task("[ $OMERTA_TASK = 0 ] || echo 'oom_kill 1' >~/kills", "{}"))
+                        .problem());
 
         AttemptRun.Result killed = finish(follow(SECOND));
 

@@ -142,7 +142,8 @@ public final class JobFleet implements Fleet {
         }
         long seconds = price(rate, wish.seconds()) <= microsMax ? wish.seconds() : Credits.seconds(rate, microsMax);
         try {
-            return new JobMachine(tenant.request(wish.from(provider).atMost(rate).lasting(seconds), say::accept));
+            return new JobMachine(
+                    tenant.request(wish.from(provider).atMost(rate).lasting(seconds), say::accept));
         } catch (RentException e) {
             if (e.lacksMoney()) {
                 throw new NoMoneyException(String.valueOf(e.getMessage()));

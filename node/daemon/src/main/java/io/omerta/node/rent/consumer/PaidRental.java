@@ -144,7 +144,9 @@ final class PaidRental implements Rental {
         Term current = state.current;
         boolean isSignedFor = stage(current).compareTo(Stage.RUNNING) > 0
                 && !isRenewing()
-                && payment.metering(current.session()).filter(metering -> !metering.hasMeters()).isPresent();
+                && payment.metering(current.session())
+                        .filter(metering -> !metering.hasMeters())
+                        .isPresent();
         if (isSignedFor) {
             return signedMicros();
         }

@@ -241,7 +241,9 @@ public final class RentingSteps {
             tenant.providers()
                     .ask(
                             offer.provider(),
-                            inputs.addTo(ImageNotes.write(Note.about("reserve"), image))
+                            inputs.addTo(ImageNotes.letKeep(
+                                            ImageNotes.write(Note.about("reserve"), image),
+                                            tenant.images().cachedParts(wish.image(), image)))
                                     .with("session", session)
                                     .with("ssh", tenant.key().publicKey())
                                     .with("number", number)

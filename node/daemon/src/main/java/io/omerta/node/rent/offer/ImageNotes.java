@@ -41,6 +41,21 @@ public final class ImageNotes {
                 .with("architecture", image.architecture().word());
     }
 
+    /** Names the parts that a provider may keep after the last VM. */
+    public static Note letKeep(Note reservation, List<Hash> parts) {
+        return reservation.with("cached_parts", ValueList.of(parts));
+    }
+
+    public static List<Hash> kept(Note reservation) {
+        List<Hash> parts = new ArrayList<>();
+        for (Value value : reservation.list("cached_parts")) {
+            if (value instanceof Hash part) {
+                parts.add(part);
+            }
+        }
+        return parts;
+    }
+
     /** Older programs name none, and know only amd64. */
     static Architecture architecture(Note note) {
         return note.text("architecture").isEmpty() ? Architecture.AMD64 : Architecture.parse(note.text("architecture"));

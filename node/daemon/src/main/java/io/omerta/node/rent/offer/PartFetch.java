@@ -66,10 +66,14 @@ public final class PartFetch {
     }
 
     public void all(PeerId from, Image image, Progress progress) throws IOException {
+        all(from, image, images, progress);
+    }
+
+    public void all(PeerId from, Image image, ImageStore into, Progress progress) throws IOException {
         long there = 0;
         for (Image.Part part : image.parts()) {
             long before = there;
-            one(from, part, images, bytes -> progress.accept(before + bytes));
+            one(from, part, into, bytes -> progress.accept(before + bytes));
             there += part.bytes();
             progress.accept(there);
         }

@@ -137,7 +137,7 @@ public record Capacity(int cpus, long memoryBytes, LongSupplier diskBytes) {
                         .map(Image.Part::bytes)
                         .orElse(0L)
                 + order.image().parts().stream()
-                        .filter(part -> !images.has(part))
+                        .filter(part -> !images.seenBy(order).has(part))
                         .mapToLong(Image.Part::bytes)
                         .sum();
     }

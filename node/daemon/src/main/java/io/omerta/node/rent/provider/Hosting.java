@@ -118,6 +118,7 @@ public final class Hosting implements AutoCloseable {
             providerService.endLeases();
             providerService.sharePlaces();
             providerService.fitInputs();
+            providerService.forgetPrivateParts();
         }
         if (qemu != null && offered.get().size().scratchBytes() > 0) {
             qemu.stockDisk(diskDraft);

@@ -31,6 +31,7 @@ import java.util.OptionalLong;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -63,6 +64,7 @@ public final class ProviderService implements AutoCloseable {
     private final Promises promises = new Promises();
     private final Places places;
     private final InputCache inputs;
+    private final AtomicBoolean mayHavePrivateParts = new AtomicBoolean();
 
     /** A thread for each open promise, so that a consumer that sends nothing holds up nobody else. */
     private final ExecutorService fetching = Executors.newCachedThreadPool(task -> {
@@ -214,6 +216,7 @@ public final class ProviderService implements AutoCloseable {
                     ImageNotes.read(question),
                     question.text("ssh"),
                     Math.toIntExact(question.number("number", Order.ALONE)));
+            order = order.withPrivate(images.privateParts(order.image(), ImageNotes.kept(question)));
         } catch (IllegalArgumentException | ArithmeticException e) {
             return Note.refusal(String.valueOf(e.getMessage()));
         }
@@ -318,14 +321,29 @@ public final class ProviderService implements AutoCloseable {
                 promise.fetchedBytes = bytes;
                 promise.until = System.nanoTime() + Promise.LIFE_NANOS; // a large image takes its time
             };
-            fetch.all(promise.order.consumer(), promise.order.image(), progress);
-            CloudDisk.requireUsable(images, promise.order.image(), promise.order.size());
+            ImageStore store = images.seenBy(promise.order);
+            fetch.all(promise.order.consumer(), promise.order.image(), store, progress);
+            CloudDisk.requireUsable(store, promise.order.image(), promise.order.size());
             if (promise.inputs != null) {
                 promise.inputs.fetch(progress);
             }
             promise.ready = true;
         } catch (IOException e) {
             fail(promise, FileTrouble.reason(e));
+        } finally {
+            mayHavePrivateParts.set(true);
+        }
+    }
+
+    /** Deletes the private parts whose last VM is gone; to be called every second or so. */
+    public synchronized void forgetPrivateParts() {
+        promises.forgetOld();
+        try {
+            if (mayHavePrivateParts.getAndSet(false) && images.forgetPrivate(promises.promised())) {
+                mayHavePrivateParts.set(true);
+            }
+        } catch (IOException e) {
+            mayHavePrivateParts.set(true); // the next call tries again
         }
     }
 
@@ -454,5 +472,10 @@ public final class ProviderService implements AutoCloseable {
     @Override
     public void close() {
         fetching.shutdownNow();
+        try {
+            boolean unused = images.forgetPrivate(List.of());
+        } catch (IOException e) {
+            // The next start deletes them.
+        }
     }
 }

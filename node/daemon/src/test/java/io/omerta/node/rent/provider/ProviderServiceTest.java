@@ -9,6 +9,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 import io.omerta.node.availability.Availability;
 import io.omerta.node.compute.ProcessMachines;
 import io.omerta.node.compute.Rentals;
+import io.omerta.node.container.ContainerStart;
 import io.omerta.node.machine.Image;
 import io.omerta.node.machine.ImageStore;
 import io.omerta.node.machine.MachineSize;
@@ -37,6 +38,7 @@ import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -59,6 +61,7 @@ class ProviderServiceTest {
     private ImageStore theirs;
     private ImageStore mine;
     private Image image;
+    private List<Hash> cached = List.of();
     private Rentals rentals;
     private long disk = 1L << 30;
     private volatile boolean isSilent;
@@ -108,9 +111,13 @@ class ProviderServiceTest {
     }
 
     private Note reserve(Hash session, long cpus, long seconds, long microsPerHour) throws IOException {
+        return reserve(CONSUMER, session, cpus, seconds, microsPerHour);
+    }
+
+    private Note reserve(PeerId from, Hash session, long cpus, long seconds, long microsPerHour) throws IOException {
         Note answer = landlord.answer(
-                CONSUMER,
-                Note.about("reserve")
+                from,
+                ImageNotes.letKeep(Note.about("reserve"), cached)
                         .with("session", session)
                         .with("parts", ImageNotes.of(image))
                         .with("ssh", "A".repeat(68))
@@ -136,7 +143,10 @@ class ProviderServiceTest {
             Thread.sleep(5);
         }
         for (Image.Part part : image.parts()) {
-            assertArrayEquals(Files.readAllBytes(theirs.file(part)), Files.readAllBytes(mine.file(part)));
+            assertArrayEquals(
+                    Files.readAllBytes(theirs.file(part)),
+                    Files.readAllBytes(
+                            mine.seenBy(landlord.order(SESSION).orElseThrow()).file(part)));
         }
         assertEquals("it knows no such session of yours", state(OTHER));
         assertEquals("", landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000));
@@ -238,6 +248,78 @@ class ProviderServiceTest {
         }
         assertTrue(landlord.refusesLock(CONSUMER, SESSION, 2_000_000, 2_000_000)
                 .startsWith("the cloud image has content in another file"));
+    }
+
+    private void awaitImage(PeerId from, Hash session) throws Exception {
+        assertEquals("reserved", reserve(from, session, 1, 3_600, 2_000_000).about());
+        while (!landlord.awaits(session, from, 1_000)) {
+            Thread.sleep(5);
+        }
+    }
+
+    private void cancel(PeerId from, Hash session) throws IOException {
+        assertNotNull(landlord.answer(from, Note.about("cancel").with("session", session)));
+    }
+
+    /** The sizes of the parts that the provider has after it has tidied up. */
+    private List<Long> stored() throws IOException {
+        landlord.forgetPrivateParts();
+        try (Stream<Path> parts = Files.list(folder.resolve("mine/parts"))) {
+            return parts.map(part -> part.toFile().length()).sorted().toList();
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void onlyThePartsThatAConsumerLetsItKeepOutlastTheLastVm() throws Exception {
+        terms.set(new OfferTerms(2, new MachineSize(2, MEMORY), 2, 2_000_000, List.of(), List.of()));
+        cached = List.of(image.parts().get(1).hash());
+        Hash second = Hash.of(OTHER.toByteArray());
+        awaitImage(CONSUMER, SESSION);
+        awaitImage(CONSUMER, second);
+
+        cancel(CONSUMER, SESSION);
+        assertEquals(List.of(9L, 3_000_000L), stored());
+        assertEquals(List.of(mine.file(image.parts().get(1))), mine.unused(List.of()));
+
+        cancel(CONSUMER, second);
+        while (stored().size() > 1) {
+            Thread.sleep(5);
+        }
+        assertEquals(List.of(9L), stored());
+    }
+
+    @Test
+    @Timeout(60)
+    void aPrivatePartServesNoOtherConsumerAndIsGoneAfterACrash() throws Exception {
+        terms.set(new OfferTerms(2, new MachineSize(2, MEMORY), 2, 2_000_000, List.of(), List.of()));
+        awaitImage(CONSUMER, SESSION);
+        theirs.remove("small");
+        Hash second = Hash.of(OTHER.toByteArray());
+        cached = image.parts().stream().map(Image.Part::hash).toList();
+
+        reserve(OTHER, second, 1, 3_600, 2_000_000);
+        while (landlord.refusesLock(OTHER, second, 2_000_000, 2_000_000).isEmpty()) {
+            Thread.sleep(5);
+        }
+
+        assertEquals(
+                "the sender does not have the whole image", landlord.refusesLock(OTHER, second, 2_000_000, 2_000_000));
+        assertEquals(List.of(9L, 3_000_000L), stored());
+        new ImageStore(folder.resolve("mine")).forgetHalfReceived();
+        assertEquals(List.of(), stored());
+    }
+
+    @Test
+    void anImageMayBeKeptOnlyIfItWasStoredSo() throws IOException {
+        theirs.name("asked", image, ContainerStart.NONE, true);
+        Path earlier = folder.resolve("theirs/small.json");
+        Files.writeString(earlier, Files.readString(earlier).replaceFirst("\"cached_by_providers\"[^,]*,", ""));
+        assertFalse(Files.readString(earlier).contains("cached"));
+
+        assertEquals(2, theirs.cachedParts("asked", image).size());
+        assertEquals(Optional.of(image), theirs.find("small"));
+        assertEquals(List.of(), theirs.cachedParts("small", image));
     }
 
     @Test
