@@ -1,6 +1,6 @@
 """Rent VMs through the Omerta node on this computer. `omerta.dask` runs Dask on them; `omerta.sim` simulates."""
 
-from omerta._connection import NodeUnavailableError, OmertaError
+from omerta._connection import NodeUnavailableError, OmertaError, VMLostError
 from omerta._job import Job, JobOptions, JobStatus, ProviderSummary, TaskResult
 from omerta._node import Complaint, Node, Offer, Rental
 from omerta._options import Credits, VMOptions
@@ -30,5 +30,6 @@ __all__ = [
     "Result",
     "TaskResult",
     "Traffic",
+    "VMLostError",
     "VMOptions",
 ]

@@ -25,6 +25,10 @@ class NodeUnavailableError(OmertaError):
     """The node is not running, or stopped during a request."""
 
 
+class VMLostError(OmertaError):
+    """The VM is over, or has not answered for 35 s. A silent VM stays rented until it is released."""
+
+
 class Connection:
     """One request. Closing it cancels the request and releases what it holds."""
 
@@ -60,7 +64,8 @@ class Connection:
                 raise NodeUnavailableError('the node closed the connection; see "omerta node status"')
             message: Json = json.loads(line)
             if "error" in message:
-                raise OmertaError(_printable(message["error"]))
+                kind = VMLostError if message.get("kind") == "vm_lost" else OmertaError
+                raise kind(_printable(message["error"]))
             if "say" not in message:
                 return message
             if message["say"] != self._said:  # the node repeats what it waits for

@@ -61,7 +61,10 @@ class Offer:
 
 @dataclass(frozen=True)
 class Rental:
-    """A current or recent rental. `state` is locking, locked, running, settling or over."""
+    """A current or recent rental. `state` is locking, locked, running, settling or over.
+
+    `credits_paid` is its cost so far.
+    """
 
     id: str
     provider: str

@@ -60,7 +60,7 @@ class VM:
         """Run a shell line or a list of arguments. A timeout (seconds) or Ctrl-C kills it with its children.
 
         Output is captured, or streamed to the binary files `stdout` and `stderr`.
-        With `check`, a status other than 0 raises `CommandError`.
+        With `check`, a status other than 0 raises `CommandError`. A VM that is over or silent raises `VMLostError`.
         """
         data = input.encode() if isinstance(input, str) else input
         if len(data) > _INPUT_MIB_MAX << 20:

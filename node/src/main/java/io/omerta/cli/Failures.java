@@ -7,6 +7,7 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.config.InvalidConfigException;
 import io.omerta.node.file.TemporaryFiles;
 import io.omerta.node.identity.InvalidIdentityException;
+import io.omerta.node.rent.VmLostException;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.node.store.JournalException;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -55,6 +56,10 @@ final class Failures {
             terminal.err()
                     .println(terminal.err().ansi().string("@|bold,yellow inconclusive:|@ ") + failure.getMessage());
             return CliExit.INCONCLUSIVE.code();
+        }
+        if (failure instanceof VmLostException || failure.getCause() instanceof VmLostException) {
+            print(String.valueOf(failure.getMessage()));
+            return CliExit.VM_LOST.code();
         }
         if (failure instanceof NodeRefusedException refused && refused.isPassing()) {
             print(String.valueOf(failure.getMessage()));

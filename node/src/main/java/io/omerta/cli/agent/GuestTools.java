@@ -14,6 +14,7 @@ import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -37,10 +38,6 @@ final class GuestTools {
     }
 
     List<AgentTool> tools() {
-        return plainTools().stream().map(this::explaining).toList();
-    }
-
-    private List<AgentTool> plainTools() {
         return List.of(
                 new AgentTool(
                         "machine_run",
@@ -55,7 +52,7 @@ final class GuestTools {
                                         86_400,
                                         "Kill it after this time, with exit status 137 (default: 600; no limit in the background).")
                                 .optionalFlag(BackgroundCalls.ARGUMENT, BackgroundCalls.DESCRIPTION),
-                        (arguments, say) -> run(arguments)),
+                        (arguments, say) -> telling(say).run(arguments)),
                 new AgentTool(
                         "machine_output",
                         "Reports on a background call. For a command it returns up to 40,000 bytes of each stream, and the exit status once it has ended. For other calls it returns their result.",
@@ -68,13 +65,13 @@ final class GuestTools {
                                         OFFSET_MAX,
                                         "The next_error_offset of the last answer (default: 0).")
                                 .optionalNumber("wait_seconds", 0, 3_600, "Wait this long for the end (default: 0)."),
-                        (arguments, say) -> output(arguments)),
+                        (arguments, say) -> telling(say).output(arguments)),
                 new AgentTool(
                         "machine_kill",
                         "Cancels a background call. A command is killed with its child processes, and its output stays readable.",
                         false,
                         handle(),
-                        (arguments, say) -> kill(arguments.text("handle"))),
+                        (arguments, say) -> telling(say).kill(arguments.text("handle"))),
                 new AgentTool(
                         "machine_read_file",
                         "Reads a file on a VM, as \"text\" or, if it is not UTF-8, \"base64\". Without offset and length it returns the whole file, up to 4 MiB; with either, a piece and next_offset if more follows. Use machine_download for large files.",
@@ -87,7 +84,7 @@ final class GuestTools {
                                         "Most bytes to read (default with an offset: 40000).")
                                 .optionalFlag(
                                         "as_image", "Show the whole file to you as an image: PNG, JPEG, GIF or WebP."),
-                        (arguments, say) -> read(arguments),
+                        (arguments, say) -> telling(say).read(arguments),
                         this::picture),
                 new AgentTool(
                         "machine_write_file",
@@ -95,13 +92,13 @@ final class GuestTools {
                         false,
                         file().optionalText("text", "Its content.")
                                 .optionalText("base64", "Its content, if it is not text."),
-                        (arguments, say) -> write(arguments)));
+                        (arguments, say) -> telling(say).write(arguments)));
     }
 
     /** The tools that copy between a VM and the results folder. */
     List<AgentTool> transfers(ResultFiles out) {
         return List.of(
-                background.offer(explaining(new AgentTool(
+                background.offer(new AgentTool(
                         "machine_upload",
                         "Copies a file or folder from this computer to a VM, without passing it through your context. A folder goes without .git, .env files and what Git ignores; upload one of those by itself.",
                         false,
@@ -109,12 +106,12 @@ final class GuestTools {
                         (arguments, say) -> {
                             Path local = out.existing(arguments.text("local"));
                             GuestFiles.Upload sent =
-                                    new GuestFiles(machines, running(arguments)).upload(local, arguments.text("path"));
+                                    new GuestFiles(machines.telling(say), running(arguments)).upload(local, arguments.text("path"));
                             return sent.leftOut()
                                     .addTo(copied(local, sent.bytes()))
                                     .toPrettyString();
-                        }))),
-                background.offer(explaining(new AgentTool(
+                        })),
+                background.offer(new AgentTool(
                         "machine_download",
                         "Copies a file or folder from a VM to this computer, without passing it through your context.",
                         false,
@@ -124,38 +121,18 @@ final class GuestTools {
                             Path local = out.fresh(arguments.text("local"));
                             return copied(
                                             local,
-                                            new GuestFiles(machines, running(arguments))
+                                            new GuestFiles(machines.telling(say), running(arguments))
                                                     .download(
                                                             arguments.text("path"),
                                                             local,
                                                             arguments.number("mib_max", 1_024) << 20))
                                     .toPrettyString();
-                        }))));
+                        })));
     }
 
-    /** A connection that breaks does not tell why, so its error gets what the node knows of the VM's end. */
-    private AgentTool explaining(AgentTool tool) {
-        return tool.with((arguments, say) -> {
-            try {
-                return tool.action().run(arguments, say);
-            } catch (IOException | RentException | ToolException e) {
-                Matcher handle = COMMAND_HANDLE.matcher(arguments.text("handle"));
-                String ending = ending(handle.matches() ? handle.group(1) : arguments.text("machine"));
-                if (e instanceof FileSystemException
-                        || String.valueOf(e.getMessage()).contains(ending)) {
-                    throw e;
-                }
-                throw new ToolException(e.getMessage() + "; " + ending);
-            }
-        });
-    }
-
-    private String ending(String id) {
-        try {
-            return rentals.ending(id);
-        } catch (IOException | RentException | ToolException unknown) {
-            return "";
-        }
+    /** For one call, whose progress names a VM's silence. */
+    private GuestTools telling(Consumer<String> say) {
+        return new GuestTools(machines.telling(say), rentals, background);
     }
 
     private static ObjectNode copied(Path local, long bytes) {

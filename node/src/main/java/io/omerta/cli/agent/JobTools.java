@@ -151,6 +151,7 @@ final class JobTools {
 
     private Submitted submit(ToolArguments arguments) throws IOException {
         long micros = MachineTools.credits(arguments, "sum");
+        long unused = rentals.leftMicros(); // counts ended VMs with their costs
         ObjectNode order = request(arguments, micros);
         String name = GuestCommand.newName();
         String reservation = "reserved " + name;

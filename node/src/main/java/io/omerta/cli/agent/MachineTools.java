@@ -8,14 +8,18 @@ import io.omerta.node.egress.TrafficRecord;
 import io.omerta.node.machine.MachineSize;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.rent.VmLostException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.consumer.RentingSteps;
+import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.stream.Stream;
@@ -28,6 +32,8 @@ public final class MachineTools {
     private static final String DEFAULT_IMAGE = "small";
     static final int MINUTES_MAX = 1_440;
     private static final int PORT_MAX = 65_535;
+    private static final int RELEASE_LOOKS = 100;
+    private static final long RELEASE_LOOK_MILLIS = 50;
 
     private static final JsonMapper JSON = new JsonMapper();
 
@@ -186,9 +192,27 @@ public final class MachineTools {
         return answer.toPrettyString();
     }
 
+    /** What agents may still spend, after the VMs that have ended are counted with their costs, whoever has ended them. */
+    long leftMicros() throws IOException {
+        Map<String, Long> costs = new TreeMap<>();
+        for (JsonNode machine : machines.list()) {
+            if (hasEnded(machine)) {
+                costs.put(
+                        machine.path("id").asText(),
+                        Amount.micros(machine.path("credits_at_most").asText()));
+            }
+        }
+        spending.ended(costs);
+        return spending.leftMicros();
+    }
+
+    private static boolean hasEnded(JsonNode machine) {
+        return machine.path("state").asText().matches("settling|over") && machine.has("credits_at_most");
+    }
+
     ObjectNode withMoney() throws IOException {
         return JSON.createObjectNode()
-                .put("credits_left", Amount.text(spending.leftMicros()))
+                .put("credits_left", Amount.text(leftMicros()))
                 .put("credits_in_24_hours", Amount.text(spending.limitMicros()));
     }
 
@@ -197,7 +221,7 @@ public final class MachineTools {
         String reservation = "reserved " + UUID.randomUUID();
         Wish asked = wish(arguments, providers(arguments.texts("providers")), seconds);
         // No more is set aside than it may cost, so that something is left for other calls meanwhile.
-        long priceMax = spending.leftMicros() == 0 ? 0 : machines.microsPerHourMax(asked);
+        long priceMax = leftMicros() == 0 ? 0 : machines.microsPerHourMax(asked);
         long microsPerHour = spending.reserve(reservation, seconds, priceMax);
         String id = "";
         List<String> locked = new ArrayList<>();
@@ -218,8 +242,7 @@ public final class MachineTools {
             } else if (id.isEmpty()) {
                 // A machine that runs is paid for, also if it never lets its consumer in.
                 spending.rented(reservation, locked.get(0), priceOf(locked.get(0), microsPerHour));
-                spending.released(locked.get(0));
-            }
+                }
         }
         spending.rented(reservation, id, priceOf(id, microsPerHour));
         return withMoney().setAll((ObjectNode) entry(id)).toPrettyString();
@@ -229,10 +252,13 @@ public final class MachineTools {
         String id = running(arguments.text("machine"));
         long seconds = arguments.number("minutes", 1) * 60;
         long microsPerHour = Amount.micros(entry(id).path("credits_per_hour").asText());
-        String reservation = spending.extend(id, seconds, microsPerHour);
+        long unused = leftMicros();
+ String reservation = spending.extend(id, seconds, microsPerHour);
         try {
             JsonNode extended = machines.extend(id, seconds, microsPerHour, say);
             return withMoney().setAll((ObjectNode) extended).toPrettyString();
+        } catch (VmLostException unknown) {
+            throw unknown; // the renewal goes on if the VM comes back
         } catch (RentException refused) {
             spending.dropped(reservation); // not after a cancelled call, whose renewal goes on
             throw refused;
@@ -289,10 +315,11 @@ public final class MachineTools {
     /** The same, if it can be used still. */
     String running(String id) throws IOException {
         JsonNode machine = entry(mine(id));
+        if (machine.has("lost")) {
+            throw new VmLostException(machine.get("lost").asText());
+        }
         if (!machine.path("state").asText().equals("running")) {
-            String problem = machine.path("problem").asText();
-            throw new ToolException("VM " + id + " was released or has ended; rent another one"
-                    + (problem.isEmpty() ? "" : " (" + problem + ")"));
+            throw new ToolException("VM " + id + " does not run yet; machine_list shows its state");
         }
         return id;
     }
@@ -300,12 +327,6 @@ public final class MachineTools {
     /** What its provider has said about the end of a running VM, or an empty text. */
     String notice(String id) throws IOException {
         return entry(id).at("/notice/text").asText();
-    }
-
-    /** Why a VM of an agent has ended or is about to, or an empty text. */
-    String ending(String id) throws IOException {
-        JsonNode machine = entry(mine(id));
-        return machine.at("/notice/text").asText(machine.path("problem").asText());
     }
 
     private String forward(ToolArguments arguments) throws IOException {
@@ -326,10 +347,20 @@ public final class MachineTools {
         return answer.toPrettyString();
     }
 
-    private String release(ToolArguments arguments) throws IOException {
+    private String release(ToolArguments arguments) throws IOException, InterruptedException {
         String id = mine(arguments.text("machine"));
         machines.release(id);
-        spending.released(id);
-        return "VM " + id + " is released; you may still spend " + Amount.text(spending.leftMicros()) + " credits";
+        // The node signs the last receipt a moment later.
+        for (int look = 0; look < RELEASE_LOOKS && isUnsettled(id); look++) {
+            Thread.sleep(RELEASE_LOOK_MILLIS);
+        }
+        return "VM " + id + " is released; you may still spend " + Amount.text(leftMicros()) + " credits";
+    }
+
+    private boolean isUnsettled(String id) throws IOException {
+        return machines.list()
+                .valueStream()
+                .anyMatch(machine -> machine.path("id").asText().equals(id)
+                        && !machine.path("credits_at_most").equals(machine.path("credits_paid")));
     }
 }

@@ -20,8 +20,8 @@ import java.util.function.LongSupplier;
 import java.util.stream.Stream;
 
 /**
- * What agents have spent, and may spend: a limit for any 24 hours, which starting the server again does not renew. A machine
- * counts with the price of all the time that it is rented for, and with that of the time it was there once it is given back.
+ * What agents have spent, and may spend: a limit for any 24 hours, which starting the server again does not renew. A VM that runs
+ * counts with the most that it can cost, and one that has ended with what it cost.
  */
 final class Spending {
     /** As long as a machine counts after it was rented. */
@@ -49,7 +49,7 @@ final class Spending {
         this.nowMillis = nowMillis;
     }
 
-    /** A machine that an agent has. */
+    /** A VM that an agent has, or more time for one; a sum counts as one hour. */
     record Entry(long sinceMillis, long millis, long microsPerHour) {
         long micros() {
             // In two parts, as the price times the milliseconds may have more than 64 bits.
@@ -138,17 +138,33 @@ final class Spending {
         boolean unused = changed(entries -> entries.remove(key) != null);
     }
 
-    /** It was given back: what is left of its time costs nothing. */
-    void released(String machine) throws IOException {
+    /** Lets VMs that have ended count with their costs, by id, in place of their time and their extensions. */
+    void ended(Map<String, Long> costsMicros) throws IOException {
         boolean unused = changed(entries -> {
-            entries.replaceAll((key, entry) -> {
-                long used = Math.max(0, nowMillis.getAsLong() - entry.sinceMillis());
-                return machineOf(key).equals(machine)
-                        ? new Entry(entry.sinceMillis(), Math.min(entry.millis(), used), entry.microsPerHour())
-                        : entry;
-            });
+            costsMicros.forEach((machine, micros) -> end(entries, machine, micros));
             return true;
         });
+    }
+
+    private void end(Map<String, Entry> entries, String machine, long costMicros) {
+        List<String> keys = entries.keySet().stream()
+                .filter(key -> machineOf(key).equals(machine))
+                .toList();
+        if (keys.isEmpty()) {
+            return;
+        }
+        List<Entry> parts = keys.stream().map(entries::remove).toList();
+        long now = nowMillis.getAsLong();
+        long since = parts.stream()
+                .mapToLong(Entry::sinceMillis)
+                .filter(millis -> millis <= now)
+                .max()
+                .orElse(now);
+        // If its first time is older than the span, so is a part of its cost.
+        long micros = keys.contains(machine)
+                ? costMicros
+                : Math.min(costMicros, parts.stream().mapToLong(Entry::micros).sum());
+        entries.put(keys.contains(machine) ? machine : keys.get(0), new Entry(since, HOUR_MILLIS, micros));
     }
 
     /** What agents have rented, and may use. */

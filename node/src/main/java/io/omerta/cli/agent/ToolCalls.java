@@ -14,6 +14,7 @@ import io.modelcontextprotocol.modern.server.feature.McpAsyncTool;
 import io.modelcontextprotocol.modern.server.feature.McpAsyncToolRepository;
 import io.modelcontextprotocol.modern.server.feature.ToolsPage;
 import io.omerta.node.file.FileTrouble;
+import io.omerta.node.rent.VmLostException;
 import java.nio.file.FileSystemException;
 import java.time.Duration;
 import java.util.List;
@@ -121,7 +122,7 @@ final class ToolCalls implements McpAsyncToolRepository {
         };
     }
 
-    private static CallToolResult call(AgentTool tool, ToolArguments arguments, Consumer<String> say) {
+    static CallToolResult call(AgentTool tool, ToolArguments arguments, Consumer<String> say) {
         try {
             Picture picture = tool.pictures().find(arguments).orElse(null);
             if (picture != null) {
@@ -132,6 +133,8 @@ final class ToolCalls implements McpAsyncToolRepository {
                         .build();
             }
             return result(tool.action().run(arguments, say), false);
+        } catch (VmLostException e) {
+            return result(VmLostException.KIND + ": " + e.getMessage(), true);
         } catch (FileSystemException e) {
             return result(FileTrouble.describe(e), true);
         } catch (Throwable e) { // whatever it is, the agent is to know, and the server goes on

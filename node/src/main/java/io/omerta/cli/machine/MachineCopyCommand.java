@@ -5,6 +5,7 @@ import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.CliExit;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.rent.shell.VmCall;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.service.NodeRefusedException;
 import io.omerta.scenarios.model.InvalidInputException;
@@ -77,7 +78,10 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         List<Matcher> sources =
                 from.stream().map(REMOTE::matcher).filter(Matcher::matches).toList();
         if (target.matches() && sources.isEmpty()) {
-            return send(from.stream().map(MachineCopyCommand::here).toList(), target.group(1), remote(target));
+            List<Source> local = from.stream().map(MachineCopyCommand::here).toList();
+            try (VmCall call = watch(target.group(1))) {
+                return send(local, target.group(1), remote(target), call);
+            }
         }
         if (target.matches()
                 || sources.size() < from.size()
@@ -93,10 +97,20 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
             throw new InvalidInputException(to + ": not a folder, and cannot be created");
         }
         boolean whole = true;
-        for (Map.Entry<Path, List<String>> folder : byFolder(remote).entrySet()) {
-            whole &= fetch(sources.get(0).group(1), folder.getKey(), folder.getValue(), false, Path.of(to));
+        String id = sources.get(0).group(1);
+        try (VmCall call = watch(id)) {
+            for (Map.Entry<Path, List<String>> folder : byFolder(remote).entrySet()) {
+                whole &= fetch(id, folder.getKey(), folder.getValue(), false, Path.of(to), call);
+            }
         }
         return whole;
+    }
+
+    private VmCall watch(String id) {
+        return VmCall.begin(desk.folder().machineSocket(), id, 0, line -> {
+            spec.commandLine().getErr().println(line);
+            spec.commandLine().getErr().flush();
+        });
     }
 
     /**
@@ -141,7 +155,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     }
 
     /** A link that is named stands for what it leads to; links within folders stay links. All becomes root's, whoever has it here. */
-    private boolean send(List<Source> sources, String id, Path to) throws InterruptedException {
+    private boolean send(List<Source> sources, String id, Path to, VmCall call) throws InterruptedException {
         Source.refuseTwins(sources);
         FolderList folders = new FolderList();
         List<String> files = new ArrayList<>();
@@ -160,8 +174,8 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
                         .println(DeskClient.printable(folders.leftOut().text()));
                 spec.commandLine().getErr().flush();
             }
-            ProcessBuilder unpacking = ssh(id, "mkdir -p -- " + folder + " && tar -xof - -C " + folder);
-            return send(folders, unpacking) && send("-chf", files, unpacking);
+            ProcessBuilder unpacking = ssh(id, "mkdir -p -- " + folder + " && tar -xof - -C " + folder, call);
+            return send(folders, unpacking, call) && send("-chf", files, unpacking, call);
         } catch (IllegalArgumentException e) {
             throw new InvalidInputException(String.valueOf(e.getMessage()), e);
         } catch (IOException e) {
@@ -169,14 +183,14 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         }
     }
 
-    private static boolean send(FolderList folders, ProcessBuilder unpacking) throws IOException, InterruptedException {
+    private static boolean send(FolderList folders, ProcessBuilder unpacking, VmCall call) throws IOException, InterruptedException {
         Path list = Files.createTempFile("omerta-copy-", ".list");
         try {
             for (Path parent : folders.parents()) {
                 folders.write(parent, list);
                 List<String> members =
                         List.of("-C", parent.toString(), "--no-recursion", "--null", "-T", list.toString());
-                if (!send("-cf", members, unpacking)) {
+                if (!send("-cf", members, unpacking, call)) {
                     return false;
                 }
             }
@@ -186,11 +200,11 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         }
     }
 
-    private static boolean send(String options, List<String> members, ProcessBuilder unpacking)
+    private static boolean send(String options, List<String> members, ProcessBuilder unpacking, VmCall call)
             throws InterruptedException {
         List<String> packing = new ArrayList<>(List.of("tar", options, "-"));
         packing.addAll(members);
-        return members.isEmpty() || copy(new ProcessBuilder(packing), unpacking).areBothZero();
+        return members.isEmpty() || copy(new ProcessBuilder(packing), unpacking, call).areBothZero();
     }
 
     /** The names in each folder: BusyBox's tar looks for all in the last one that it is given. */
@@ -202,14 +216,14 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     }
 
     /** @param following whether links are followed; otherwise those among the names are fetched once more so */
-    private boolean fetch(String id, Path folder, List<String> names, boolean following, Path to)
+    private boolean fetch(String id, Path folder, List<String> names, boolean following, Path to, VmCall call)
             throws InterruptedException {
         StringBuilder packing = new StringBuilder(
                 "tar " + (following ? "-chf" : "-cf") + " - -C " + RentedMachines.quoted(folder.toString()));
         names.forEach(name -> packing.append(" ./").append(RentedMachines.quoted(name)));
-        ProcessBuilder ssh = ssh(id, packing.toString());
+        ProcessBuilder ssh = ssh(id, packing.toString(), call);
         try (FetchedFiles fetched = new FetchedFiles(to)) {
-            Exits exits = copy(ssh, new ProcessBuilder(fetched.unpacking()));
+            Exits exits = copy(ssh, new ProcessBuilder(fetched.unpacking()), call);
             if (exits.ofReader() != 0) {
                 return false; // a file that has come in part must not replace one that is whole
             }
@@ -219,16 +233,16 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
                 throw new NodeRefusedException("the VM has also sent \"" + DeskClient.printable(unasked.get(0))
                         + "\", which was not asked for and is left out: do not trust what has come from it");
             }
-            boolean hasLinked = links.isEmpty() || fetch(id, folder, links, true, to);
+            boolean hasLinked = links.isEmpty() || fetch(id, folder, links, true, to, call);
             return exits.areBothZero() && hasLinked;
         } catch (IOException e) {
             throw new InvalidInputException("what has come cannot be put into " + to + ": " + FileTrouble.describe(e));
         }
     }
 
-    private ProcessBuilder ssh(String id, String line) {
+    private ProcessBuilder ssh(String id, String line, VmCall call) {
         MachineSsh machine = MachineSsh.to(desk, id);
-        return machine.process(false, List.of(machine.carriable(line)));
+        return machine.process(false, List.of(machine.carriable(line, call)));
     }
 
     /** The exit codes of a program and of the one that reads its output. */
@@ -239,7 +253,7 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
     }
 
     /** Runs two programs, the first one's output being the other's input. */
-    private static Exits copy(ProcessBuilder from, ProcessBuilder to) throws InterruptedException {
+    private static Exits copy(ProcessBuilder from, ProcessBuilder to, VmCall call) throws InterruptedException {
         ProcessBuilder source = from.redirectError(ProcessBuilder.Redirect.INHERIT);
         source.environment().put("COPYFILE_DISABLE", "1"); // otherwise the tar of macOS adds ._* files
         ProcessBuilder target = new ProcessBuilder(to.command())
@@ -248,7 +262,15 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         target.environment().putAll(to.environment()); // a copy, because a pipeline changes its builders
         try {
             List<Process> both = ProcessBuilder.startPipeline(List.of(source, target));
-            return new Exits(both.get(0).waitFor(), both.get(1).waitFor());
+            call.onLoss(() -> both.forEach(MachineSsh::cut));
+            Exits exits = new Exits(both.get(0).waitFor(), both.get(1).waitFor());
+            if (!exits.areBothZero()) {
+                call.requireUncut();
+            }
+            if (exits.ofWriter() == MachineSsh.BROKEN || exits.ofReader() == MachineSsh.BROKEN) {
+                call.explainBreak();
+            }
+            return exits;
         } catch (IOException e) {
             throw new NodeRefusedException("copying needs tar and ssh on this computer: " + e.getMessage(), e);
         }

@@ -61,7 +61,7 @@ final class MachineListCommand implements Callable<Integer> {
                     machine.path("name").asText(),
                     names.text(machine.path("provider").asText()),
                     machine.path("credits_per_hour").asText(),
-                    over ? machine.path("credits_paid").asText() : "at its end",
+                    machine.path("credits_paid").asText(),
                     over ? "" : machine.path("until").asText(until.toString())));
         }
         new TextTable(rows, List.of(false, false, false, false, false, true, true, false))

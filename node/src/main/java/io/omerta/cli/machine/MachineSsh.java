@@ -8,6 +8,7 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.shell.MachineShell;
+import io.omerta.node.rent.shell.VmCall;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.rent.socket.PortPipe;
 import io.omerta.node.service.NodeRefusedException;
@@ -30,13 +31,10 @@ import java.util.function.Consumer;
  */
 public record MachineSsh(Path socket, String id, String key) {
     /** The exit code of {@code ssh} when its connection fails. */
-    private static final int BROKEN = 255;
+    static final int BROKEN = 255;
 
     /** What a shell reports of a program that has written to a pipe without a reader. */
     private static final int NOBODY_READS = 141;
-
-    /** The end of a session may be heard of a moment after that of its connections. */
-    private static final long NEWS_MILLIS = 500;
 
     private static final long LOOK_SECONDS = 2;
 
@@ -107,30 +105,57 @@ public record MachineSsh(Path socket, String id, String key) {
         return String.join(File.pathSeparator, parts);
     }
 
-    /** Runs a line of the machine's shell, as {@link #run} does. */
+    /** Runs a line of the machine's shell. It ends when the VM is lost. */
     int execute(String line, Terminal here) throws InterruptedException {
-        return run(false, List.of(carriable(RentedMachines.awaited(line))), here);
+        try (VmCall call = VmCall.begin(socket, id, 0, toldAlready -> {})) {
+            int exitCode = run(false, List.of(carriable(RentedMachines.awaited(line), call)), here, call::onLoss);
+            if (exitCode != 0) {
+                call.requireUncut();
+            }
+            if (exitCode == BROKEN) {
+                call.explainBreak();
+            }
+            return exitCode;
+        }
+    }
+
+    /** Opens a shell, which waits through outages: its user sees them. */
+    int shell(Terminal here) throws InterruptedException {
+        int exitCode = run(true, List.of(), here, cut -> {});
+        if (exitCode == BROKEN) {
+            try (VmCall call = VmCall.begin(socket, id, 0, here.err()::println)) {
+                call.explainBreak();
+            }
+        }
+        return exitCode;
+    }
+
+    /** Ends {@code ssh} with its ProxyCommand, which holds its standard error open. */
+    static void cut(Process ssh) {
+        List<ProcessHandle> proxies = ssh.descendants().toList();
+        ssh.toHandle().destroyForcibly();
+        proxies.forEach(ProcessHandle::destroyForcibly);
     }
 
     /** A line of any length as {@code ssh} can carry it, for one use. */
-    String carriable(String line) {
+    String carriable(String line, VmCall call) {
         if (!MachineShell.isTooLong(line)) {
             return line;
         }
-        try (MachineShell shell = MachineShell.open(socket, id)) {
+        try (MachineShell shell = MachineShell.open(socket, id, call::onLoss)) {
             return shell.store(line);
         } catch (IOException | RentException e) {
+            call.requireUncut();
             throw new NodeRefusedException(String.valueOf(e.getMessage()), e);
         }
     }
 
     /**
-     * Runs {@code ssh} with this program's input and output; gives its exit code. Says if the machine falls silent, and why it has
-     * ended if that has broken the connection.
+     * Runs {@code ssh} with this program's input and output; gives its exit code. Says if the machine falls silent.
      *
      * @param terminal whether the machine's side gets one
      */
-    int run(boolean terminal, List<String> remote, Terminal here) throws InterruptedException {
+    private int run(boolean terminal, List<String> remote, Terminal here, Consumer<Runnable> cuts) throws InterruptedException {
         Consumer<String> say = here.err()::println;
         ProcessBuilder builder = process(terminal, remote).inheritIO();
         if (!terminal && !here.out().interactive()) {
@@ -144,7 +169,8 @@ public record MachineSsh(Path socket, String id, String key) {
             throw new NodeRefusedException(
                     "ssh is not installed; on Debian and Ubuntu run \"apt-get install openssh-client\"", e);
         }
-        CompletableFuture<Optional<IOException>> output =
+        cuts.accept(() -> cut(ssh));
+ CompletableFuture<Optional<IOException>> output =
                 CompletableFuture.supplyAsync(() -> passOn(ssh), work -> new Thread(work, "output of ssh").start());
         MachineSilence silence = new MachineSilence(id);
         while (!ssh.waitFor(LOOK_SECONDS, TimeUnit.SECONDS)) {
@@ -166,9 +192,8 @@ public record MachineSsh(Path socket, String id, String key) {
         }
         int exitCode = ssh.exitValue();
         if (exitCode == BROKEN) {
-            Thread.sleep(NEWS_MILLIS);
             try {
-                ending(DeskClient.rented(socket), id).ifPresent(say);
+                JsonNode unused = DeskClient.rented(socket);
             } catch (IOException | RentException e) {
                 say.accept("the node has stopped, through which the VM is reached");
             }
@@ -187,22 +212,5 @@ public record MachineSsh(Path socket, String id, String key) {
             ssh.destroy();
             return Optional.of(lost);
         }
-    }
-
-    /** Why one of the machines of a list does not run any more; nothing if it does. */
-    static Optional<String> ending(JsonNode machines, String id) {
-        for (JsonNode machine : machines) {
-            if (machine.path("id").asText().equals(id)
-                    && machine.at("/notice/seconds").asLong(-1) == 0) {
-                return Optional.of("the VM " + id + " is gone: its notice is over");
-            }
-            if (machine.path("id").asText().equals(id)
-                    && !machine.path("state").asText().equals("running")) {
-                String problem = DeskClient.printable(machine.path("problem").asText());
-                return Optional.of("the VM " + id + " is gone: "
-                        + (problem.isEmpty() ? "its --time is over, or it was released" : problem));
-            }
-        }
-        return Optional.empty();
     }
 }

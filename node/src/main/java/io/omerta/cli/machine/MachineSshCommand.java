@@ -26,6 +26,6 @@ final class MachineSshCommand implements Callable<Integer>, TidyEnd.Wanted {
 
     @Override
     public Integer call() throws InterruptedException {
-        return MachineSsh.to(desk, id).run(true, List.of(), terminal);
+        return MachineSsh.to(desk, id).shell(terminal);
     }
 }

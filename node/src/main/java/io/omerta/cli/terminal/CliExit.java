@@ -12,6 +12,8 @@ public enum CliExit {
     INVALID_INPUT(3, "invalid command line, file or environment"),
     INTERNAL_ERROR(4, "internal error, or a replay that differs"),
     /** As in sysexits.h. */
+    VM_LOST(69, "a rented VM is over, or does not answer"),
+    /** As in sysexits.h. */
     TRY_AGAIN(75, "a node cannot run now, but may later: full disk, port in use, clock not set"),
     /** The code that a shell reports for a process ended by the interrupt signal (128 + 2). */
     INTERRUPTED(130, "interrupted");

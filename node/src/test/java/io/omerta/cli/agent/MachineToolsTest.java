@@ -7,6 +7,8 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
+import io.modelcontextprotocol.modern.McpSchema.CallToolResult;
+import io.modelcontextprotocol.modern.McpSchema.TextContent;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
@@ -80,21 +82,38 @@ class MachineToolsTest {
         assertEquals("4", json("machine_list", Map.of()).path("credits_left").asText());
 
         call("machine_release", Map.of("machine", id));
-        assertEquals(10, json("machine_list", Map.of()).path("credits_left").asDouble(), 0.5);
+        assertEquals("9.75", json("machine_list", Map.of()).path("credits_left").asText());
     }
 
     @Test
-    void workThatBreaksOffOnAVmWithANoticeSaysSo() throws Exception {
+    void workOnALostVmEndsWithAnErrorOfItsOwnType() throws Exception {
         String id = json("machine_rent", Map.of("minutes", 10)).path("id").asText();
-        node.giveNotice(id, "its owner takes it back");
+        node.end(id, "0", "its owner takes it back");
         Map<String, Object> arguments = Map.of(
                 "machine", id, "command", "true", "path", "a", "local", "a", "handle", id + "-" + "0".repeat(16));
 
         for (String tool : List.of("machine_run", "machine_output", "machine_read_file", "machine_download")) {
-            String said = assertThrows(ToolException.class, () -> call(tool, arguments))
-                    .getMessage();
-            assertTrue(said.endsWith("; its owner takes it back"), tool + ": " + said);
+            AgentTool found = tools.tools(folder.resolve("desk"), folder.resolve("out")).stream()
+                    .filter(each -> each.name().equals(tool))
+                    .findAny()
+                    .orElseThrow();
+            CallToolResult result = ToolCalls.call(found, new ToolArguments(arguments), line -> {});
+            assertTrue(result.isError(), tool);
+            assertEquals("vm_lost: its owner takes it back", ((TextContent) result.content().get(0)).text(), tool);
         }
+    }
+
+    @Test
+    void aVmThatItsProviderHasEndedLeavesTheRestForAnotherOne() throws Exception {
+        String id = json("machine_rent", Map.of("minutes", 300)).path("id").asText();
+        assertEquals("0", json("machine_list", Map.of()).path("credits_left").asText());
+        node.end(id, "0.012", "the provider has ended the session");
+
+        JsonNode next = json("machine_rent", Map.of("minutes", 240));
+        call("machine_release", Map.of("machine", next.path("id").asText()));
+
+        assertEquals("1.988", next.path("credits_left").asText());
+        assertEquals("9.738", json("machine_list", Map.of()).path("credits_left").asText());
     }
 
     @Test
@@ -176,12 +195,13 @@ class MachineToolsTest {
     }
 
     @Test
-    void aMachineThatRanAndLetNobodyInCountsWithItsTime() throws Exception {
+    void aMachineThatRanAndLetNobodyInCountsWithItsCost() throws Exception {
         node.refuseAfterBoot("the machine runs, but its SSH server does not answer");
         assertThrows(RentException.class, () -> call("machine_rent", Map.of("minutes", 30)));
-        long left = Amount.micros(
-                json("machine_offers", Map.of()).path("credits_left").asText());
-        assertTrue(left < 10 * Credits.MICROS && left > 9.9 * Credits.MICROS, "" + left);
+        JsonNode before = json("machine_list", Map.of());
+        assertEquals("9", before.path("credits_left").asText(), "until the node has ended it");
+        node.end(before.at("/machines/0/id").asText(), "0.04", "it was released");
+        assertEquals("9.96", json("machine_offers", Map.of()).path("credits_left").asText());
     }
 
     @Test

@@ -8,6 +8,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -77,14 +78,28 @@ class SpendingTest {
     }
 
     @Test
-    void aReleasedMachineCostsTheTimeThatItWasThere() throws IOException {
+    void anEndedVmCountsWithItsCostHoweverLateThatIsKnown() throws IOException {
         long unused = spending.reserve("machine", 2 * HOUR_SECONDS, 4 * Credits.MICROS);
-        now += Duration.ofMinutes(15).toMillis();
-        spending.released("machine");
+        String unusedKey = spending.extend("machine", HOUR_SECONDS, Credits.MICROS);
+        now += Duration.ofMinutes(90).toMillis();
+        spending.ended(Map.of("machine", Credits.MICROS, "of the owner", Credits.MICROS));
         assertEquals(9 * Credits.MICROS, spending.leftMicros());
         now += Duration.ofHours(5).toMillis();
-        spending.released("machine");
-        assertEquals(9 * Credits.MICROS, spending.leftMicros(), "given back twice");
+        spending.ended(Map.of("machine", Credits.MICROS));
+        assertEquals(9 * Credits.MICROS, spending.leftMicros(), "counted twice");
+        assertEquals(List.of("machine"), spending.machines());
+    }
+
+    @Test
+    void theCostOfALongRentalCountsOnlyAsFarAsItsTimeStillDoes() throws IOException {
+        long unused = spending.reserve("machine", 20 * HOUR_SECONDS, Credits.MICROS / 4);
+        String unusedKey = spending.extend("machine", 12 * HOUR_SECONDS, Credits.MICROS / 4);
+        now += Duration.ofHours(32).toMillis();
+
+        for (int call = 0; call < 2; call++) {
+            spending.ended(Map.of("machine", 8 * Credits.MICROS));
+            assertEquals(7 * Credits.MICROS, spending.leftMicros());
+        }
     }
 
     @Test

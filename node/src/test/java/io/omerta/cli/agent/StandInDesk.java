@@ -48,7 +48,7 @@ final class StandInDesk implements AutoCloseable {
     }
 
     boolean has(String id) {
-        return machines.containsKey(id);
+        return machines.containsKey(id) && !machines.get(id).has("lost");
     }
 
     void giveNotice(String id, String text) {
@@ -57,6 +57,15 @@ final class StandInDesk implements AutoCloseable {
 
     ObjectNode entry(String id) {
         return machines.get(id);
+    }
+
+    /** Ends a VM whose closing has yet to come. */
+    void end(String id, String credits, String why) {
+        machines.get(id)
+                .put("state", "settling")
+                .put("credits_paid", credits)
+                .put("credits_at_most", credits)
+                .put("lost", why);
     }
 
     void refuse(String reason) {
@@ -74,7 +83,7 @@ final class StandInDesk implements AutoCloseable {
         String id = "%012x".formatted(0xABC + machines.size());
         machines.put(
                 id,
-                JSON.createObjectNode().put("id", id).put("state", "running").put("credits_per_hour", "2"));
+                JSON.createObjectNode().put("id", id).put("state", "running").put("credits_per_hour", "2").put("credits_paid", "0").put("credits_at_most", "2"));
         return id;
     }
 
@@ -134,7 +143,7 @@ final class StandInDesk implements AutoCloseable {
             case "find", "connect_port" -> {
                 return done.put("error", "the connection broke");
             }
-            case "release" -> machines.remove(command.path("id").asText());
+            case "release" -> end(command.path("id").asText(), "0.25", "it was released");
             case "provider" -> done.put(
                     "provider", command.path("name").asText().equals("lab") ? "cd".repeat(32) : "");
             default -> done.putArray("offers");

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The commands of a consumer, all with one real machine. */
@@ -353,10 +354,13 @@ class MachineCommandsTest {
     }
 
     @Test
-    void aMachineThatRunsIsNotListedAsFreeOfCharge() {
-        String list = output(consumer, "machine", "list");
+    @Timeout(300)
+    void aMachineThatRunsIsListedWithItsCostSoFar() throws InterruptedException {
+        String paid = "(?s).*" + id + " +running [^\\n]* 2 +0\\.[0-9]+ .*";
 
-        assertTrue(list.matches("(?s).*" + id + " +running .* 2 +at its end .*"), list);
+        while (!output(consumer, "machine", "list").matches(paid)) {
+            Thread.sleep(500); // until the first receipt
+        }
     }
 
     @Test

@@ -10,10 +10,14 @@ import io.omerta.node.devnet.Devnet;
 import io.omerta.node.proxy.FaultProxy;
 import io.omerta.node.proxy.Way;
 import io.omerta.node.rent.RentedMachines;
+import io.omerta.node.rent.shell.MachineLine;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.money.MoneyLock;
 import io.omerta.protocol.wire.Value;
+import java.io.ByteArrayOutputStream;
+import java.io.InputStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -127,8 +131,11 @@ class MachineRenewalIT {
             assertTrue(omerta(0, "machine list").contains(id + " needs a renewal: this node must be online"));
             assertEquals(
                     0, machines.run(id, "mkfifo /tmp/word", new byte[0], 100).exitCode());
-            FutureTask<RentedMachines.Result> command =
-                    new FutureTask<>(() -> machines.run(id, "touch /tmp/waits; cat /tmp/word", new byte[0], 100));
+            // The connection of a job or a shell, which waits through an outage of any length.
+            MachineLine line = new MachineLine(devnet.folders().get(CONSUMER).machineSocket(), id);
+            ByteArrayOutputStream said = new ByteArrayOutputStream();
+            FutureTask<Integer> command = new FutureTask<>(() -> line.use(shell -> shell.run(
+                    "touch /tmp/waits; cat /tmp/word", InputStream.nullInputStream(), said, out -> out.transferTo(said))));
             new Thread(command, "command").start();
             await(() -> machines.run(id, "test -e /tmp/waits", new byte[0], 100).exitCode() == 0);
 
@@ -142,14 +149,16 @@ class MachineRenewalIT {
             assertTrue(pausedSeconds == 0 || pauses(devnet));
             omerta(0, "machine list");
             cable.isCut = false;
-            await(() -> !pauses(devnet) && machines.offers().size() == Devnet.NODES_MIN - 1);
+            await(() -> !pauses(devnet) && machines.offers().size() == Devnet.NODES_MIN - 1 && !machines.list().get(0).has("lost"));
             omerta(0, "machine extend " + id);
 
             assertEquals(
                     0,
                     machines.run(id, "echo still here >/tmp/word", new byte[0], 100)
                             .exitCode());
-            assertEquals(new RentedMachines.Result(0, "still here\n", "", false), command.get(2, TimeUnit.MINUTES));
+            assertEquals(0, command.get(2, TimeUnit.MINUTES));
+            assertEquals("still here\n", said.toString(StandardCharsets.UTF_8));
+            line.hangUp();
             assertEquals(
                     1,
                     DeskClient.ask(devnet.folders().get(0).machineSocket(), DeskClient.command("rented_out"))
@@ -165,7 +174,7 @@ class MachineRenewalIT {
             assertTrue(
                     paidSeconds >= Math.min(CUT_SECONDS, 60) && paidSeconds <= mostSeconds,
                     paidSeconds + " s paid of " + mostSeconds);
-            assertTrue(omerta(3, "machine extend " + id + " --time 1h").contains("is over"));
+            assertTrue(omerta(69, "machine extend " + id + " --time 1h").contains("is over"));
         }
     }
 }

@@ -350,6 +350,12 @@ final class LocalNetwork implements AutoCloseable {
         input.flush();
     }
 
+    /** Sends a node's process a signal, such as STOP. */
+    void signal(String name, String signal) throws IOException, InterruptedException {
+        long pid = Objects.requireNonNull(processes.get(name)).pid();
+        assertEquals(0, new ProcessBuilder("sh", "-c", "kill -" + signal + " " + pid).start().waitFor());
+    }
+
     /** {@code kill -9}. */
     void kill(String name) throws InterruptedException {
         Objects.requireNonNull(processes.remove(name)).destroyForcibly().waitFor();

@@ -137,6 +137,7 @@ class TakingBackIT {
                 said.matches("(?s).* ann has notice, and ends within 25 s.* is gone after .* still in use .*"), said);
         String heard = command.inputReader().lines().collect(Collectors.joining("\n"));
         assertTrue(heard.contains("because the provider's owner takes the computer back"), heard);
+        assertEquals(69, command.waitFor(), heard);
         assertFalse(network.run("bob", "machines").succeeded().contains(paused));
         network.run("bob", "resume").succeeded();
 

@@ -11,7 +11,7 @@ class CliExitTest {
     @Test
     void theCodesAreTheOnesThatScriptsRelyOn() {
         assertEquals(
-                List.of(0, 1, 2, 3, 4, 75, 130),
+                List.of(0, 1, 2, 3, 4, 69, 75, 130),
                 Arrays.stream(CliExit.values()).map(CliExit::code).toList());
     }
 

@@ -1,7 +1,7 @@
 package io.omerta.node.rent;
 
 /** Something about a machine cannot be done; the message is one line for whoever asked. */
-public final class RentException extends RuntimeException {
+public sealed class RentException extends RuntimeException permits VmLostException {
     private static final long serialVersionUID = 1;
 
     private final boolean lacksMoney;

@@ -7,6 +7,7 @@ import io.omerta.node.rent.shell.Foreground;
 import io.omerta.node.rent.shell.MachineLine;
 import io.omerta.node.rent.shell.MachineShell;
 import io.omerta.node.rent.shell.OutputEnds;
+import io.omerta.node.rent.shell.VmCalls;
 import io.omerta.node.rent.socket.DeskClient;
 import io.omerta.node.shell.ShellWord;
 import java.io.ByteArrayInputStream;
@@ -27,15 +28,29 @@ import org.apiguardian.api.API;
 /**
  * Rents machines and uses them, for programs: what {@code omerta machine} does, in Java. Speaks with the running node of this
  * computer. For use by several threads; what a machine or a provider refuses is a {@link RentException} with one line for people.
+ * A command or transfer whose VM is over, or silent for 35 s, ends with a {@link VmLostException}.
  */
 @API(status = API.Status.STABLE)
 public final class RentedMachines implements AutoCloseable {
     private final Path socket;
-    private final Map<String, MachineLine> lines = new ConcurrentHashMap<>();
+    private final Map<String, MachineLine> lines;
+    private final Consumer<String> silences;
 
     /** @param socket of the node: {@code NodeFolder.machineSocket()} */
     public RentedMachines(Path socket) {
+        this(socket, new ConcurrentHashMap<>(), line -> {});
+    }
+
+    private RentedMachines(Path socket, Map<String, MachineLine> lines, Consumer<String> silences) {
         this.socket = socket;
+        this.lines = lines;
+        this.silences = silences;
+    }
+
+    /** The same connections, for calls that say when their VM falls silent. */
+    @API(status = API.Status.INTERNAL)
+    public RentedMachines telling(Consumer<String> say) {
+        return new RentedMachines(socket, lines, say);
     }
 
     /**
@@ -140,8 +155,8 @@ public final class RentedMachines implements AutoCloseable {
     }
 
     @API(status = API.Status.INTERNAL)
-    public MachineLine to(String id) {
-        return lines.computeIfAbsent(id, unknown -> new MachineLine(socket, id));
+    public VmCalls to(String id) {
+        return new VmCalls(lines.computeIfAbsent(id, unknown -> new MachineLine(socket, id)), silences);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.omerta.node.egress.PrivateNetwork;
 import io.omerta.node.machine.SmallImage;
 import io.omerta.node.rent.ProgressListener;
 import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.VmLostException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.consumer.Members;
@@ -46,7 +47,7 @@ final class DeskCommands {
                     + " was restored; \"omerta node wallet\" shows what it has cost";
 
     private static final int PORT_MAX = 65_535;
-    private static final long TELL_SECONDS = 10;
+    private static final long TELL_SECONDS = 5;
     private static final long RENEWAL_SECONDS_MAX = 600;
 
     private final ConsumerService tenant;
@@ -148,7 +149,7 @@ final class DeskCommands {
         try {
             rented = lent ? tenant.borrow(wish, waitSeconds, say) : tenant.request(wish, waitSeconds, say);
         } catch (RentException e) {
-            throw new RentException(members.annotate(String.valueOf(e.getMessage())), e);
+            throw e instanceof VmLostException ? e : new RentException(members.annotate(String.valueOf(e.getMessage())), e);
         }
         try {
             if (lent) {
@@ -177,6 +178,7 @@ final class DeskCommands {
         for (long waited = 0;
                 !outcome.isDone() && !rental.waitsLong() && waited < RENEWAL_SECONDS_MAX;
                 waited += TELL_SECONDS) {
+            tenant.rentals().requireThere(rented);
             client.line(
                     waited == 0
                             ? "renewing " + rented.id()
@@ -281,9 +283,9 @@ final class DeskCommands {
                     .put("seconds", rental.current().seconds())
                     .put("credits_per_hour", Amount.text(rental.current().microsPerHour()))
                     .put("credits_per_hour_max", Amount.text(rental.current().microsPerHourMax()))
-                    .put("credits_paid", Amount.text(standing.paidMicros()))
                     .put("problem", tenant.rentals().isLost(rented) ? LOST : standing.problem());
             members.identify(machine, "provider");
+            tenant.rentals().describe(rented, machine);
             if (standing.stage() == Payment.Stage.RUNNING) {
                 describe(rental, machine);
                 Optional.of(rental.holdUp())

@@ -112,17 +112,16 @@ final class LocalApi {
     }
 
     private JsonNode upload(VmRequests.Upload request, Client client) throws Exception {
-        GuestFiles files = new GuestFiles(machines, machine(request.id()));
+        GuestFiles files = new GuestFiles(telling(client), machine(request.id()));
         Path local = local(request.local());
-        GuestFiles.Upload sent = onVm(request.id(), client, () -> files.upload(local, request.path()));
+        GuestFiles.Upload sent = client.whileConnected(() -> files.upload(local, request.path()));
         return sent.leftOut().addTo(object().put("bytes", sent.bytes()));
     }
 
     private JsonNode download(VmRequests.Download request, Client client) throws Exception {
-        GuestFiles files = new GuestFiles(machines, machine(request.id()));
+        GuestFiles files = new GuestFiles(telling(client), machine(request.id()));
         Path local = local(request.local());
-        long bytes = onVm(
-                request.id(), client, () -> files.download(request.path(), local, Math.max(0, request.bytesMax())));
+        long bytes = client.whileConnected(() -> files.download(request.path(), local, Math.max(0, request.bytesMax())));
         return object().put("bytes", bytes);
     }
 
@@ -201,13 +200,10 @@ final class LocalApi {
     }
 
     private JsonNode exec(VmRequests.Exec request, Client client) throws Exception {
-        GuestCommand command = new GuestCommand(machines, machine(request.id()), GuestCommand.newName());
+        GuestCommand command = new GuestCommand(telling(client), machine(request.id()), GuestCommand.newName());
 
         try (NoticeEvents unused = new NoticeEvents(consumer, consumer.rentals().find(request.id()), client)) {
-            GuestCommand.Exit exit = onVm(
-                    request.id(),
-                    client,
-                    () -> command.run(
+            GuestCommand.Exit exit = client.whileConnected(() -> command.run(
                             request.line(),
                             request.input(),
                             request.seconds(),
@@ -217,8 +213,14 @@ final class LocalApi {
         }
     }
 
-    private <T> T onVm(String id, Client client, Callable<T> work) throws Exception {
-        return NoticeEvents.explaining(consumer, consumer.rentals().find(id), () -> client.whileConnected(work));
+    private RentedMachines telling(Client client) {
+        return machines.telling(line -> {
+            try {
+                client.line(line);
+            } catch (IOException disconnected) {
+                // The call is being cancelled.
+            }
+        });
     }
 
     private static OutputStream events(Client client, String key) {

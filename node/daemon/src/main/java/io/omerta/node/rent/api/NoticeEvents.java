@@ -14,9 +14,6 @@ import java.util.concurrent.TimeUnit;
 
 /** Sends a client each notice of the VM on which its command runs, once. */
 final class NoticeEvents implements AutoCloseable {
-    /** A VM may end this long before the end that the node has noted. */
-    private static final long LAST_SECONDS = 3;
-
     private final ConsumerService consumer;
     private final Rented rented;
     private final Client client;
@@ -45,22 +42,6 @@ final class NoticeEvents implements AutoCloseable {
             CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS).execute(this::look);
         } catch (IOException disconnected) {
             // The command is being killed.
-        }
-    }
-
-    /** Does some work on a VM, and names the notice if the connection breaks at its end. */
-    static <T> T explaining(ConsumerService consumer, Rented rented, Callable<T> work) throws Exception {
-        try {
-            return work.call();
-        } catch (IOException | RentException e) {
-            Notice notice = consumer.rentals()
-                    .notice(rented)
-                    .filter(given -> given.secondsLeft(consumer.nowMillis()) <= LAST_SECONDS)
-                    .orElseThrow(() -> e);
-            throw new RentException(
-                    "the VM " + rented.id() + " has ended, because "
-                            + notice.reason().meaning(),
-                    e);
         }
     }
 

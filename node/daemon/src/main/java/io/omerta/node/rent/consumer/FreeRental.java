@@ -106,6 +106,11 @@ final class FreeRental implements Rental {
     }
 
     @Override
+    public Cost cost() {
+        return new Cost(0, 0);
+    }
+
+    @Override
     public synchronized ObjectNode describe(ObjectNode machine) {
         Term term = state.current;
         machine.put("renewing", !outcome.isDone())

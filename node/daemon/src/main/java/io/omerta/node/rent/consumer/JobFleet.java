@@ -190,14 +190,7 @@ public final class JobFleet implements Fleet {
     @Override
     public long spentMicros() {
         return tenant.rentals().ever(wish.network()).stream()
-                .mapToLong(rented -> {
-                    Payment.Standing standing = tenant.rentals().standing(rented);
-                    if (standing.stage() == Payment.Stage.OVER) {
-                        return standing.paidMicros();
-                    }
-                    Rental rental = tenant.rentals().rental(rented);
-                    return rental instanceof PaidRental paid ? paid.billMicrosMax() : rental.costMicrosMax();
-                })
+                .mapToLong(rented -> tenant.rentals().rental(rented).cost().microsMax())
                 .sum();
     }
 

@@ -6,6 +6,7 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.VmLostException;
 import io.omerta.node.rent.consumer.RentalState.Term;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.Offer;
@@ -28,6 +29,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -140,7 +142,7 @@ final class PaidRental implements Rental {
     }
 
     /** The most that its bills can come to: its receipts once nobody can sign more, and until then all its time. */
-    synchronized long billMicrosMax() {
+    private long billMicrosMax() {
         Term current = state.current;
         boolean isSignedFor = stage(current).compareTo(Stage.RUNNING) > 0
                 && !isRenewing()
@@ -169,13 +171,31 @@ final class PaidRental implements Rental {
         state.current = state.current.upTo(microsPerHour);
     }
 
+    /** A provider can claim only what was signed, so the cost is final with the last receipt, however late the closing comes. */
+    @Override
+    public synchronized Cost cost() {
+        Standing standing = standing();
+        if (standing.stage() == Stage.OVER) {
+            return new Cost(standing.paidMicros(), standing.paidMicros());
+        }
+        long signed = signedMicros();
+        return new Cost(signed, Math.max(signed, billMicrosMax()));
+    }
+
     /** The sum of the receipts of all its sessions, closed or not. */
     synchronized long signedMicros() {
-        Hash session = state.current.session();
-        long signed = payment.metering(session).map(Metering::signedMicros).orElse(0L);
+        Term next = state.next;
         return state.paidMicros
-                + state.closing.values().stream().mapToLong(Long::longValue).sum()
-                + Math.max(signed, ports.bills().standing(session).paidMicros());
+                + state.closing.entrySet().stream()
+                        .mapToLong(each -> Math.max(each.getValue(), signedMicros(each.getKey())))
+                        .sum()
+                + signedMicros(state.current.session())
+                + (next == null ? 0 : signedMicros(next.session()));
+    }
+
+    private long signedMicros(Hash session) {
+        long signed = payment.metering(session).map(Metering::signedMicros).orElse(0L);
+        return Math.max(signed, ports.bills().standing(session).paidMicros());
     }
 
     private long leftMillis(long nowMillis) {
@@ -262,7 +282,7 @@ final class PaidRental implements Rental {
     public synchronized CompletableFuture<String> extend(long seconds, long microsPerHourMax) {
         Term current = state.current;
         if (standing().stage() == Stage.OVER) {
-            throw new RentException("the VM " + rented.id() + " is over; rent another one");
+            throw new VmLostException("the VM " + rented.id() + " is over; rent another one");
         }
         if (isRenewing()) {
             throw new RentException("the VM " + rented.id()
@@ -500,9 +520,7 @@ final class PaidRental implements Rental {
     }
 
     private void retire(Hash session) {
-        long signed = payment.metering(session).map(Metering::signedMicros).orElse(0L);
-        state.closing.put(
-                session, Math.max(signed, ports.bills().standing(session).paidMicros()));
+        state.closing.put(session, signedMicros(session));
     }
 
     /** Adds up the sessions that are closed, and stores what has changed. */

@@ -58,8 +58,18 @@ public sealed interface Rental permits PaidRental, FreeRental {
     /** When the rental ends if every renewal succeeds; empty before the VM runs. */
     OptionalLong endMillis();
 
-    /** The most that the whole rental can cost. */
+    /** The price of the rental's whole time. */
     long costMicrosMax();
+
+    /**
+     * What a rental costs, without the fees of its locks.
+     *
+     * @param micros so far
+     * @param microsMax what counts against a limit: the most that it can cost, which is its cost once it has ended
+     */
+    record Cost(long micros, long microsMax) {}
+
+    Cost cost();
 
     /** Adds what its owner wants to know of the renewals of a running VM. */
     ObjectNode describe(ObjectNode machine);

@@ -1,13 +1,16 @@
 package io.omerta.node.rent.consumer;
 
+import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.egress.Forward;
 import io.omerta.node.egress.TrafficRecord;
 import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.VmLostException;
 import io.omerta.node.rent.offer.Note;
 import io.omerta.node.rent.offer.NoticeNotes;
 import io.omerta.node.rent.payment.Bills;
 import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.swarm.Fleet;
+import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.rental.Notice;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -22,6 +25,7 @@ import java.util.Optional;
 import java.util.OptionalLong;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutorService;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +48,7 @@ public final class Rentals {
     private final Map<Hash, Tenancy> tenancies = new ConcurrentHashMap<>();
     private final Map<Hash, Rental> known = new ConcurrentHashMap<>();
     private final ExecutorService lookups = Tenancy.lookupThreads();
+    private final AtomicLong lookedAt = new AtomicLong(System.nanoTime());
 
     private volatile Predicate<String> remembered = network -> false;
     private volatile boolean knowsSessions = true;
@@ -129,7 +134,47 @@ public final class Rentals {
     public OptionalLong overdueSeconds(Rented rented) {
         Tenancy tenancy = tenancies.get(rented.session());
         long nanos = tenancy == null ? 0 : tenancy.silentNanos();
-        return nanos < Tenancy.FRESH_NANOS ? OptionalLong.empty() : OptionalLong.of(nanos / 1_000_000_000);
+        return nanos < Tenancy.OVERDUE_NANOS ? OptionalLong.empty() : OptionalLong.of(nanos / 1_000_000_000);
+    }
+
+    /** Why no command or transfer on a VM can go on: it is over, or has been silent for too long. */
+    public Optional<String> loss(Rented rented) {
+        Tenancy tenancy = tenancies.get(rented.session());
+        if (tenancy == null || tenancy.unwanted || standing(rented).stage().compareTo(Payment.Stage.RUNNING) > 0) {
+            return Optional.of(over(rented));
+        }
+        if (!tenancy.isLost()) {
+            return Optional.empty();
+        }
+        String obstacle = ports.obstacle().apply(rented.provider());
+        return Optional.of("the VM " + rented.id() + " has not answered for " + tenancy.silentNanos() / 1_000_000_000
+                + " s" + (obstacle.isEmpty() ? "" : " (" + obstacle + ")")
+                + ". It stays rented, since it may come back: try again later, or release it");
+    }
+
+    /** @throws VmLostException with the {@link #loss}, if there is one */
+    public void requireThere(Rented rented) {
+        loss(rented).ifPresent(why -> {
+            throw new VmLostException(why);
+        });
+    }
+
+    private String over(Rented rented) {
+        String problem = notices.cause(rented)
+                .map(Notice.Reason::meaning)
+                .orElseGet(() -> standing(rented).problem());
+        return "the VM " + rented.id() + " is over: "
+                + (problem.isEmpty() ? "its time has run out, or it was released" : problem);
+    }
+
+    /** Adds to a VM's entry in the list what it costs, and what a {@link io.omerta.node.rent.shell.VmCall} goes by. */
+    public void describe(Rented rented, ObjectNode machine) {
+        Rental.Cost cost = rental(rented).cost();
+        machine.put("credits_paid", Amount.text(cost.micros())).put("credits_at_most", Amount.text(cost.microsMax()));
+        loss(rented)
+                .ifPresentOrElse(
+                        why -> machine.put("lost", why),
+                        () -> machine.put("answered_millis_ago", silentNanos(rented) / 1_000_000));
     }
 
     /** Lets a machine go on while this node is away. */
@@ -272,10 +317,7 @@ public final class Rentals {
         Rented rented = find(id);
         Tenancy tenancy = tenancies.get(rented.session());
         if (tenancy == null) {
-            throw new RentException("the VM " + rented.id() + " is over"
-                    + notices.cause(rented)
-                            .map(reason -> ": " + reason.meaning())
-                            .orElse(""));
+            throw new VmLostException(over(rented));
         }
         return tenancy;
     }
@@ -313,11 +355,16 @@ public final class Rentals {
     /** Renews what is due, and ends what is over or unwanted. To be called every second or so. */
     public void look() {
         long nowMillis = nowMillis();
+        long nanos = System.nanoTime();
+        boolean hasStoodStill = nanos - lookedAt.getAndSet(nanos) > Tenancy.OVERDUE_NANOS;
         for (Tenancy tenancy : List.copyOf(tenancies.values())) {
             if (!isFollowed(tenancy.rented)) {
                 continue;
             }
             Payment.Stage stage = standing(tenancy.rented).stage();
+            if (hasStoodStill || stage.compareTo(Payment.Stage.RUNNING) < 0 || isPaused(tenancy.rented)) {
+                tenancy.excuse();
+            }
             // After a notice nothing more is signed, even if the provider's last word is lost.
             if (holders.hasLeft(tenancy.rented.session()) || notices.isDue(tenancy.rented)) {
                 tenancy.giveUp();
@@ -350,6 +397,11 @@ public final class Rentals {
                 rental.look(tenancy != null && !tenancy.unwanted);
             }
         }
+    }
+
+    /** Whether a provider that is there holds the VM back at its trust limit. */
+    private boolean isPaused(Rented rented) {
+        return !rental(rented).holdUp().isEmpty() && ports.neighbours().get().contains(rented.provider());
     }
 
     /** A lock takes minutes; one that is still being made has been lost with an earlier life of the node. */

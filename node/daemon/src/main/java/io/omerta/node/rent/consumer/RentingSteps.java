@@ -5,6 +5,7 @@ import io.omerta.node.machine.Image;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.ProgressListener;
 import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.VmLostException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.offer.ImageNotes;
 import io.omerta.node.rent.offer.Note;
@@ -33,6 +34,9 @@ import java.util.stream.Stream;
 public final class RentingSteps {
     private static final long LOCK_NANOS = 600_000_000_000L;
     private static final long SSH_NANOS = 60_000_000_000L;
+    /** With the wait between two questions and that for the last answer, a request ends as soon as a call on a silent VM does. */
+    private static final long SILENCE_NANOS = 25_000_000_000L;
+
     private static final long POLL_NANOS = 100_000_000;
     private static final long TELL_NANOS = 5_000_000_000L;
     private static final int SALT_BYTES = 32;
@@ -50,6 +54,9 @@ public final class RentingSteps {
 
     /** Whether this node has done its part, and the provider has to boot the VM. */
     private boolean isProvidersTurn;
+
+    /** When the provider that has reserved the VM has answered last. */
+    private long heardNanos;
 
     RentingSteps(
             ConsumerService tenant,
@@ -182,8 +189,7 @@ public final class RentingSteps {
                 if (!e.lacksMoney() && tenant.rentals().notices().cause(rented).isEmpty()) {
                     failed(rented, e);
                 }
-                throw suiting.size() == 1
-                        ? e
+                throw suiting.size() == 1 || e instanceof VmLostException ? e
                         : new RentException(
                                 e.getMessage() + "\nask again, and the other providers are tried before " + name(offer),
                                 e);
@@ -313,6 +319,7 @@ public final class RentingSteps {
     private void use(Rented rented, Image image, ByteString salt, long firstSeconds, long renewalMicrosMax)
             throws IOException {
         Tenancy tenancy = tenant.rentals().begin(rented, firstSeconds, renewalMicrosMax);
+ heardNanos = System.nanoTime();
         boolean up = false;
         try {
             if (rented.microsPerHour() == 0) {
@@ -372,6 +379,7 @@ public final class RentingSteps {
         long until = System.nanoTime() + (image.isCloud() ? Tenancy.BOOT_NANOS : SSH_NANOS);
         while (!tenancy.awaitSsh(TELL_NANOS)) {
             await(tenancy.rented, Payment.Stage.RUNNING); // says so if it has ended meanwhile
+ requireComing(tenancy.rented);
             if (System.nanoTime() - until > 0) {
                 throw new RentException("the VM runs, but its SSH server does not answer" + console(tenancy.rented));
             }
@@ -413,11 +421,8 @@ public final class RentingSteps {
             }
             if (System.nanoTime() - askedAt > TELL_NANOS) {
                 askedAt = System.nanoTime();
-                String trouble = trouble(rented);
-                if (!trouble.isEmpty()) {
-                    throw new RentException("the VM did not come up: " + trouble + "\nwhat was locked comes back");
-                }
-                // Repeated, since that shows whether anybody still listens.
+                requireComing(rented);
+ // Repeated, since that shows whether anybody still listens.
                 say.line(held.map(why -> "waiting, because " + why.text()).orElseGet(() -> waitingFor(rented, wanted)));
             }
             pause(POLL_NANOS);
@@ -442,14 +447,36 @@ public final class RentingSteps {
 
     private String trouble(Rented rented) {
         try {
-            Note state = tenant.providers()
-                    .ask(rented.provider(), Note.about("state").with("session", rented.session()));
+            Optional<Note> answer = tenant.providers()
+                    .answer(rented.provider(), Note.about("state").with("session", rented.session()));
+            if (answer.isEmpty()) {
+                return "";
+            }
+            heardNanos = System.nanoTime();
+            Note state = answer.get();
             // The end of the session may overtake the notice.
             NoticeNotes.read(state, tenant.nowMillis())
                     .ifPresent(notice -> tenant.rentals().notices().hear(rented, Optional.of(notice)));
             return state.text("trouble");
-        } catch (RentException silent) {
+        } catch (RentException refused) {
+            heardNanos = System.nanoTime();
             return "";
+        }
+    }
+
+    /** Asks whether the VM has failed to come up, and so also whether its provider is still there. */
+    private void requireComing(Rented rented) throws IOException {
+        String trouble = trouble(rented);
+        if (!trouble.isEmpty()) {
+            throw new RentException("the VM did not come up: " + trouble + "\nwhat was locked comes back");
+        }
+        long silentNanos = System.nanoTime() - heardNanos;
+        if (silentNanos >= SILENCE_NANOS) {
+            throw new VmLostException("the VM " + rented.id() + " is given up, because for " + silentNanos / 1_000_000_000
+                    + " s " + ConsumerService.SILENT);
+        }
+        if (silentNanos >= Tenancy.OVERDUE_NANOS) {
+            say.line(tenant.providers().silence(rented.provider()));
         }
     }
 

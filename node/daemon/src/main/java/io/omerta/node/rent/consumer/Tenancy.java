@@ -41,6 +41,9 @@ public final class Tenancy {
     /** An outage of 30 s, and the time between two probes. */
     static final long FRESH_NANOS = 35_000_000_000L;
 
+    /** Two probes are unanswered, and the third is due. */
+    static final long OVERDUE_NANOS = 15_000_000_000L;
+
     /** From its first answer until its SSH server greets, at most: an emulated cloud image takes minutes. */
     static final long BOOT_NANOS = 600_000_000_000L;
 
@@ -58,6 +61,9 @@ public final class Tenancy {
     private final CompletableFuture<Boolean> ssh = new CompletableFuture<>();
     private final long knownAt = System.nanoTime();
     volatile long aliveAt = Long.MIN_VALUE;
+
+    /** When it last had a reason not to answer. */
+    private volatile long excusedAt = knownAt;
 
     /** Nobody wants it any more: it is to end as soon as it can. */
     volatile boolean unwanted;
@@ -144,6 +150,15 @@ public final class Tenancy {
     /** Since the machine has answered last, or since this node knows it. */
     long silentNanos() {
         return System.nanoTime() - (aliveAt == Long.MIN_VALUE ? knownAt : aliveAt);
+    }
+
+    /** Its silence up to now has a known reason, and does not make it lost. */
+    void excuse() {
+        excusedAt = System.nanoTime();
+    }
+
+    boolean isLost() {
+        return Math.min(silentNanos(), System.nanoTime() - excusedAt) >= FRESH_NANOS;
     }
 
     void giveUp() {

@@ -15,6 +15,7 @@ import java.util.concurrent.TimeUnit;
 public final class GuestCommand {
     private static final int KILLED = 137;
     private static final int NOTE_BYTES = 1_000;
+    private static final long KILLING_SECONDS = 40;
 
     /** How a command ended. */
     public record Exit(int status, boolean timedOut) {}
@@ -44,30 +45,30 @@ public final class GuestCommand {
     /**
      * Runs the command and waits for it. An interrupt kills it.
      *
-     * @param seconds the time limit; 0 for none
+     * @param seconds the time limit, which the VM enforces and a {@link VmCall} checks; 0 for none
      */
     public Exit run(String line, byte[] input, long seconds, OutputStream out, OutputStream err)
             throws IOException, InterruptedException {
         long began = System.nanoTime();
         Uninterrupted<Integer> call = new Uninterrupted<>(() -> machines.to(machine)
-                .use(shell ->
-                        shell.run(timed(line, seconds), new ByteArrayInputStream(input), new Foreground(out, err))));
+                .use(seconds, shell -> shell.run(timed(line, seconds), new ByteArrayInputStream(input), new Foreground(out, err))));
         try {
             int status = call.await();
             return new Exit(
                     status,
                     status == KILLED && seconds > 0 && System.nanoTime() - began >= TimeUnit.SECONDS.toNanos(seconds));
         } catch (InterruptedException cancelled) {
+            long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(KILLING_SECONDS);
             do { // it may still be waiting for a connection
-                RentedMachines.Result unused = script(killing() + "; sleep 1", new byte[0]);
-            } while (!call.isDone());
+                RentedMachines.Result unused = script(killing() + "; sleep 1", new byte[0], 1);
+            } while (!call.isDone() && System.nanoTime() - until < 0);
             throw cancelled;
         }
     }
 
     /** Starts the command so that it survives this program. */
     public void start(String line, byte[] input, long seconds) throws IOException, InterruptedException {
-        RentedMachines.Result started = script(detached.start(timed(line, seconds)), input);
+        RentedMachines.Result started = script(detached.start(timed(line, seconds)), input, 0);
         if (started.exitCode() != 0) {
             throw new RentException("the command did not start; /tmp of the VM may be full. " + started.err());
         }
@@ -75,7 +76,7 @@ public final class GuestCommand {
 
     /** Waits for a started command. Returns its exit status, or nothing if it still runs. */
     public OptionalInt await(long seconds) throws IOException, InterruptedException {
-        String state = script(detached.await(seconds), new byte[0]).out().strip();
+        String state = script(detached.await(seconds), new byte[0], Math.max(1, seconds)).out().strip();
         if (state.equals("running")) {
             return OptionalInt.empty();
         }
@@ -89,12 +90,14 @@ public final class GuestCommand {
 
     /** Kills a started command, and returns its exit status. */
     public int kill() throws IOException, InterruptedException {
+        long until = System.nanoTime() + TimeUnit.SECONDS.toNanos(KILLING_SECONDS);
         OptionalInt status;
         do {
-            RentedMachines.Result unused = script(killing(), new byte[0]);
+            RentedMachines.Result unused = script(killing(), new byte[0], 1);
             status = await(1);
-        } while (status.isEmpty());
-        return status.getAsInt();
+        } while (status.isEmpty() && System.nanoTime() - until < 0);
+        return status.orElseThrow(() -> new RentException(
+                "the command has not ended " + KILLING_SECONDS + " s after it was killed; release the VM to end it"));
     }
 
     /** The file on the VM with the standard output of a started command. */
@@ -107,8 +110,14 @@ public final class GuestCommand {
         return detached.errors();
     }
 
-    private RentedMachines.Result script(String line, byte[] input) throws IOException, InterruptedException {
-        return new Uninterrupted<>(() -> machines.run(machine, line, input, NOTE_BYTES)).await();
+    /** @param seconds that it takes at most on a sound VM; 0 if that is not known */
+    private RentedMachines.Result script(String line, byte[] input, long seconds) throws IOException, InterruptedException {
+        OutputEnds out = new OutputEnds(NOTE_BYTES);
+        OutputEnds err = new OutputEnds(NOTE_BYTES);
+        int status = new Uninterrupted<>(() -> machines.to(machine)
+                        .use(seconds, shell -> shell.run(line, new ByteArrayInputStream(input), new Foreground(out, err))))
+                .await();
+        return new RentedMachines.Result(status, out.text(), err.text(), out.isCut() || err.isCut());
     }
 
     /** BusyBox's timeout kills only the shell. The command has its own session because scripts clean up with {@code kill 0}. */

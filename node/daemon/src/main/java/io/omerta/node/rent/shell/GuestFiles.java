@@ -26,7 +26,7 @@ public final class GuestFiles {
     private static final int NOTE_BYTES = 1_000;
     private static final int SIZE_DIGITS = 18;
 
-    private final MachineLine connection;
+    private final VmCalls connection;
 
     /** A piece of a file, and the size of the whole file. */
     public record Piece(ByteBuffer content, long totalBytes) {}

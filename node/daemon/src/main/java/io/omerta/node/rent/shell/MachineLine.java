@@ -6,6 +6,10 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Semaphore;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -14,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MachineLine {
     private static final int IDLE_MAX = 8;
+    private static final long LOOK_MILLIS = 200;
 
     /** Runs a command, and gives its exit code. */
     @FunctionalInterface
@@ -25,6 +30,7 @@ public final class MachineLine {
     private final String id;
     private final Set<MachineShell> all = ConcurrentHashMap.newKeySet();
     private final Queue<MachineShell> idle = new ArrayBlockingQueue<>(IDLE_MAX);
+    private final Semaphore turn = new Semaphore(1);
 
     /** @param socket of the node */
     public MachineLine(Path socket, String id) {
@@ -32,9 +38,24 @@ public final class MachineLine {
         this.id = id;
     }
 
+    Path socket() {
+        return socket;
+    }
+
+    String id() {
+        return id;
+    }
+
+    /** Waits through outages. */
     public int use(Use use) throws IOException {
+        return use(use, cut -> {});
+    }
+
+    /** @param cuts is given each thing that ends the wait */
+    int use(Use use, Consumer<Runnable> cuts) throws IOException {
         MachineShell free = free();
-        MachineShell shell = free == null ? logIn() : free;
+        MachineShell shell = free == null ? logIn(cuts) : free;
+        cuts.accept(shell::close);
         try {
             return use.on(shell);
         } finally {
@@ -54,13 +75,33 @@ public final class MachineLine {
     }
 
     /** In turn, for servers turn away many logins at once. A connection may have become free meanwhile. */
-    private synchronized MachineShell logIn() throws IOException {
-        MachineShell shell = free();
-        if (shell == null) {
-            shell = MachineShell.open(socket, id);
-            all.add(shell);
+    private MachineShell logIn(Consumer<Runnable> cuts) throws IOException {
+        awaitTurn(cuts);
+        try {
+            MachineShell shell = free();
+            if (shell == null) {
+                shell = MachineShell.open(socket, id, cuts);
+                all.add(shell);
+            }
+            return shell;
+        } finally {
+            turn.release();
         }
-        return shell;
+    }
+
+    private void awaitTurn(Consumer<Runnable> cuts) throws IOException {
+        AtomicBoolean isCut = new AtomicBoolean();
+        cuts.accept(() -> isCut.set(true));
+        try {
+            while (!turn.tryAcquire(LOOK_MILLIS, TimeUnit.MILLISECONDS)) {
+                if (isCut.get()) {
+                    throw new IOException("the VM does not let anybody in");
+                }
+            }
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("interrupted", e);
+        }
     }
 
     private void drop(MachineShell shell) {

@@ -20,7 +20,9 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.OptionalInt;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,8 +50,16 @@ public final class MachineShell implements Closeable {
 
     private final Session session;
 
-    private MachineShell(Session session) {
+    private final Way way;
+
+    /** The thread that waits for a channel to open. JSch does not wake it when the connection ends. */
+    private @Nullable Thread opening;
+
+    private boolean isClosed;
+
+    private MachineShell(Session session, Way way) {
         this.session = session;
+        this.way = way;
     }
 
     /**
@@ -61,9 +71,24 @@ public final class MachineShell implements Closeable {
      * @throws IOException if it does not answer
      */
     public static MachineShell open(Path socket, String id) throws IOException {
+        return open(socket, id, cut -> {});
+    }
+
+    /** @param cuts is given what ends the login early */
+    public static MachineShell open(Path socket, String id, Consumer<Runnable> cuts) throws IOException {
         String key = DeskClient.ask(socket, DeskClient.command("find").put("id", id))
                 .path("key")
                 .asText();
+        Way way = new Way(socket, id);
+        cuts.accept(way::close);
+        // JSch's own timeout needs a java.net.Socket.
+        CompletableFuture<Boolean> isInTime =
+                new CompletableFuture<Boolean>().completeOnTimeout(false, CONNECT_MILLIS, TimeUnit.MILLISECONDS);
+        var unused = isInTime.thenAccept(inTime -> {
+            if (!inTime) {
+                way.close();
+            }
+        });
         try {
             JSch ssh = new JSch();
             ssh.addIdentity(key);
@@ -71,11 +96,15 @@ public final class MachineShell implements Closeable {
             session.setConfig("StrictHostKeyChecking", "no");
             session.setConfig("PreferredAuthentications", "publickey");
             session.setDaemonThread(true);
-            session.setProxy(new Way(socket, id));
+            session.setProxy(way);
             session.connect(CONNECT_MILLIS);
-            return new MachineShell(session);
+            return new MachineShell(session, way);
         } catch (JSchException e) {
-            throw new IOException("the SSH login to the VM failed: " + e.getMessage(), e);
+            way.close();
+            throw new IOException(
+                    "the SSH login to the VM failed: " + (isInTime.getNow(true) ? e.getMessage() : "no answer in a minute"), e);
+        } finally {
+            isInTime.complete(true);
         }
     }
 
@@ -83,7 +112,8 @@ public final class MachineShell implements Closeable {
     private static final class Way implements Proxy {
         private final Path socket;
         private final String id;
-        private @Nullable DeskClient client;
+        private volatile @Nullable DeskClient client;
+        private volatile boolean isClosed;
 
         Way(Path socket, String id) {
             this.socket = socket;
@@ -100,6 +130,9 @@ public final class MachineShell implements Closeable {
         @Override
         public void connect(@Nullable SocketFactory factory, String host, int port, int timeout) throws IOException {
             client = DeskClient.open(socket);
+            if (isClosed) {
+                close();
+            }
             client().ask(new VmRequests.ConnectPort(id, port, false, false), line -> {});
         }
 
@@ -153,8 +186,11 @@ public final class MachineShell implements Closeable {
 
         @Override
         public void close() {
+            isClosed = true;
             try {
-                client().close();
+                if (client != null) {
+                    client().close();
+                }
             } catch (IOException e) {
                 // It is gone in any case.
             }
@@ -173,8 +209,8 @@ public final class MachineShell implements Closeable {
         return on(line, in, channel -> {
             channel.setErrStream(err, true);
             InputStream output = channel.getInputStream();
-            channel.connect(CONNECT_MILLIS);
-            reader.read(output);
+            connect(channel);
+ reader.read(output);
             output.transferTo(OutputStream.nullOutputStream());
             // The exit code follows the end of the output.
             if (!closes(channel, Long.MAX_VALUE) || channel.getExitStatus() < 0) {
@@ -189,8 +225,8 @@ public final class MachineShell implements Closeable {
         return on(foreground.around(line), in, channel -> {
             channel.setOutputStream(foreground.out(), true);
             channel.setErrStream(foreground.err(), true);
-            channel.connect(CONNECT_MILLIS);
-            while (true) {
+            connect(channel);
+ while (true) {
                 boolean closed = channel.isClosed();
                 OptionalInt exitCode = foreground.await(closed ? 0 : LOOK_MILLIS);
                 if (closed || exitCode.isPresent()) {
@@ -198,6 +234,25 @@ public final class MachineShell implements Closeable {
                 }
             }
         });
+    }
+
+    private void connect(ChannelExec channel) throws IOException, JSchException {
+        synchronized (this) {
+            if (isClosed) {
+                throw broken();
+            }
+            opening = Thread.currentThread();
+        }
+        try {
+            channel.connect(CONNECT_MILLIS);
+        } finally {
+            synchronized (this) {
+                opening = null;
+                if (isClosed) {
+                    boolean unused = Thread.interrupted(); // by close()
+                }
+            }
+        }
     }
 
     private static IOException broken() {
@@ -263,6 +318,13 @@ public final class MachineShell implements Closeable {
     /** Ends the connection, and every command that waits. */
     @Override
     public void close() {
+        way.close(); // first, since JSch says farewell behind a write that may be stuck
+        synchronized (this) {
+            isClosed = true;
+            if (opening != null) {
+                opening.interrupt();
+            }
+        }
         session.disconnect();
     }
 }

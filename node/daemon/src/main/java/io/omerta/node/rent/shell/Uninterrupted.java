@@ -1,5 +1,6 @@
 package io.omerta.node.rent.shell;
 
+import io.omerta.node.rent.VmLostException;
 import java.io.IOException;
 import java.util.concurrent.Callable;
 import java.util.concurrent.ExecutionException;
@@ -26,6 +27,9 @@ public final class Uninterrupted<T> {
         try {
             return task.get();
         } catch (ExecutionException e) {
+            if (e.getCause() instanceof VmLostException lost) {
+                throw lost;
+            }
             throw new IOException(e.getCause() == null ? null : e.getCause().getMessage(), e);
         }
     }

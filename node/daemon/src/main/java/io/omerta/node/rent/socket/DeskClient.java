@@ -11,6 +11,7 @@ import io.omerta.node.api.VmRequests;
 import io.omerta.node.api.VmRequests.Rent;
 import io.omerta.node.ops.ShortPath;
 import io.omerta.node.rent.RentException;
+import io.omerta.node.rent.VmLostException;
 import java.io.ByteArrayOutputStream;
 import java.io.Closeable;
 import java.io.IOException;
@@ -99,7 +100,7 @@ public final class DeskClient implements Closeable {
                 if (NoAnswerException.KINDS.contains(answer.path("kind").asText())) {
                     throw new NoAnswerException(why);
                 }
-                throw new RentException(why);
+                throw answer.path("kind").asText().equals(VmLostException.KIND) ? new VmLostException(why) : new RentException(why);
             } else {
                 return answer.path("done");
             }
