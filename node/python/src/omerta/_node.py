@@ -45,6 +45,7 @@ class Offer:
 
     `provider` is its key. `provider_id` and `provider_name` are the same in all answers, and `providers` takes either.
     The node asks the offer of `rank` 1 first, and `rank_reason` says why. Only protocol v3 has `complaints`.
+    `seconds_max` is the longest time that can be had now, or None if renewals have no end.
     """
 
     provider: str
@@ -57,6 +58,8 @@ class Offer:
     rank: int = 0
     rank_reason: str = ""
     complaints: tuple[Complaint, ...] = ()
+    accelerated: bool = False
+    seconds_max: int | None = None
 
 
 @dataclass(frozen=True)
@@ -101,6 +104,8 @@ class Node:
                 each["memory_bytes"] >> 20,
                 Decimal(each["credits_per_hour"]),
                 *provider_names(each),
+                accelerated=each.get("accelerated", False),
+                seconds_max=each.get("seconds_max"),
                 rank=each.get("rank", 0),
                 rank_reason=each.get("rank_reason", ""),
                 complaints=tuple(

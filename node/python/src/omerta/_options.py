@@ -24,6 +24,7 @@ class VMOptions(TypedDict, total=False):
     price_max: Credits
     providers: Sequence[str]
     allow: Sequence[str]
+    accelerated: bool
 
 
 def machine(options: VMOptions) -> Json:
@@ -39,6 +40,8 @@ def machine(options: VMOptions) -> Json:
         "from": words(options.get("providers", ())),
         "allow": words(options.get("allow", ())),
     }
+    if "accelerated" in options:
+        fields["accelerated"] = options["accelerated"]
     if "price_max" in options:
         fields["micros_per_hour_max"] = micros("price_max", options["price_max"])
     return fields

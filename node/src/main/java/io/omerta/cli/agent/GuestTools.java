@@ -9,7 +9,6 @@ import io.omerta.node.rent.shell.GuestCommand;
 import io.omerta.node.rent.shell.GuestFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.FileSystemException;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -105,8 +104,8 @@ final class GuestTools {
                         file().text("local", "Existing path inside " + out.results() + "."),
                         (arguments, say) -> {
                             Path local = out.existing(arguments.text("local"));
-                            GuestFiles.Upload sent =
-                                    new GuestFiles(machines.telling(say), running(arguments)).upload(local, arguments.text("path"));
+                            GuestFiles.Upload sent = new GuestFiles(machines.telling(say), running(arguments))
+                                    .upload(local, arguments.text("path"));
                             return sent.leftOut()
                                     .addTo(copied(local, sent.bytes()))
                                     .toPrettyString();

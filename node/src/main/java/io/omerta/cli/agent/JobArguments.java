@@ -33,6 +33,7 @@ final class JobArguments {
             Map.entry("cpus", List.of("/machine/cpus")),
             Map.entry("memory_mib", List.of("/machine/memory_bytes")),
             Map.entry("disk_mib", List.of("/machine/scratch_bytes")),
+            Map.entry("accelerated", List.of("/machine/accelerated")),
             Map.entry("providers", List.of("/machine/from")),
             Map.entry("price_max", List.of("/machine/micros_per_hour_max")));
 

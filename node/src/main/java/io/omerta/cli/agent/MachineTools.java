@@ -11,7 +11,6 @@ import io.omerta.node.rent.RentedMachines;
 import io.omerta.node.rent.VmLostException;
 import io.omerta.node.rent.Wish;
 import io.omerta.node.rent.consumer.RentingSteps;
-import io.omerta.node.rent.offer.Offer;
 import io.omerta.node.wallet.Amount;
 import io.omerta.protocol.wire.PeerId;
 import java.io.IOException;
@@ -139,6 +138,7 @@ public final class MachineTools {
                 .optionalTexts(
                         "providers",
                         "Only these providers, by provider_name or provider_id from machine_offers (default: any).")
+                .optionalFlag("accelerated", "Take no emulated VM, which is ten or more times slower.")
                 .optionalText("price_max", "Most credits per hour, such as 2 or 0.25; 0 takes only a free VM.");
     }
 
@@ -162,7 +162,9 @@ public final class MachineTools {
                 seconds,
                 credits(arguments, "price_max"),
                 allow,
-                "");
+                "",
+                false,
+                new Wish.Start(false, "", "", arguments.flag("accelerated")));
     }
 
     private List<PeerId> providers(List<String> namesOrIds) throws IOException {
@@ -242,7 +244,7 @@ public final class MachineTools {
             } else if (id.isEmpty()) {
                 // A machine that runs is paid for, also if it never lets its consumer in.
                 spending.rented(reservation, locked.get(0), priceOf(locked.get(0), microsPerHour));
-                }
+            }
         }
         spending.rented(reservation, id, priceOf(id, microsPerHour));
         return withMoney().setAll((ObjectNode) entry(id)).toPrettyString();
@@ -253,7 +255,7 @@ public final class MachineTools {
         long seconds = arguments.number("minutes", 1) * 60;
         long microsPerHour = Amount.micros(entry(id).path("credits_per_hour").asText());
         long unused = leftMicros();
- String reservation = spending.extend(id, seconds, microsPerHour);
+        String reservation = spending.extend(id, seconds, microsPerHour);
         try {
             JsonNode extended = machines.extend(id, seconds, microsPerHour, say);
             return withMoney().setAll((ObjectNode) extended).toPrettyString();

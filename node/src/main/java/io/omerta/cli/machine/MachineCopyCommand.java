@@ -183,7 +183,8 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
         }
     }
 
-    private static boolean send(FolderList folders, ProcessBuilder unpacking, VmCall call) throws IOException, InterruptedException {
+    private static boolean send(FolderList folders, ProcessBuilder unpacking, VmCall call)
+            throws IOException, InterruptedException {
         Path list = Files.createTempFile("omerta-copy-", ".list");
         try {
             for (Path parent : folders.parents()) {
@@ -204,7 +205,8 @@ final class MachineCopyCommand implements Callable<Integer>, TidyEnd.Wanted {
             throws InterruptedException {
         List<String> packing = new ArrayList<>(List.of("tar", options, "-"));
         packing.addAll(members);
-        return members.isEmpty() || copy(new ProcessBuilder(packing), unpacking, call).areBothZero();
+        return members.isEmpty()
+                || copy(new ProcessBuilder(packing), unpacking, call).areBothZero();
     }
 
     /** The names in each folder: BusyBox's tar looks for all in the last one that it is given. */

@@ -7,6 +7,7 @@ import io.omerta.cli.terminal.Terminal;
 import io.omerta.cli.terminal.TextTable;
 import io.omerta.node.api.VmRequests;
 import io.omerta.node.service.PeerNames;
+import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -20,7 +21,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "offers",
         description =
-                "List providers, prices, ranks and complaints. A + after the hours means that rentals can be renewed beyond them.",
+                "List providers, prices, ranks and complaints. The hours are the time that can be had now; a + means that rentals can be renewed beyond them.",
         sortOptions = false)
 final class MachineOffersCommand implements Callable<Integer> {
     private static final int COMPLAINTS_SHOWN_MAX = 5;
@@ -71,10 +72,12 @@ final class MachineOffersCommand implements Callable<Integer> {
                         offer.path("scratch_bytes").asLong() == 0
                                 ? "none"
                                 : "" + (offer.path("scratch_bytes").asLong() >> 20),
-                        offer.path("hours").asText() + (offer.path("renews").asBoolean() ? "+" : ""),
+                        hours(offer),
                         offer.path("round_trip_ms").asText(),
                         offer.path("confined").asBoolean() ? "yes" : "no",
-                        offer.path("accelerator").asText(),
+                        offer.path("accelerator").asText().isEmpty()
+                                ? "untried"
+                                : offer.path("accelerator").asText(),
                         offer.path("boot_seconds").asLong() == 0
                                 ? ""
                                 : offer.path("boot_seconds").asText(),
@@ -94,6 +97,15 @@ final class MachineOffersCommand implements Callable<Integer> {
             printComplaints(offers, names);
         }
         return CliExit.HELD.code();
+    }
+
+    /** Rounded down, so that a request for as much is not refused. */
+    static String hours(JsonNode offer) {
+        return offer.has("seconds_max")
+                ? BigDecimal.valueOf(offer.get("seconds_max").asLong() / 360, 1)
+                        .stripTrailingZeros()
+                        .toPlainString()
+                : offer.path("hours").asText() + "+";
     }
 
     private void printComplaints(JsonNode offers, PeerNames names) {

@@ -155,7 +155,8 @@ public record MachineSsh(Path socket, String id, String key) {
      *
      * @param terminal whether the machine's side gets one
      */
-    private int run(boolean terminal, List<String> remote, Terminal here, Consumer<Runnable> cuts) throws InterruptedException {
+    private int run(boolean terminal, List<String> remote, Terminal here, Consumer<Runnable> cuts)
+            throws InterruptedException {
         Consumer<String> say = here.err()::println;
         ProcessBuilder builder = process(terminal, remote).inheritIO();
         if (!terminal && !here.out().interactive()) {
@@ -170,7 +171,7 @@ public record MachineSsh(Path socket, String id, String key) {
                     "ssh is not installed; on Debian and Ubuntu run \"apt-get install openssh-client\"", e);
         }
         cuts.accept(() -> cut(ssh));
- CompletableFuture<Optional<IOException>> output =
+        CompletableFuture<Optional<IOException>> output =
                 CompletableFuture.supplyAsync(() -> passOn(ssh), work -> new Thread(work, "output of ssh").start());
         MachineSilence silence = new MachineSilence(id);
         while (!ssh.waitFor(LOOK_SECONDS, TimeUnit.SECONDS)) {

@@ -3,7 +3,6 @@ package io.omerta.cli.machine;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.process.TidyEnd;
 import io.omerta.cli.terminal.Terminal;
-import java.util.List;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;

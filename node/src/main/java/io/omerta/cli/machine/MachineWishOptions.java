@@ -37,11 +37,13 @@ public final class MachineWishOptions {
             description = "amd64 or arm64 (default: that of the image; any if the provider's small image is used).")
     private String architecture = "";
 
+    @Option(names = "--accelerated", description = "Take no emulated VM. Without this, emulated ones come last.")
+    private boolean accelerated;
+
     @Option(
             names = "--from",
             paramLabel = "PROVIDER",
-            description =
-                    "Only from this provider, by its id or name; may be given several times (default: the cheapest).")
+            description = "Only from this provider, by its id or name; may be given several times (default: any).")
     private List<String> from = new ArrayList<>();
 
     @Option(
@@ -146,6 +148,7 @@ public final class MachineWishOptions {
                 microsPerHourMax(),
                 network,
                 architecture,
+                accelerated,
                 userData == null ? "" : userData(userData),
                 from.stream()
                         .map(provider -> names.idOf(provider).orElse(provider))

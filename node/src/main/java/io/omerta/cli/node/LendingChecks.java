@@ -27,7 +27,11 @@ record LendingChecks(List<MachineCheck> checks, boolean canLend) {
                     .orElse(new MachineCheck("isolation", Status.OK, "VMs are confined", "")));
             checks.add(MachineTrial.emulation(qemu)
                     .map(slow -> new MachineCheck("speed", Status.WARN, slow.detail(), slow.remedy()))
-                    .orElse(new MachineCheck("speed", Status.OK, "VMs run at full speed", "")));
+                    .orElse(new MachineCheck(
+                            "speed",
+                            Status.OK,
+                            "an accelerator is there; whether it boots VMs shows once lending has begun",
+                            "")));
         } catch (IOException e) {
             checks.add(new MachineCheck(
                     VMS, Status.FAIL, "QEMU is needed to lend this computer", String.valueOf(e.getMessage())));

@@ -55,6 +55,7 @@ final class JobOptions {
             Map.entry("--task-time", List.of("/plan/task_seconds")),
             Map.entry("--image", List.of("/machine/image")),
             Map.entry("--arch", List.of("/machine/architecture")),
+            Map.entry("--accelerated", List.of("/machine/accelerated")),
             Map.entry("--from", List.of("/machine/from")),
             Map.entry("--cpus", List.of("/machine/cpus")),
             Map.entry("--memory", List.of("/machine/memory_bytes")),

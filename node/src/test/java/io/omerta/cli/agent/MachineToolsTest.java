@@ -12,7 +12,6 @@ import io.modelcontextprotocol.modern.McpSchema.TextContent;
 import io.omerta.node.rent.Credits;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.RentedMachines;
-import io.omerta.node.wallet.Amount;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -99,7 +98,10 @@ class MachineToolsTest {
                     .orElseThrow();
             CallToolResult result = ToolCalls.call(found, new ToolArguments(arguments), line -> {});
             assertTrue(result.isError(), tool);
-            assertEquals("vm_lost: its owner takes it back", ((TextContent) result.content().get(0)).text(), tool);
+            assertEquals(
+                    "vm_lost: its owner takes it back",
+                    ((TextContent) result.content().get(0)).text(),
+                    tool);
         }
     }
 
@@ -113,7 +115,8 @@ class MachineToolsTest {
         call("machine_release", Map.of("machine", next.path("id").asText()));
 
         assertEquals("1.988", next.path("credits_left").asText());
-        assertEquals("9.738", json("machine_list", Map.of()).path("credits_left").asText());
+        assertEquals(
+                "9.738", json("machine_list", Map.of()).path("credits_left").asText());
     }
 
     @Test
@@ -201,7 +204,8 @@ class MachineToolsTest {
         JsonNode before = json("machine_list", Map.of());
         assertEquals("9", before.path("credits_left").asText(), "until the node has ended it");
         node.end(before.at("/machines/0/id").asText(), "0.04", "it was released");
-        assertEquals("9.96", json("machine_offers", Map.of()).path("credits_left").asText());
+        assertEquals(
+                "9.96", json("machine_offers", Map.of()).path("credits_left").asText());
     }
 
     @Test

@@ -83,7 +83,12 @@ final class StandInDesk implements AutoCloseable {
         String id = "%012x".formatted(0xABC + machines.size());
         machines.put(
                 id,
-                JSON.createObjectNode().put("id", id).put("state", "running").put("credits_per_hour", "2").put("credits_paid", "0").put("credits_at_most", "2"));
+                JSON.createObjectNode()
+                        .put("id", id)
+                        .put("state", "running")
+                        .put("credits_per_hour", "2")
+                        .put("credits_paid", "0")
+                        .put("credits_at_most", "2"));
         return id;
     }
 

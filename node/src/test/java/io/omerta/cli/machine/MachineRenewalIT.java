@@ -135,7 +135,10 @@ class MachineRenewalIT {
             MachineLine line = new MachineLine(devnet.folders().get(CONSUMER).machineSocket(), id);
             ByteArrayOutputStream said = new ByteArrayOutputStream();
             FutureTask<Integer> command = new FutureTask<>(() -> line.use(shell -> shell.run(
-                    "touch /tmp/waits; cat /tmp/word", InputStream.nullInputStream(), said, out -> out.transferTo(said))));
+                    "touch /tmp/waits; cat /tmp/word",
+                    InputStream.nullInputStream(),
+                    said,
+                    out -> out.transferTo(said))));
             new Thread(command, "command").start();
             await(() -> machines.run(id, "test -e /tmp/waits", new byte[0], 100).exitCode() == 0);
 
@@ -149,7 +152,9 @@ class MachineRenewalIT {
             assertTrue(pausedSeconds == 0 || pauses(devnet));
             omerta(0, "machine list");
             cable.isCut = false;
-            await(() -> !pauses(devnet) && machines.offers().size() == Devnet.NODES_MIN - 1 && !machines.list().get(0).has("lost"));
+            await(() -> !pauses(devnet)
+                    && machines.offers().size() == Devnet.NODES_MIN - 1
+                    && !machines.list().get(0).has("lost"));
             omerta(0, "machine extend " + id);
 
             assertEquals(

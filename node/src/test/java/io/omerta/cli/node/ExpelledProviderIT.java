@@ -38,7 +38,7 @@ class ExpelledProviderIT {
         Guests.qemu();
         try (LocalNetwork network = new LocalNetwork(temporary)) {
             network.found("ann");
-            network.configure("ann", "{kind: qemu, allow_unconfined: true, price: 0}");
+            network.configure("ann", "{kind: qemu, allow_unconfined: true, price: 0, hours: 5, renew: false}");
             network.start("ann");
             network.join("bob", "ann");
 
@@ -51,6 +51,7 @@ class ExpelledProviderIT {
 
             network.admit("ann", "bob");
             assertTrue(network.machine("bob", "offers").succeeded().contains("free lease"));
+            assertTrue(network.machine("bob", "offers", "--json").succeeded().contains("\"seconds_max\" : 18000"));
         }
     }
 

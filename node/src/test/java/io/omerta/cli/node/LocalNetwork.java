@@ -353,7 +353,11 @@ final class LocalNetwork implements AutoCloseable {
     /** Sends a node's process a signal, such as STOP. */
     void signal(String name, String signal) throws IOException, InterruptedException {
         long pid = Objects.requireNonNull(processes.get(name)).pid();
-        assertEquals(0, new ProcessBuilder("sh", "-c", "kill -" + signal + " " + pid).start().waitFor());
+        assertEquals(
+                0,
+                new ProcessBuilder("sh", "-c", "kill -" + signal + " " + pid)
+                        .start()
+                        .waitFor());
     }
 
     /** {@code kill -9}. */

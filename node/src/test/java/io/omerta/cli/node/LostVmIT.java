@@ -50,7 +50,9 @@ import org.junit.jupiter.api.io.TempDir;
  */
 @Timeout(1_200)
 class LostVmIT {
-    private static final List<String> PROVIDERS = "all".equals(System.getProperty("omerta.machines")) ? List.of("frozen", "killed", "cut") : List.of("frozen");
+    private static final List<String> PROVIDERS = "all".equals(System.getProperty("omerta.machines"))
+            ? List.of("frozen", "killed", "cut")
+            : List.of("frozen");
     private static final long LIMIT_MICROS = 20 * Credits.MICROS;
     private static final long HOUR_MICROS = 6 * Credits.MICROS;
     private static final double SECONDS_MAX = 45;
@@ -115,7 +117,8 @@ class LostVmIT {
     }
 
     private long leftMicros() throws Exception {
-        return Amount.micros(tool("machine_list", Map.of()).required("credits_left").asText());
+        return Amount.micros(
+                tool("machine_list", Map.of()).required("credits_left").asText());
     }
 
     private void found() throws Exception {
@@ -207,12 +210,18 @@ class LostVmIT {
             exits("machine exec", () -> network.exec("ann", id, "touch /tmp/in/exec; sleep 9000")
                     .waitFor());
             ProcessBuilder python = new ProcessBuilder(
-                            "python3", "-B", "-c", PYTHON, "" + network.folder("ann").root(), id)
+                            "python3",
+                            "-B",
+                            "-c",
+                            PYTHON,
+                            "" + network.folder("ann").root(),
+                            id)
                     .redirectError(ProcessBuilder.Redirect.INHERIT);
             python.environment().put("PYTHONPATH", "" + ClientTools.PYTHON_SOURCE.resolve("src"));
             exits("Python run", () -> python.start().waitFor());
-            network.await("all calls have reached the VM", () -> inVm("echo $(ls /tmp/in; ps | grep -c ' cat /proc/[k]msg$')")
-                    .equals("exec java mcp python 1"));
+            network.await(
+                    "all calls have reached the VM", () -> inVm("echo $(ls /tmp/in; ps | grep -c ' cat /proc/[k]msg$')")
+                            .equals("exec java mcp python 1"));
         }
 
         /** Fails while a second VM is on its way, and then makes the calls that would be over too soon on a sound VM. */
@@ -242,12 +251,15 @@ class LostVmIT {
             }
             failedNanos = System.nanoTime();
             String file = "" + Files.write(folder.resolve("large-" + id), large);
-            lost("API exec with a limit of 1 s", () -> DeskClient.ask(socket, new VmRequests.Exec(id, "true", new byte[0], 1)));
+            lost(
+                    "API exec with a limit of 1 s",
+                    () -> DeskClient.ask(socket, new VmRequests.Exec(id, "true", new byte[0], 1)));
             lost("API upload", () -> DeskClient.ask(socket, new VmRequests.Upload(id, file, "large")));
             lost("MCP kill", () -> tool("machine_kill", Map.of("handle", handle)));
             lost("MCP read", () -> tool("machine_read_file", Map.of("machine", id, "path", "/init")));
             lost("MCP write", () -> tool("machine_write_file", Map.of("machine", id, "path", "a", "text", "b")));
-            exits("machine copy", () -> network.machine("ann", "copy", file, id + ":/tmp").status());
+            exits("machine copy", () -> network.machine("ann", "copy", file, id + ":/tmp")
+                    .status());
         }
 
         void assertCallsEnd() throws Exception {
@@ -289,12 +301,16 @@ class LostVmIT {
         network.await("the VM is back", () -> !entry(frozen.id).has("lost"));
         assertEquals("exec java mcp python", frozen.inVm("echo $(ls /tmp/in)"));
         network.run("frozen", "pause", "--now", "--notice", "1s").succeeded();
-        network.await("its lock is closed", () -> entry(frozen.id).path("state").asText().equals("over"));
+        network.await(
+                "its lock is closed",
+                () -> entry(frozen.id).path("state").asText().equals("over"));
         for (Victim gone : victims.subList(1, victims.size())) {
             tool("machine_release", Map.of("machine", gone.id), line -> {});
-            network.await("it has ended", () -> entry(gone.id).path("state").asText().equals("settling"));
+            network.await(
+                    "it has ended", () -> entry(gone.id).path("state").asText().equals("settling"));
         }
-        long paidMicros = victims.stream().mapToLong(each -> paidMicros(each.id)).sum();
+        long paidMicros =
+                victims.stream().mapToLong(each -> paidMicros(each.id)).sum();
         System.out.println("paid " + Amount.text(paidMicros));
         assertTrue(paidMicros < HOUR_MICROS);
         assertEquals(LIMIT_MICROS - paidMicros, leftMicros());

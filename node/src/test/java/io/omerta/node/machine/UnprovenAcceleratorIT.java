@@ -137,7 +137,8 @@ class UnprovenAcceleratorIT {
                 String failure = String.valueOf(
                         assertThrows(ExecutionException.class, made::get).getMessage());
                 assertTrue(failure.endsWith("nobody wants it any more"), failure);
-                assertEquals("hvf", machines.speed().accelerator());
+                assertEquals(Optional.empty(), machines.emulation());
+                assertEquals("", machines.speed().accelerator(), "no guest has come up");
             } finally {
                 machines.remove(session, own);
                 machines.close();

@@ -8,19 +8,19 @@ import java.util.List;
  * {@link ProviderRecord#isSuspect suspect}, so that asking again reaches another one.
  */
 public enum ProviderOrder {
-    /** The cheapest first; then one that has not failed, is accelerated, is fast, is near. For networks without a grant. */
+    /** Accelerated VMs first, then the cheapest; then one that has not failed, is fast, is near. For networks without a grant. */
     CHEAPEST,
 
     /**
      * Admitted providers first. Within both groups, those whose last session broke off go last: the most recent ones, up to a quarter
-     * of the group and at least one. Then the cheapest, then an accelerated VM. Ties are random. Once two admitted providers have broken
+     * of the group and at least one. Then accelerated VMs, then the cheapest. Ties are random. Once two admitted providers have broken
      * off and at least 16 make offers, a provider's {@link Ranking.Standing} counts before its price.
      */
     ADMITTED_FIRST,
 
     /**
-     * For networks of protocol v3. Admitted providers first; within both groups by {@link Risk#level}, then the cheapest, then an
-     * accelerated VM. Ties are random. Among at least 16 admitted offers, a consumer whose budget for risk is spent takes the cheapest
+     * For networks of protocol v3. Admitted providers first; within both groups by {@link Risk#level}, then accelerated VMs, then the
+     * cheapest. Ties are random. Among at least 16 admitted offers, a consumer whose budget for risk is spent takes the cheapest
      * proven provider of a level, or else any. In a {@link Ranking#isSmallMarket small market}, a {@link Risk#isTolerable tolerable}
      * risk counts as a {@link Risk#surchargedMicros surcharge} instead of a level.
      */

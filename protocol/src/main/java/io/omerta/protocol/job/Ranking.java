@@ -194,13 +194,13 @@ public final class Ranking<T> {
             return order;
         }
         if (order == 0) {
+            order = Boolean.compare(view.isAccelerated(other), view.isAccelerated(one));
+        }
+        if (order == 0) {
             order = Long.compare(view.micros(one), view.micros(other));
         }
         if (order == 0 && !isAdmittedFirst) {
             order = Boolean.compare(ones.failedAtMillis() > 0, others.failedAtMillis() > 0);
-        }
-        if (order == 0) {
-            order = Boolean.compare(view.isAccelerated(other), view.isAccelerated(one));
         }
         if (order != 0 || isAdmittedFirst) {
             return order;

@@ -20,9 +20,9 @@ final class RiskOrder<T> {
             } else if (standing != other.standing) {
                 return standing.compareTo(other.standing);
             }
-            return micros != other.micros
-                    ? Long.compare(micros, other.micros)
-                    : Boolean.compare(other.isAccelerated, isAccelerated);
+            return isAccelerated != other.isAccelerated
+                    ? Boolean.compare(other.isAccelerated, isAccelerated)
+                    : Long.compare(micros, other.micros);
         }
     }
 

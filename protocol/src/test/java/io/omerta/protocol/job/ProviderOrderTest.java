@@ -51,6 +51,16 @@ class ProviderOrderTest {
     }
 
     @Test
+    void everyOrderAsksADearerAcceleratedOfferBeforeAnEmulatedOne() {
+        VmOffer accelerated = new VmOffer("a", "a", 9, 5, true, ProviderRecord.NONE, true);
+
+        for (ProviderOrder order : ProviderOrder.values()) {
+            assertEquals(
+                    "aef", ranked(order, offer("f", 2, true, 0), offer("e", 1, true, 0), accelerated), order.name());
+        }
+    }
+
+    @Test
     void onlyTheLatestQuarterOfFailuresCountsAndStrangersCannotFillIt() {
         VmOffer[] offers = IntStream.range(0, 10)
                 .mapToObj(i -> offer("" + i, i, i < 8, i < 3 || i > 7 ? i + 1 : 0))

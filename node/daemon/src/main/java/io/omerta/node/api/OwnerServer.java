@@ -167,7 +167,9 @@ public final class OwnerServer implements Closeable {
 
     private static void fail(Client client, Throwable e) {
         client.fail(
-                e instanceof NoAnswerException ? NoAnswerException.UNAVAILABLE : e instanceof VmLostException ? VmLostException.KIND : "",
+                e instanceof NoAnswerException
+                        ? NoAnswerException.UNAVAILABLE
+                        : e instanceof VmLostException ? VmLostException.KIND : "",
                 e instanceof FileSystemException trouble
                         ? FileTrouble.describe(trouble)
                         : Objects.requireNonNullElse(e.getMessage(), e.toString()));

@@ -2,6 +2,7 @@ package io.omerta.node.machine;
 
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
@@ -19,6 +20,7 @@ final class AcceleratorChoice implements AutoCloseable {
     private static final int DOUBLINGS_MAX = 8;
 
     private static final long WAIT_MILLIS = 90_000;
+    private static final long LOOK_MILLIS = 100;
     private static final long CLOSE_MILLIS = 10_000;
 
     /**
@@ -37,6 +39,9 @@ final class AcceleratorChoice implements AutoCloseable {
 
     /** What the last guest of a trial has come up with. */
     private Optional<Accelerator> proven = Optional.empty();
+
+    /** Whether a rented VM has come up with the candidate. That decides nothing, but may be said. */
+    private boolean hasServed;
 
     private @Nullable Thread trying;
     private boolean doubted;
@@ -58,6 +63,7 @@ final class AcceleratorChoice implements AutoCloseable {
                 candidate = now;
                 chosen = Optional.of(now).filter(Accelerator.TCG::equals);
                 proven = Optional.empty();
+                hasServed = false;
                 failures = 0;
             }
             boolean again = (doubted || failures > 0) && clockNanos.getAsLong() - triedAt >= PAUSE_NANOS << failures;
@@ -89,9 +95,19 @@ final class AcceleratorChoice implements AutoCloseable {
         }
     }
 
-    /** For a VM that starts now; waits only while there is no result at all. */
-    Accelerator forVm() {
-        return current().orElseGet(this::await);
+    /** What offers say: the present choice, once a guest has come up with it. */
+    synchronized Optional<Accelerator> claimed() {
+        return current().filter(accelerator -> isProven(accelerator) || hasServed);
+    }
+
+    /** A rented VM has come up. */
+    synchronized void served(Accelerator accelerator) {
+        hasServed |= accelerator == candidate;
+    }
+
+    /** For a VM that starts now; waits only while there is no result at all, and while the VM is wanted. */
+    Accelerator forVm(BooleanSupplier isWanted) {
+        return current().orElseGet(() -> await(isWanted));
     }
 
     /** Whether a VM that does not boot with it has only its image to blame. */
@@ -107,9 +123,13 @@ final class AcceleratorChoice implements AutoCloseable {
     }
 
     /** Waits a while for a trial that is due or running. */
-    Accelerator await() {
+    Accelerator await(BooleanSupplier isWanted) {
         var unused = current();
-        join(WAIT_MILLIS);
+        for (long waited = 0; waited < WAIT_MILLIS && isWanted.getAsBoolean(); waited += LOOK_MILLIS) {
+            if (!join(LOOK_MILLIS)) {
+                break;
+            }
+        }
         synchronized (this) {
             return current().or(() -> proven).orElseGet(present);
         }
@@ -120,7 +140,8 @@ final class AcceleratorChoice implements AutoCloseable {
         doubted = true;
     }
 
-    private void join(long millis) {
+    /** Returns whether the trial is still to be waited for. */
+    private boolean join(long millis) {
         Thread thread;
         synchronized (this) {
             thread = trying;
@@ -129,8 +150,10 @@ final class AcceleratorChoice implements AutoCloseable {
             if (thread != null) {
                 thread.join(millis);
             }
+            return thread != null && thread.isAlive();
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
+            return false;
         }
     }
 
@@ -142,6 +165,6 @@ final class AcceleratorChoice implements AutoCloseable {
                 trying.interrupt();
             }
         }
-        join(CLOSE_MILLIS);
+        boolean unused = join(CLOSE_MILLIS);
     }
 }

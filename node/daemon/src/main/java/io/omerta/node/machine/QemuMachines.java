@@ -109,14 +109,23 @@ public final class QemuMachines implements Machines {
         return bytes == 0 ? null : ScratchDisk.make(nameOf(session), folder, bytes, stock);
     }
 
+    /** Repeats a trial that had no guest to boot, as soon as there is one. */
+    public void tryWithImage() {
+        try {
+            if (triedWithoutImage
+                    && DefaultImage.find(images, command.architecture()).isPresent()) {
+                accelerators.forget();
+            }
+        } catch (IOException unreadable) {
+            // The trial would not find it either.
+        }
+    }
+
     @Override
     public Running create(Hash session, Path folder) throws IOException {
-        if (triedWithoutImage
-                && DefaultImage.find(images, command.architecture()).isPresent()) {
-            accelerators.forget();
-        }
         awaitingTrial.add(session);
-        Accelerator accelerator = accelerators.forVm();
+        tryWithImage();
+        Accelerator accelerator = accelerators.forVm(() -> awaitingTrial.contains(session));
         if (!awaitingTrial.remove(session)) {
             throw new IOException("nobody wants it any more");
         }
@@ -127,8 +136,12 @@ public final class QemuMachines implements Machines {
                     doubt(accelerator);
                 }
                 machine.start(next);
-                return machine.awaitAnswer(
+                BootAttempts.Outcome outcome = machine.awaitAnswer(
                         BOOT_NANOS, () -> machine.bootNanos() > silenceNanos && impatient.getAsBoolean());
+                if (outcome == BootAttempts.Outcome.ANSWERED) {
+                    accelerators.served(next);
+                }
+                return outcome;
             });
             awaitUp(session, machine, BOOT_NANOS, true);
             return machine;
@@ -196,13 +209,13 @@ public final class QemuMachines implements Machines {
     /**
      * How fast machines are here.
      *
-     * @param accelerator kvm, hvf, or none; empty until a trial has shown which
+     * @param accelerator kvm, hvf, or none; empty while no guest has come up with the one that VMs get
      * @param bootMillis that the last one took to come up, or 0
      */
     public record Speed(String accelerator, long bootMillis) {}
 
     public Speed speed() {
-        return new Speed(accelerators.current().map(Accelerator::word).orElse(""), bootMillis);
+        return new Speed(accelerators.claimed().map(Accelerator::word).orElse(""), bootMillis);
     }
 
     /** Present while VMs are emulated. Asking also starts a trial of the accelerator if one is due. */

@@ -38,8 +38,13 @@ public record Wish(
      * @param cloud whether from a cloud image
      * @param userData see {@link io.omerta.node.egress.StartData}
      * @param architecture amd64 or arm64; empty for that of the image
+     * @param accelerated whether emulated VMs are refused
      */
-    public record Start(boolean cloud, String userData, String architecture) {
+    public record Start(boolean cloud, String userData, String architecture, boolean accelerated) {
+        public Start(boolean cloud, String userData, String architecture) {
+            this(cloud, userData, architecture, false);
+        }
+
         public Start(boolean cloud, String userData) {
             this(cloud, userData, "");
         }
@@ -109,6 +114,7 @@ public record Wish(
                 microsPerHourMax,
                 network,
                 start.architecture(),
+                start.accelerated(),
                 start.userData(),
                 from.stream().map(PeerId::toHex).toList(),
                 allow,

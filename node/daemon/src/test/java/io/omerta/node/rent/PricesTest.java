@@ -41,6 +41,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -417,5 +418,57 @@ class PricesTest {
         assertEquals(List.of(listed.get(0).offer().provider()), asked);
         assertTrue(said.get(0).startsWith(ProviderRecords.id(friend) + ": "), said.get(0));
         assertEquals(List.of(paymentObstacle), said.subList(1, said.size()));
+    }
+
+    private PeerId offers(int number, long microsPerHour, String accelerator) {
+        PeerId provider = offers(number, microsPerHour, 1);
+        offers.put(provider, offers.get(provider).with("accelerator", accelerator));
+        return provider;
+    }
+
+    @Test
+    void emulatedAndUntriedOffersComeLastAndCanBeExcluded() {
+        PeerId emulated = offers(1, Credits.MICROS, "none");
+        PeerId untried = offers(2, 2 * Credits.MICROS, "");
+        PeerId accelerated = offers(3, 3 * Credits.MICROS, "kvm");
+        refusal(ANY);
+        assertEquals(List.of(accelerated, emulated, untried), asked);
+
+        Wish fast = new WishReader(tenant)
+                .read(new Wish(
+                                List.of(),
+                                "small",
+                                ANY.size(),
+                                600,
+                                Long.MAX_VALUE,
+                                List.of(),
+                                "",
+                                false,
+                                new Wish.Start(false, "", "", true))
+                        .request());
+        asked.clear();
+        refusal(fast);
+        assertEquals(List.of(accelerated), asked);
+        offers.remove(accelerated);
+        assertTrue(refusal(fast).contains("one emulates its VMs, one has not proved an accelerator yet"));
+    }
+
+    @Test
+    void theLongestTimeOfAnOfferCanBeHadAndNoSecondMore() {
+        PeerId provider = offers(1, Credits.MICROS, 1);
+        Supplier<Note> twelveHours =
+                () -> Note.read(offers.get(provider).encode()).with("hours", 12);
+        Map<Note, Long> expected = Map.of(
+                twelveHours.get(), 12 * 3_600L,
+                twelveHours.get().with("renews", Value.Bool.TRUE).with("seconds_left", 83 * 60), 83 * 60L,
+                twelveHours.get().with("renews", Value.Bool.TRUE).with("seconds_left", 14 * 3_600), 14 * 3_600L);
+
+        expected.forEach((note, seconds) -> {
+            Offer offer = Offer.of(provider, note, 0);
+            assertEquals(seconds, offer.secondsMax());
+            assertTrue(offer.suits(new Wish(List.of(), "small", ANY.size(), seconds, Long.MAX_VALUE, List.of(), "")));
+            assertFalse(
+                    offer.suits(new Wish(List.of(), "small", ANY.size(), seconds + 1, Long.MAX_VALUE, List.of(), "")));
+        });
     }
 }

@@ -149,7 +149,9 @@ final class DeskCommands {
         try {
             rented = lent ? tenant.borrow(wish, waitSeconds, say) : tenant.request(wish, waitSeconds, say);
         } catch (RentException e) {
-            throw e instanceof VmLostException ? e : new RentException(members.annotate(String.valueOf(e.getMessage())), e);
+            throw e instanceof VmLostException
+                    ? e
+                    : new RentException(members.annotate(String.valueOf(e.getMessage())), e);
         }
         try {
             if (lent) {
@@ -227,12 +229,16 @@ final class DeskCommands {
                     .put("price", offer.price().text())
                     .put("confined", offer.confined())
                     .put("accelerator", offer.speed().accelerator())
+                    .put("accelerated", offer.isAccelerated())
                     .put("boot_seconds", (offer.speed().bootMillis() + 999) / 1_000)
                     .put("round_trip_ms", Math.round(offer.roundTripMillis() * 10) / 10.0)
                     .put("rank", place + 1)
                     .put("rank_reason", ranked.get(place).reason())
                     .put("admitted", ranked.get(place).isAdmitted())
                     .put("pricing", ranked.get(place).pricing());
+            if (offer.secondsMax() <= WishReader.SECONDS_MAX) {
+                entry.put("seconds_max", offer.secondsMax());
+            }
             addComplaints(entry, offer);
         }
         return answer;

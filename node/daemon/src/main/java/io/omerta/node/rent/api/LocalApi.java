@@ -33,7 +33,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
@@ -121,7 +120,8 @@ final class LocalApi {
     private JsonNode download(VmRequests.Download request, Client client) throws Exception {
         GuestFiles files = new GuestFiles(telling(client), machine(request.id()));
         Path local = local(request.local());
-        long bytes = client.whileConnected(() -> files.download(request.path(), local, Math.max(0, request.bytesMax())));
+        long bytes =
+                client.whileConnected(() -> files.download(request.path(), local, Math.max(0, request.bytesMax())));
         return object().put("bytes", bytes);
     }
 
@@ -204,11 +204,7 @@ final class LocalApi {
 
         try (NoticeEvents unused = new NoticeEvents(consumer, consumer.rentals().find(request.id()), client)) {
             GuestCommand.Exit exit = client.whileConnected(() -> command.run(
-                            request.line(),
-                            request.input(),
-                            request.seconds(),
-                            events(client, "out"),
-                            events(client, "err")));
+                    request.line(), request.input(), request.seconds(), events(client, "out"), events(client, "err")));
             return object().put("exit_code", exit.status()).put("timed_out", exit.timedOut());
         }
     }

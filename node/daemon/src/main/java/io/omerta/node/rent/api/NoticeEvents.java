@@ -2,13 +2,11 @@ package io.omerta.node.rent.api;
 
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.api.Client;
-import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.consumer.ConsumerService;
 import io.omerta.node.rent.consumer.Rented;
 import io.omerta.protocol.rental.Notice;
 import java.io.IOException;
 import java.util.Optional;
-import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 

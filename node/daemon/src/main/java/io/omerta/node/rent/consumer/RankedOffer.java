@@ -159,7 +159,9 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
             case UNPROVEN -> "at random, since others broke off and it has yet to serve this node";
             case ORDINARY -> before == null || ranking.tier(before) != tier
                     ? "cheapest"
-                    : ranking.isSmallMarket() && before.risk().weightPermille() > 0
+                    : ranking.isSmallMarket()
+                                    && before.risk().weightPermille() > 0
+                                    && before.isAccelerated() == offer.isAccelerated()
                             ? "dearer"
                             : after(before, offer, ProviderOrder.BY_RISK);
         };
@@ -175,10 +177,10 @@ public record RankedOffer(Offer offer, boolean isAdmitted, boolean isOwn, String
     }
 
     private static String after(VmOffer before, VmOffer offer, ProviderOrder order) {
-        if (offer.micros() > before.micros()) {
+        if (before.isAccelerated() && !offer.isAccelerated()) {
+            return "but not known to be accelerated";
+        } else if (offer.micros() > before.micros()) {
             return "dearer";
-        } else if (before.isAccelerated() && !offer.isAccelerated()) {
-            return "same price but emulated";
         }
         return order == ProviderOrder.CHEAPEST ? "same price, by record and distance" : "same price, at random";
     }

@@ -160,9 +160,8 @@ public final class Rentals {
     }
 
     private String over(Rented rented) {
-        String problem = notices.cause(rented)
-                .map(Notice.Reason::meaning)
-                .orElseGet(() -> standing(rented).problem());
+        String problem = notices.cause(rented).map(Notice.Reason::meaning).orElseGet(() -> standing(rented)
+                .problem());
         return "the VM " + rented.id() + " is over: "
                 + (problem.isEmpty() ? "its time has run out, or it was released" : problem);
     }

@@ -189,7 +189,8 @@ public final class RentingSteps {
                 if (!e.lacksMoney() && tenant.rentals().notices().cause(rented).isEmpty()) {
                     failed(rented, e);
                 }
-                throw suiting.size() == 1 || e instanceof VmLostException ? e
+                throw suiting.size() == 1 || e instanceof VmLostException
+                        ? e
                         : new RentException(
                                 e.getMessage() + "\nask again, and the other providers are tried before " + name(offer),
                                 e);
@@ -319,7 +320,7 @@ public final class RentingSteps {
     private void use(Rented rented, Image image, ByteString salt, long firstSeconds, long renewalMicrosMax)
             throws IOException {
         Tenancy tenancy = tenant.rentals().begin(rented, firstSeconds, renewalMicrosMax);
- heardNanos = System.nanoTime();
+        heardNanos = System.nanoTime();
         boolean up = false;
         try {
             if (rented.microsPerHour() == 0) {
@@ -379,7 +380,7 @@ public final class RentingSteps {
         long until = System.nanoTime() + (image.isCloud() ? Tenancy.BOOT_NANOS : SSH_NANOS);
         while (!tenancy.awaitSsh(TELL_NANOS)) {
             await(tenancy.rented, Payment.Stage.RUNNING); // says so if it has ended meanwhile
- requireComing(tenancy.rented);
+            requireComing(tenancy.rented);
             if (System.nanoTime() - until > 0) {
                 throw new RentException("the VM runs, but its SSH server does not answer" + console(tenancy.rented));
             }
@@ -422,7 +423,7 @@ public final class RentingSteps {
             if (System.nanoTime() - askedAt > TELL_NANOS) {
                 askedAt = System.nanoTime();
                 requireComing(rented);
- // Repeated, since that shows whether anybody still listens.
+                // Repeated, since that shows whether anybody still listens.
                 say.line(held.map(why -> "waiting, because " + why.text()).orElseGet(() -> waitingFor(rented, wanted)));
             }
             pause(POLL_NANOS);
@@ -472,8 +473,8 @@ public final class RentingSteps {
         }
         long silentNanos = System.nanoTime() - heardNanos;
         if (silentNanos >= SILENCE_NANOS) {
-            throw new VmLostException("the VM " + rented.id() + " is given up, because for " + silentNanos / 1_000_000_000
-                    + " s " + ConsumerService.SILENT);
+            throw new VmLostException("the VM " + rented.id() + " is given up, because for "
+                    + silentNanos / 1_000_000_000 + " s " + ConsumerService.SILENT);
         }
         if (silentNanos >= Tenancy.OVERDUE_NANOS) {
             say.line(tenant.providers().silence(rented.provider()));

@@ -53,7 +53,7 @@ public final class WishReader {
                     request.allow(),
                     request.network(),
                     false,
-                    new Wish.Start(cloudBytes > 0, request.userData(), architecture(request)));
+                    new Wish.Start(cloudBytes > 0, request.userData(), architecture(request), request.accelerated()));
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         }

@@ -118,7 +118,12 @@ public record Offer(
 
     /** Whether the provider says that its VMs are not emulated. */
     public boolean isAccelerated() {
-        return !speed.accelerator().isEmpty() && !speed.accelerator().equals("tcg");
+        return speed.accelerator().matches("kvm|hvf");
+    }
+
+    /** The longest time that can be had now, with renewals. */
+    public long secondsMax() {
+        return Math.max(0, renews ? secondsLeft : Math.min(secondsLeft, Math.min(hours, Integer.MAX_VALUE) * 3_600));
     }
 
     /** What an hour of a VM costs. */
@@ -180,6 +185,9 @@ public record Offer(
         String needed = wish.start().architecture();
         if (!needed.isEmpty() && !needed.equals(architecture.word())) {
             return "runs " + architecture.word() + " where " + needed + " is needed";
+        }
+        if (wish.start().accelerated() && !isAccelerated()) {
+            return speed.accelerator().isEmpty() ? "has not proved an accelerator yet" : "emulates its VMs";
         }
         if (secondsLeft < wish.seconds()) {
             return "closes in " + secondsLeft / 60 + " min, before the end of --time";

@@ -124,6 +124,7 @@ public final class Hosting implements AutoCloseable {
             qemu.stockDisk(diskDraft);
         }
         if (qemu != null) {
+            qemu.tryWithImage();
             logAccelerator(qemu);
         }
     }

@@ -51,7 +51,10 @@ public final class GuestCommand {
             throws IOException, InterruptedException {
         long began = System.nanoTime();
         Uninterrupted<Integer> call = new Uninterrupted<>(() -> machines.to(machine)
-                .use(seconds, shell -> shell.run(timed(line, seconds), new ByteArrayInputStream(input), new Foreground(out, err))));
+                .use(
+                        seconds,
+                        shell -> shell.run(
+                                timed(line, seconds), new ByteArrayInputStream(input), new Foreground(out, err))));
         try {
             int status = call.await();
             return new Exit(
@@ -76,7 +79,9 @@ public final class GuestCommand {
 
     /** Waits for a started command. Returns its exit status, or nothing if it still runs. */
     public OptionalInt await(long seconds) throws IOException, InterruptedException {
-        String state = script(detached.await(seconds), new byte[0], Math.max(1, seconds)).out().strip();
+        String state = script(detached.await(seconds), new byte[0], Math.max(1, seconds))
+                .out()
+                .strip();
         if (state.equals("running")) {
             return OptionalInt.empty();
         }
@@ -111,11 +116,14 @@ public final class GuestCommand {
     }
 
     /** @param seconds that it takes at most on a sound VM; 0 if that is not known */
-    private RentedMachines.Result script(String line, byte[] input, long seconds) throws IOException, InterruptedException {
+    private RentedMachines.Result script(String line, byte[] input, long seconds)
+            throws IOException, InterruptedException {
         OutputEnds out = new OutputEnds(NOTE_BYTES);
         OutputEnds err = new OutputEnds(NOTE_BYTES);
         int status = new Uninterrupted<>(() -> machines.to(machine)
-                        .use(seconds, shell -> shell.run(line, new ByteArrayInputStream(input), new Foreground(out, err))))
+                        .use(
+                                seconds,
+                                shell -> shell.run(line, new ByteArrayInputStream(input), new Foreground(out, err))))
                 .await();
         return new RentedMachines.Result(status, out.text(), err.text(), out.isCut() || err.isCut());
     }

@@ -102,7 +102,9 @@ public final class MachineShell implements Closeable {
         } catch (JSchException e) {
             way.close();
             throw new IOException(
-                    "the SSH login to the VM failed: " + (isInTime.getNow(true) ? e.getMessage() : "no answer in a minute"), e);
+                    "the SSH login to the VM failed: "
+                            + (isInTime.getNow(true) ? e.getMessage() : "no answer in a minute"),
+                    e);
         } finally {
             isInTime.complete(true);
         }
@@ -210,7 +212,7 @@ public final class MachineShell implements Closeable {
             channel.setErrStream(err, true);
             InputStream output = channel.getInputStream();
             connect(channel);
- reader.read(output);
+            reader.read(output);
             output.transferTo(OutputStream.nullOutputStream());
             // The exit code follows the end of the output.
             if (!closes(channel, Long.MAX_VALUE) || channel.getExitStatus() < 0) {
@@ -226,7 +228,7 @@ public final class MachineShell implements Closeable {
             channel.setOutputStream(foreground.out(), true);
             channel.setErrStream(foreground.err(), true);
             connect(channel);
- while (true) {
+            while (true) {
                 boolean closed = channel.isClosed();
                 OptionalInt exitCode = foreground.await(closed ? 0 : LOOK_MILLIS);
                 if (closed || exitCode.isPresent()) {

@@ -100,7 +100,9 @@ public final class DeskClient implements Closeable {
                 if (NoAnswerException.KINDS.contains(answer.path("kind").asText())) {
                     throw new NoAnswerException(why);
                 }
-                throw answer.path("kind").asText().equals(VmLostException.KIND) ? new VmLostException(why) : new RentException(why);
+                throw answer.path("kind").asText().equals(VmLostException.KIND)
+                        ? new VmLostException(why)
+                        : new RentException(why);
             } else {
                 return answer.path("done");
             }
