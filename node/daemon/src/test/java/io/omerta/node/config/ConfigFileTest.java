@@ -38,7 +38,11 @@ class ConfigFileTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"ISO-8859-1, line 1: byte 0xfc is not UTF-8", "UTF-16, line 1: the encoding is UTF-16BE"})
+    @CsvSource({
+        "ISO-8859-1, line 1: byte 0xfc is not UTF-8",
+        "UTF-16, line 1: the encoding is UTF-16BE",
+        "UTF-16LE, line 1: the encoding is UTF-16LE"
+    })
     void anotherEncodingIsNamed(Charset charset, String cause) throws IOException {
         Path file = Files.writeString(folder.resolve("omerta.yaml"), "# B\u00fcro\nname: office\n", charset);
         String expected = file + ": cannot be read: " + cause + "; save the file as UTF-8";

@@ -50,6 +50,10 @@ public final class Utf8 {
 
     /** The text in the bytes of a file. */
     public static String decode(byte[] bytes) throws MalformedException {
+        // Without a mark, ASCII in UTF-16 would pass as UTF-8 with zeros.
+        if (bytes.length >= 4 && (bytes[0] == 0) != (bytes[1] == 0) && (bytes[0] == 0 ? bytes[2] : bytes[3]) == 0) {
+            throw new MalformedException("", "the encoding is UTF-16" + (bytes[0] == 0 ? "BE" : "LE"));
+        }
         int start = start(bytes);
         CharsetDecoder decoder = StandardCharsets.UTF_8.newDecoder();
         ByteBuffer in = ByteBuffer.wrap(bytes, start, bytes.length - start);
