@@ -1,14 +1,17 @@
 package io.omerta.node.service;
 
 import io.omerta.protocol.peer.Peer;
+import io.omerta.protocol.peer.ProtocolV3;
 import java.util.Locale;
 import java.util.Optional;
 
 /**
  * How close the ledger is to the size that a node's heap supports. The ledger may take half of the heap; chains, queues and journal
  * compaction need the rest.
+ *
+ * @param unsealed slots of protocol v3, each of which stays in the heap until the steward seals it
  */
-record LedgerCapacity(long locks, long accounts, long heapBytes) {
+record LedgerCapacity(long locks, long accounts, long unsealed, long heapBytes) {
     /** A session takes 2.4 kB of the journal's 2 GiB, and the journal may double between compactions. */
     private static final double LOCKS_MAX = 400_000;
 
@@ -16,15 +19,19 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
     private static final long BYTES_PER_LOCK = 2_300;
 
     private static final long BYTES_PER_ACCOUNT = 1_000;
+    private static final long BYTES_PER_UNSEALED_SLOT = 1_500;
     private static final double WARNING_SHARE = 0.8;
     private static final double SECOND_COPY_SHARE_MAX = 1.25;
 
     static LedgerCapacity of(Peer peer) {
         long heapBytes = Runtime.getRuntime().maxMemory();
+        int unsealed = ProtocolV3.ledger(peer)
+                .map(ledger -> ledger.node().history().slots().unsealed().size())
+                .orElse(0);
         return peer.money()
                 .map(money ->
-                        new LedgerCapacity(money.heldLocks(), money.accounts().count(), heapBytes))
-                .orElse(new LedgerCapacity(0, 0, heapBytes));
+                        new LedgerCapacity(money.heldLocks(), money.accounts().count(), unsealed, heapBytes))
+                .orElse(new LedgerCapacity(0, 0, 0, heapBytes));
     }
 
     /** 1 at the supported size. */
@@ -38,7 +45,8 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
     }
 
     private double heapShare() {
-        return (locks * BYTES_PER_LOCK + accounts * BYTES_PER_ACCOUNT) / (heapBytes / 2.0);
+        return (locks * BYTES_PER_LOCK + accounts * BYTES_PER_ACCOUNT + unsealed * BYTES_PER_UNSEALED_SLOT)
+                / (heapBytes / 2.0);
     }
 
     Optional<String> warning() {
@@ -53,13 +61,16 @@ record LedgerCapacity(long locks, long accounts, long heapBytes) {
                     LOCKS_MAX));
         }
         long heapMib = heapBytes >> 20;
+        boolean isBacklog = unsealed * BYTES_PER_UNSEALED_SLOT > locks * BYTES_PER_LOCK + accounts * BYTES_PER_ACCOUNT;
         return Optional.of(String.format(
                 Locale.ROOT,
-                "the ledger holds %,d locks and %,d accounts, %.0f %% of what a heap of %d MiB supports; restart the node with OMERTA_JAVA_OPTS=-Xmx%dm",
-                locks,
-                accounts,
+                "the ledger holds %s, %.0f %% of what a heap of %d MiB supports; %srestart the node with OMERTA_JAVA_OPTS=-Xmx%dm",
+                isBacklog
+                        ? String.format(Locale.ROOT, "%,d unsealed slots", unsealed)
+                        : String.format(Locale.ROOT, "%,d locks and %,d accounts", locks, accounts),
                 100 * heapShare(),
                 heapMib,
+                isBacklog ? "the steward's node seals once a day if it and the witnesses are online. Until then, " : "",
                 heapMib * (long) Math.ceil(2 * heapShare())));
     }
 }

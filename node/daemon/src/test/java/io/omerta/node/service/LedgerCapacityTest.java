@@ -12,12 +12,23 @@ class LedgerCapacityTest {
 
     @Test
     void aDefaultNodeWarnsBeforeItsSupportedSize() {
-        assertEquals(Optional.empty(), new LedgerCapacity(64_000, 4_000, DEFAULT_HEAP).warning());
+        assertEquals(Optional.empty(), new LedgerCapacity(64_000, 4_000, 0, DEFAULT_HEAP).warning());
         assertEquals(
                 Optional.of("the ledger holds 80,000 locks and 5,000 accounts, 94 % of what a heap of 384 MiB supports;"
                         + " restart the node with OMERTA_JAVA_OPTS=-Xmx768m"),
-                new LedgerCapacity(80_000, 5_000, DEFAULT_HEAP).warning());
-        assertEquals(Optional.empty(), new LedgerCapacity(80_000, 5_000, 2 * DEFAULT_HEAP).warning());
+                new LedgerCapacity(80_000, 5_000, 0, DEFAULT_HEAP).warning());
+        assertEquals(Optional.empty(), new LedgerCapacity(80_000, 5_000, 0, 2 * DEFAULT_HEAP).warning());
+    }
+
+    @Test
+    void aBacklogOfUnsealedSlotsIsAWarningBeforeItFillsTheHeap() {
+        assertEquals(Optional.empty(), new LedgerCapacity(0, 100, 100_000, DEFAULT_HEAP).warning());
+        assertEquals(
+                Optional.of(
+                        "the ledger holds 13,000 unsealed slots, 93 % of what a heap of 40 MiB supports; the steward's node"
+                                + " seals once a day if it and the witnesses are online. Until then, restart the node with"
+                                + " OMERTA_JAVA_OPTS=-Xmx80m"),
+                new LedgerCapacity(0, 2, 13_000, 40L << 20).warning());
     }
 
     @Test
@@ -30,7 +41,7 @@ class LedgerCapacityTest {
 
     @Test
     void noHeapLiftsTheLimitOfTheJournal() {
-        assertTrue(new LedgerCapacity(350_000, 20_000, 64L << 30)
+        assertTrue(new LedgerCapacity(350_000, 20_000, 0, 64L << 30)
                 .warning()
                 .orElseThrow()
                 .contains("omerta node create --grace"));
