@@ -238,6 +238,10 @@ final class Database implements AutoCloseable {
         return mode == Mode.WRITE;
     }
 
+    boolean isUsable() {
+        return failure == null;
+    }
+
     void requireUsable() {
         JournalException known = failure;
         if (known != null) {

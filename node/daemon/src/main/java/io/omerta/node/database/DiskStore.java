@@ -37,6 +37,7 @@ public final class DiskStore implements Store, AutoCloseable {
     private final RowCache cache = new RowCache();
     private final Map<String, Object> tables = new LinkedHashMap<>();
     private final List<Section> sections = new ArrayList<>();
+    private final List<Section> lazySections = new ArrayList<>();
 
     /** Rows that describe the store, and are written with the next commit. */
     private Changes descriptions = new Changes();
@@ -181,10 +182,19 @@ public final class DiskStore implements Store, AutoCloseable {
 
     @Override
     public <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows) {
+        return summary(name, keys, rows, sections);
+    }
+
+    @Override
+    public <K, V> Map<K, V> lazySummary(String name, Codec<K> keys, Codec<V> rows) {
+        return summary(name, keys, rows, lazySections);
+    }
+
+    private <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows, List<Section> kind) {
         return table(name, () -> {
             StoredShape shape = new StoredShape(database, name, keys, Keys.ofSummary(name), DiskSummary::rowStart);
             DiskSummary<K, V> table = new DiskSummary<>(database, name, keys, shape.open(rows, descriptions));
-            sections.add(table::moveChangesTo);
+            kind.add(table::moveChangesTo);
             return table;
         });
     }
@@ -196,11 +206,31 @@ public final class DiskStore implements Store, AutoCloseable {
 
     /** Brings all changes to the disk. */
     public void commit() {
-        write(takeChanges());
+        write(withLazy(takeChanges()));
         sync();
     }
 
-    /** The changes since they were last taken. They must be {@linkplain #write written} before the store is used again. */
+    /** The same for the lazy tables alone, when the node stops. Other changes are then those of a call that has failed. */
+    public void commitLazy() {
+        Changes changes = withLazy(new Changes());
+        if (!changes.all().isEmpty() && database.isUsable()) {
+            write(changes);
+            sync();
+        }
+    }
+
+    /** Adds the changes of the lazy tables. */
+    Changes withLazy(Changes changes) {
+        lazySections.forEach(section -> section.moveChangesTo(changes));
+        return changes;
+    }
+
+    /** Frees the heap of the rows that were used last. */
+    public void dropCache() {
+        cache.clear();
+    }
+
+    /** The changes since they were last taken, but for those of lazy tables. They must be {@linkplain #write written} before the store is used again. */
     Changes takeChanges() {
         database.requireUsable();
         Changes changes = descriptions;

@@ -6,6 +6,7 @@ import io.omerta.protocol.chain.Journal;
 import io.omerta.protocol.host.Effects;
 import io.omerta.protocol.host.ForwardedEffects;
 import io.omerta.protocol.host.Machine;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Queue;
@@ -20,12 +21,17 @@ import java.util.concurrent.ConcurrentLinkedQueue;
 public final class JointJournal implements Journal {
     private static final byte[] COMMIT = new byte[0];
 
+    /** A crash loses no more than this of a lazy table's changes. */
+    private static final long LAZY_NANOS = Duration.ofDays(1).toNanos();
+
     private final DiskStore store;
     private final ShrinkingJournal journal;
     private final Outbox outbox;
 
     /** From the host's thread to the one that syncs. */
     private final Queue<Outbox.Letter> posted = new ConcurrentLinkedQueue<>();
+
+    private long lazyWrittenNanos;
 
     /** @param journal must have been {@linkplain #complete completed} */
     public JointJournal(DiskStore store, ShrinkingJournal journal) {
@@ -59,6 +65,12 @@ public final class JointJournal implements Journal {
             Call call = new Call(effects);
             machine.on(nowNanos, input, call);
             Changes changes = store.takeChanges();
+            if (!call.entries.isEmpty()
+                    || !changes.all().isEmpty()
+                    || Math.abs(nowNanos - lazyWrittenNanos) >= LAZY_NANOS) {
+                store.withLazy(changes);
+                lazyWrittenNanos = nowNanos;
+            }
             if (!call.entries.isEmpty()) {
                 Outbox.Letter letter = outbox.post(call.entries, changes);
                 store.write(changes);

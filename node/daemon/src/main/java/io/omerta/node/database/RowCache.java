@@ -39,6 +39,11 @@ final class RowCache {
         return rows.get(new Place(table, key));
     }
 
+    void clear() {
+        rows.clear();
+        heapBytes = 0;
+    }
+
     void put(Section table, Object key, Row row) {
         Row old = rows.put(new Place(table, key), row);
         heapBytes += row.heapBytes() - (old == null ? 0 : old.heapBytes());

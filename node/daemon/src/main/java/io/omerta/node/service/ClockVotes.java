@@ -36,12 +36,19 @@ final class ClockVotes {
     private final Set<PeerId> mute = new HashSet<>();
 
     private long jumps;
+    private boolean wasRight;
 
     /** A neighbour had that time at a reading. */
     synchronized void told(PeerId peer, long itsNanos, long weight, Reading at) {
         if (isCurrent(at)) {
             votes.put(peer, new Vote(itsNanos - at.elapsedNanos(), weight));
+            wasRight = 2 * weight(at, theirs -> agree(theirs, at.ownNanos())) > weight(at, theirs -> true);
         }
+    }
+
+    /** Whether most neighbours had the node's own time at the last answer, also if they have left since. */
+    synchronized boolean wasRight(Reading now) {
+        return isCurrent(now) && wasRight;
     }
 
     synchronized void cannotTell(PeerId peer) {
@@ -110,6 +117,7 @@ final class ClockVotes {
         if (reading.jumps() > jumps) {
             jumps = reading.jumps();
             votes.clear();
+            wasRight = false;
         }
         return reading.jumps() == jumps;
     }

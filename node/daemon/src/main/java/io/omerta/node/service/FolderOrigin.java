@@ -28,8 +28,6 @@ final class FolderOrigin {
     /** From the creation of the mark to its content, at most. */
     private static final Duration WRITING = Duration.ofSeconds(10);
 
-    private static final Duration RENEWAL = Duration.ofMinutes(1);
-
     private final Path mark;
     private final Path marked;
 
@@ -74,15 +72,9 @@ final class FolderOrigin {
         return Files.exists(mark);
     }
 
-    /** Creates the mark anew every minute, so that copies made during this run are told from it too. A copy is {@linkplain #doubt doubted} first. */
-    Recurring keepFresh() {
-        return new Recurring("origin", RENEWAL, RENEWAL, () -> {
-            try {
-                write(mark, this::read);
-            } catch (NodeRefusedException e) {
-                // The old mark stays valid, and the journal reports a failing disk.
-            }
-        });
+    /** Creates the mark anew, so that a copy of the folder from before now is told from it. */
+    void renew() {
+        write(mark, this::read);
     }
 
     /** The folder counts as a copy at the next start. */

@@ -69,6 +69,9 @@ interface LedgerServices {
     /** Whether a compaction may replace the journal's ledger entries by a checkpoint. Asked between two inputs. */
     boolean mayCheckpoint(RunningNode node, Peer peer);
 
+    /** Called between two inputs. */
+    default void dropCaches() {}
+
     Admissions admissions(RunningNode node);
 
     /** Answers one of the {@link io.omerta.node.api.LedgerRequests}. */

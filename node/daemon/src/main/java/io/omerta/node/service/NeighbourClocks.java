@@ -162,6 +162,11 @@ final class NeighbourClocks implements AutoCloseable {
         return votes.aheadNanos(clock.read());
     }
 
+    /** Whether the neighbours have vouched for this node's time. Peers that cannot connect then have the wrong one. */
+    boolean wasRight() {
+        return votes.wasRight(clock.read());
+    }
+
     /** What keeps the node from dealing although its clock is right. */
     Optional<String> trouble() {
         long now = clock.wallNanos();

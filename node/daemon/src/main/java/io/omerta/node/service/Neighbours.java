@@ -88,7 +88,7 @@ final class Neighbours {
         if (clocks.say(peer)) {
             log.warn(
                     "a peer's clock differs from this one's by more than " + GossipNode.CLOCK_SKEW_MILLIS / 1_000
-                            + " s, so they ignore each other",
+                            + " s; the one that is wrong must be set",
                     "peer",
                     names.text(peer));
         }

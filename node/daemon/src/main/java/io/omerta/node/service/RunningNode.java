@@ -145,7 +145,6 @@ public final class RunningNode implements AutoCloseable {
                     ended);
             boolean isCopy = folder.origin().isCopy();
             this.beginning = new Beginning(folder.origin(), config.get(ConfigKey.LISTENING_MILLIS), log);
-            opened(folder.origin().keepFresh());
             CompletableFuture<Void> acting = new CompletableFuture<>();
             CompletableFuture<NeighbourClocks> asking = new CompletableFuture<>();
             this.peer = opened(ledger.start(new LedgerServices.Launch(
@@ -162,6 +161,7 @@ public final class RunningNode implements AutoCloseable {
                 NeighbourClocks.requireNotBehind(peer.nowMillis(), look(LivePeer::writtenMillis));
             }
             opened(care.watch(peer, own -> ledger.mayCheckpoint(this, own)));
+            opened(new IdleWatch(folder, this::freeMemory).start());
             ledger.prepare(this);
             this.succession = new Succession(beganMillis, beginning.patience().copyMillis());
             this.gate = peer.connect(listener -> new ReturnGate<>(gateSetup(self), listener, this::openMesh));
@@ -232,6 +232,15 @@ public final class RunningNode implements AutoCloseable {
         } catch (IOException e) {
             throw NodeRefusedException.of(FileTrouble.describe(e), e, FileTrouble.isPassing(e));
         }
+    }
+
+    /** The heap shrinks only in a full collection, to which an idle node never comes. */
+    private void freeMemory() {
+        var unused = peer.look(any -> {
+            ledger.dropCaches();
+            System.gc();
+            return true;
+        });
     }
 
     private void doubt() {
@@ -363,13 +372,16 @@ public final class RunningNode implements AutoCloseable {
     /** Why a peer would not take this node's lock, whose money would then be tied up for the grace period. */
     private Optional<String> conflict(PeerId other) {
         return access.obstacle(other).or(() -> neighbourTerms.conflict(other)).or(() -> wrongClock()
-                .filter(why ->
-                        neighbours.withOtherClocks().contains(other) && WrongClock.isMeasured(clocks.offsetNanos())));
+                .filter(why -> ledger instanceof V3Services
+                        || (neighbours.withOtherClocks().contains(other)
+                                && WrongClock.isMeasured(clocks.offsetNanos()))));
     }
 
-    /** What to tell the owner if the neighbours ignore this node because of its clock. */
+    /** What to tell the owner if most peers have another time. Under protocol v3 the node then signs no payment or lock. */
     Optional<String> wrongClock() {
-        return neighbours.haveOtherClocks() ? Optional.of(WrongClock.text(clocks.offsetNanos())) : Optional.empty();
+        return neighbours.haveOtherClocks() && !clocks.wasRight()
+                ? Optional.of(WrongClock.text(clocks.offsetNanos()))
+                : Optional.empty();
     }
 
     public PeerId peerId() {

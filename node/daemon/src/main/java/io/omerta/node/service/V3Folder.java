@@ -44,6 +44,7 @@ final class V3Folder {
         NodeHistory history = new NodeHistory(folder, self);
         DiskStore own = openOrRebuild(history);
         opened.accept(own);
+        opened.accept(own::commitLazy);
         store = own;
         if (journal.isEmpty() && JointJournal.hasFed(own)) {
             folder.origin().doubt();

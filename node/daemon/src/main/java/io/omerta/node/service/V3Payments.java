@@ -7,7 +7,6 @@ import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.peer.LiveLedger;
 import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.TransferText;
-import io.omerta.node.wallet.WrongClock;
 import io.omerta.protocol.crypto.HashDomain;
 import io.omerta.protocol.crypto.Sha256Hasher;
 import io.omerta.protocol.peer.v3.AccountSummary;
@@ -78,13 +77,9 @@ final class V3Payments {
     }
 
     private void requireSafe(PeerId payee) {
-        node.peer()
-                .book()
-                .conflict(payee)
-                .or(() -> node.wrongClock().filter(why -> WrongClock.isMeasured(node.clockOffsetNanos())))
-                .ifPresent(why -> {
-                    throw new NodeRefusedException(NOT_PAID + why);
-                });
+        node.peer().book().conflict(payee).or(() -> V3Clock.doubt(node)).ifPresent(why -> {
+            throw new NodeRefusedException(NOT_PAID + why);
+        });
     }
 
     private void requireFunds(long micros) {

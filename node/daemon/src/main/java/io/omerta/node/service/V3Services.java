@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -76,12 +75,10 @@ final class V3Services implements LedgerServices {
 
     /** Until the neighbours agree with the computer's clock, the node follows each correction of it. */
     private static Recurring guardWhenConfirmed(CompletableFuture<NeighbourClocks> clocks) {
-        AtomicBoolean isGuarded = new AtomicBoolean();
-        return new Recurring("clock", Duration.ZERO, Duration.ofSeconds(1), () -> {
-            if (!isGuarded.get() && clocks.isDone()) {
-                isGuarded.set(clocks.join().confirm());
-            }
-        });
+        return Recurring.until(
+                "clock",
+                Duration.ofSeconds(1),
+                () -> clocks.isDone() && clocks.join().confirm());
     }
 
     @Override
@@ -125,6 +122,11 @@ final class V3Services implements LedgerServices {
     }
 
     @Override
+    public void dropCaches() {
+        folder.store().dropCache();
+    }
+
+    @Override
     public Admissions admissions(RunningNode node) {
         return new V3Admissions(node);
     }
@@ -141,6 +143,8 @@ final class V3Services implements LedgerServices {
 
     @Override
     public List<String> warnings(RunningNode node) {
-        return List.of();
+        return node.wrongClock().isPresent()
+                ? List.of()
+                : V3Clock.doubt(node).stream().toList();
     }
 }

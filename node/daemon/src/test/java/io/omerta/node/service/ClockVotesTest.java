@@ -50,6 +50,19 @@ class ClockVotesTest {
     }
 
     @Test
+    void aTimeThatMostHaveVouchedForStaysRightUntilAJumpOrOtherAnswers() {
+        assertFalse(votes.wasRight(NOW));
+        tell(OWN, 1);
+        votes.keep(connected -> false);
+        assertTrue(votes.wasRight(NOW));
+        tell(COMPUTER, 1);
+        assertFalse(votes.wasRight(NOW));
+        tell(OWN, 2);
+        assertTrue(votes.wasRight(NOW));
+        assertFalse(votes.wasRight(new Reading(OWN, COMPUTER, 8, 2)));
+    }
+
+    @Test
     void whoAgreesWithNeitherAbstains() {
         tell(Long.MAX_VALUE, 20);
         tell(Long.MIN_VALUE, 20);

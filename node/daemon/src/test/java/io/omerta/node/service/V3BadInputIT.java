@@ -30,6 +30,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Mistakes of owners under protocol v3: each gets one message with the next step, and moves no money. */
@@ -97,6 +98,29 @@ class V3BadInputIT {
         TestNodes.await(() -> bob.troubles().isEmpty());
         net.ask(bob, "pay", "peer", ann.peerId().toHex(), "amount", "5");
         net.awaitBalance(ann, ann.peerId(), GRANT + 5_000_000);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"-20000, true", "365, true", "365, false"})
+    void aClockThatIsYearsOffPaysNothingWithOrWithoutANeighbour(int days, boolean hasNeighbour) throws Exception {
+        net.stop(net.admitted("bob"));
+        net.stop(ann);
+        SetClock clock = new SetClock().move(Duration.ofDays(days));
+        RunningNode bob = net.start("bob", clock);
+        if (hasNeighbour) {
+            ann = net.start("ann");
+        }
+
+        // A neighbour breaks off the handshake with a node that is behind, before that has seen its time.
+        String reason = hasNeighbour && days > 0 ? "differs from that of most" : "Set the computer's time";
+        TestNodes.await(() -> !messages(bob, reason).isEmpty());
+
+        assertTrue(refusedPayment(bob).contains("Set the computer's time"));
+        assertEquals(GRANT, net.balanceMicros(bob, bob.peerId()));
+        clock.move(Duration.ofDays(-days));
+        TestNodes.await(() -> messages(bob, "Set the computer's time").isEmpty());
+        net.ask(bob, "pay", "peer", ann.peerId().toHex(), "amount", "5");
+        assertEquals(GRANT + 5_000_000, net.balanceMicros(bob, ann.peerId()));
     }
 
     @Test

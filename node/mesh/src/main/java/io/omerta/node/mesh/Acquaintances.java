@@ -3,9 +3,11 @@ package io.omerta.node.mesh;
 import io.omerta.protocol.wire.PeerId;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 
 /**
  * The peers that a node has met, in this life or an earlier one. Where they were is worth a try however old it is: who has
@@ -43,6 +45,23 @@ final class Acquaintances {
                         announcement -> !announcement.relays().isEmpty()))
                 .limit(PeerBook.SAMPLE)
                 .toList();
+    }
+
+    /** Whether what was stored serves as well as {@link #best}: renewals change no address, and among many peers any will do. */
+    boolean isAsGood(List<Announcement> stored) {
+        Set<PeerId> peers = new HashSet<>();
+        for (Announcement announcement : stored) {
+            Announcement latest = book.latest(announcement.peer());
+            if (latest != null && !latest.renews(announcement)) {
+                return false;
+            }
+            peers.add(announcement.peer());
+        }
+        long reached = connections.reached().stream()
+                .filter(connection -> peers.contains(connection.peer))
+                .count();
+        return (peers.size() == PeerBook.SAMPLE && 2 * reached >= PeerBook.SAMPLE)
+                || best().stream().allMatch(announcement -> peers.contains(announcement.peer()));
     }
 
     /** Takes what {@link #best} gave in an earlier life, and begins to look for them. */

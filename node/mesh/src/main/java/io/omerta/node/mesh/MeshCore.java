@@ -349,6 +349,11 @@ public final class MeshCore {
         return neighbourhood.remember();
     }
 
+    /** Whether what {@link #remember} gave is still as good as what it would give now. */
+    public boolean isRemembered(byte[] remembered) {
+        return neighbourhood.isRemembered(remembered);
+    }
+
     /** Takes what {@link #remember} gave; bytes that are something else are ignored. */
     public void recall(long time, byte[] remembered) {
         agenda.advance(time);

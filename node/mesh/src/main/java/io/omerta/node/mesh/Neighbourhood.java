@@ -10,6 +10,7 @@ import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -244,6 +245,10 @@ final class Neighbourhood {
 
     byte[] remember() {
         return PeerBook.encode(acquaintances.best());
+    }
+
+    boolean isRemembered(byte[] remembered) {
+        return acquaintances.isAsGood(Objects.requireNonNullElse(PeerBook.decode(remembered), List.of()));
     }
 
     /** Takes what {@link #remember} gave in an earlier life. */

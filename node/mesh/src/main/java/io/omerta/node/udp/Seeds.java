@@ -75,6 +75,9 @@ final class Seeds {
     private @Nullable Future<?> nextLookUp;
     private long retrySeconds = 1;
 
+    /** What the file of peers holds. */
+    private volatile byte[] stored = new byte[0];
+
     /**
      * @param onMesh does something on the mesh's thread
      * @param hostUnknown is told once of each name that cannot be looked up
@@ -97,7 +100,8 @@ final class Seeds {
         Path file = settings.peersFile();
         if (file != null && Files.exists(file)) {
             try {
-                core.recall(now.getAsLong(), Files.readAllBytes(file));
+                stored = Files.readAllBytes(file);
+                core.recall(now.getAsLong(), stored);
             } catch (IOException e) {
                 // It only saves time; the peers to begin with are asked in any case.
             }
@@ -105,8 +109,10 @@ final class Seeds {
         lookUpSoon(core, now);
         Future<?> unused = background.scheduleWithFixedDelay(
                 () -> onMesh.accept(() -> {
-                    byte[] peers = core.remember();
-                    background.execute(() -> store(peers, false));
+                    if (!core.isRemembered(stored)) {
+                        byte[] peers = core.remember();
+                        background.execute(() -> store(peers, false));
+                    }
                 }),
                 LOOK_UP_SECONDS,
                 LOOK_UP_SECONDS,
@@ -215,6 +221,7 @@ final class Seeds {
         if (file != null && (isLast || !background.isShutdown())) {
             try {
                 DurableFile.write(file, peers);
+                stored = peers;
             } catch (IOException e) {
                 // As above: the next start asks the peers to begin with.
             }

@@ -10,6 +10,7 @@ import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -65,6 +66,31 @@ class MeshCoreTest {
         again.core.recall(network.now(), remembered);
         long taken = network.runUntil(() -> again.reaches(b), SECOND);
         assertTrue(taken <= 41 * MILLI, taken + " ns");
+    }
+
+    @Test
+    void whatWasRememberedIsOutdatedByANewPeerOrAddressButNotByRenewals() {
+        SimulatedNode a = SimulatedNode.at(network, 1);
+        SimulatedNode b = SimulatedNode.at(network, 2);
+        assertTrue(a.core.isRemembered(new byte[0]));
+        connect(a, b);
+        network.runFor(700 * SECOND); // until b has announced its relay
+        assertFalse(a.core.isRemembered(new byte[0]));
+        byte[] remembered = a.core.remember();
+
+        network.runFor(4_000 * SECOND);
+        assertFalse(Arrays.equals(remembered, a.core.remember()));
+        assertTrue(a.core.isRemembered(remembered));
+
+        connect(a, SimulatedNode.at(network, 3));
+        network.runFor(120 * SECOND);
+        assertFalse(a.core.isRemembered(remembered));
+
+        remembered = a.core.remember();
+        b.stop();
+        connect(b.copiedTo("198.51.100.77"), a);
+        network.runFor(120 * SECOND);
+        assertFalse(a.core.isRemembered(remembered));
     }
 
     @ParameterizedTest

@@ -37,7 +37,7 @@ final class StoredTrust implements RiskAccount.Changes {
     private final Map<PeerId, Boolean> anchors;
     private final Map<PeerId, Boolean> setByOwner;
 
-    /** The last second of each time online, by its first. */
+    /** The last second of each time online, by its first. What a crash loses of it only lowers the allowance. */
     private final Map<Long, Long> online;
 
     /** What this node has paid for rentals, by the number of the day. */
@@ -58,7 +58,7 @@ final class StoredTrust implements RiskAccount.Changes {
         this.convicted = store.summary("trust.convicted", Codec.PEER, Codec.FLAG);
         this.anchors = store.summary("trust.anchors", Codec.PEER, Codec.FLAG);
         this.setByOwner = store.summary("trust.set_by_owner", Codec.PEER, Codec.FLAG);
-        this.online = store.summary("trust.online", Codec.LONG, Codec.LONG);
+        this.online = store.lazySummary("trust.online", Codec.LONG, Codec.LONG);
         this.spent = store.summary("trust.spent", Codec.LONG, Codec.LONG);
         dealt.forEach((peer, amount) -> belief.deal(peer, amount.micros(), amount.atSeconds()));
         lost.forEach((peer, amount) -> account.restoreLoss(peer, amount.micros(), amount.atSeconds()));

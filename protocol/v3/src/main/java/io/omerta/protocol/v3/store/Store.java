@@ -19,6 +19,14 @@ public interface Store {
      */
     <K, V> Map<K, V> summary(String name, Codec<K> keys, Codec<V> rows);
 
+    /**
+     * A {@link #summary} that changes with time alone, and whose last changes a crash may take back without harm. A store on disk writes
+     * them with other changes, so that an idle node writes nothing.
+     */
+    default <K, V> Map<K, V> lazySummary(String name, Codec<K> keys, Codec<V> rows) {
+        return summary(name, keys, rows);
+    }
+
     /** A {@link #summary} whose keys follow from the statements, so that all nodes have nearly the same. A simulation shares them. */
     default <K, V> Map<K, V> commonSummary(String name, Codec<K> keys, Codec<V> rows) {
         return summary(name, keys, rows);
