@@ -7,6 +7,7 @@ import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.api.Request;
 import io.omerta.node.identity.BootstrapPeer;
 import io.omerta.node.identity.InviteLink;
+import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.service.NodeBackup;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.nio.file.Path;
@@ -89,6 +90,9 @@ final class NodeRestoreCommand implements Callable<Integer> {
                 NodeIdentityOptions.firstLine(sealFile),
                 terminal.err()::println);
         terminal.out().println("restored: " + node.folder().root());
+        if (new OfferPause(node.folder().root()).isOn()) {
+            terminal.out().println("offer: paused, as in the backup, until \"omerta node resume\"");
+        }
         terminal.out().println("start it only if the original does not run any more");
         return CliExit.HELD.code();
     }

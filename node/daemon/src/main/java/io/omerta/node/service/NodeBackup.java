@@ -16,6 +16,7 @@ import io.omerta.node.link.Link;
 import io.omerta.node.peer.LivePeer;
 import io.omerta.node.peer.LostChain;
 import io.omerta.node.peer.NetworkTerms;
+import io.omerta.node.rent.provider.OfferPause;
 import io.omerta.node.store.ChainArchive;
 import io.omerta.node.store.ChainFile;
 import io.omerta.node.store.FileJournal;
@@ -71,6 +72,9 @@ public final class NodeBackup {
     private static final String JOURNAL = "journal";
     private static final String HISTORY = "history";
 
+    /** An empty entry, there only if the offer is paused. */
+    private static final String PAUSED = "paused";
+
     /** A backup is made and read in the heap, which holds it several times. */
     private static final long HISTORY_BYTES_MAX =
             Math.min(256 << 20, Runtime.getRuntime().maxMemory() / 8);
@@ -107,6 +111,7 @@ public final class NodeBackup {
                     content.put(name, Files.readAllBytes(each));
                 }
             }
+            notePause(folder.root(), content);
             Identity identity = folder.identity(passphrase, new SecureRandom());
             LivePeer.Self self = PeerSetup.self(folder, identity, NodeConfig.read(folder.config()));
             byte[] journal = journal(folder, self, warnings);
@@ -122,6 +127,12 @@ public final class NodeBackup {
             return Files.size(file);
         } catch (IOException e) {
             throw new NodeRefusedException(FileTrouble.describe(e, folder.root()), e);
+        }
+    }
+
+    private static void notePause(Path folder, Map<String, byte[]> content) {
+        if (new OfferPause(folder).isOn()) {
+            content.put(PAUSED, new byte[0]);
         }
     }
 
@@ -262,6 +273,8 @@ public final class NodeBackup {
         try {
             ChainArchive.remove(restoring.root());
             new StoreFolders(restoring.root()).removeAll();
+            new OfferPause(restoring.root()).set(false);
+            Files.deleteIfExists(restoring.root().resolve("machines"));
         } catch (IOException e) {
             throw new NodeRefusedException(FileTrouble.describe(e, restoring.root()), e);
         }
@@ -276,6 +289,7 @@ public final class NodeBackup {
                 content.put(name, Files.readAllBytes(file));
             }
         }
+        notePause(folder, content);
         return content;
     }
 
@@ -296,6 +310,7 @@ public final class NodeBackup {
                 DurableFile.write(path, file.getValue());
             }
         }
+        new OfferPause(to.root()).set(content.containsKey(PAUSED));
         if (!content.containsKey("omerta.yaml")) {
             DurableFile.write(to.config(), NodeConfig.template());
         }
