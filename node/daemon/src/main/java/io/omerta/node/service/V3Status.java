@@ -16,9 +16,9 @@ final class V3Status {
         this.node = node;
     }
 
-    /** None for another ledger. */
+    /** None for another ledger, or while the node is out of the network: nobody sends it what the member list names. */
     static List<StatusLine> lines(RunningNode node) {
-        return node.peer().terms().v3() == null
+        return node.peer().terms().v3() == null || node.access().get().isOut()
                 ? List.of()
                 : new V3Status(node).text().lines();
     }

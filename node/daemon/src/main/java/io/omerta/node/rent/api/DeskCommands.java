@@ -141,6 +141,7 @@ final class DeskCommands {
 
     /** A machine of which whoever asked does not hear is given back. */
     private void rent(Rent request, Client client) throws IOException {
+        members.requireIn();
         boolean lent = request.lent();
         Wish wish = wishes.read(request);
         long waitSeconds = request.waitSeconds();
@@ -206,6 +207,7 @@ final class DeskCommands {
 
     /** @param wish for which it is also said what an hour would cost at most */
     private ObjectNode offers(@Nullable Rent wish) throws IOException {
+        members.requireIn();
         List<Offer> all = tenant.offers();
         Wish wanted = wish != null ? wishes.read(wish) : Wish.of(SmallImage.NAME);
         ObjectNode answer = object();

@@ -40,11 +40,13 @@ final class SwarmCommands {
     private final Jobs jobs;
     private final WishReader wishes;
     private final JobViews views;
+    private final Members members;
 
     SwarmCommands(ConsumerService tenant, Jobs jobs, Members members) {
         this.tenant = tenant;
         this.jobs = jobs;
         this.wishes = new WishReader(tenant);
+        this.members = members;
         this.views = new JobViews(members);
     }
 
@@ -117,6 +119,7 @@ final class SwarmCommands {
                     "--verify needs two providers, and --from names only one; name another, or leave --verify out");
         }
         if (!order.policy().queue()) {
+            members.requireIn();
             Wish named = wishes.read(WishReader.stored(order.machine()));
             List<Offer> offers = tenant.offers();
             long suiting =

@@ -2,6 +2,7 @@ package io.omerta.node.rent.consumer;
 
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.identity.ShortPeerId;
+import io.omerta.node.rent.RentException;
 import io.omerta.protocol.wire.PeerId;
 
 /** Port: what the node knows about other members, by their short ids. For use by several threads. */
@@ -26,6 +27,14 @@ public interface Members {
     /** Why this node trades with nobody, or an empty text. */
     default String ownExclusion() {
         return "";
+    }
+
+    /** @throws RentException if this node trades with nobody */
+    default void requireIn() {
+        String why = ownExclusion();
+        if (!why.isEmpty()) {
+            throw new RentException(why);
+        }
     }
 
     static String shortId(String keyOrShortId) {
