@@ -20,6 +20,12 @@ export async function anotherUserGetsNothing(owner, stranger, secrets) {
   assert.match(await curl(owner, '-d', '{}', ...bearer, '-H', 'Host: site.example:80', origin + '/api/pause'), / 403$/);
   assert.match(await curl(owner, '-d', '{}', ...bearer, '-H', 'Origin: http://127.0.0.1:1', origin + '/api/pause'), / 403$/);
 
+  const token = ['-d', '', '-H', 'Authorization: Bearer ' + (await owner.link()).split('#token=')[1]];
+  assert.match(await curl(stranger, ...token, origin + '/api/secret'), / 401$/, 'a token from the process list is of no use to others');
+  assert.match(await curl(owner, ...token, origin + '/api/overview'), / 401$/);
+  assert.equal(await curl(owner, ...token, origin + '/api/secret'), secret + ' 200');
+  assert.match(await curl(owner, ...token, origin + '/api/secret'), / 401$/);
+
   const statusPage = await curl(stranger, 'http://127.0.0.1:9464/');
   assert.match(statusPage, /only to its owner/);
   const metrics = await curl(stranger, 'http://localhost:9464/metrics');
@@ -27,7 +33,7 @@ export async function anotherUserGetsNothing(owner, stranger, secrets) {
   assert.doesNotMatch(metrics, /omerta_price_factor|omerta_in_debt|credits/);
   assert.match(await curl(stranger, '-H', 'Host: site.example', 'http://127.0.0.1:9464/metrics'), /only as localhost.* 403$/s);
 
-  const found = await stranger.run(['sh', '-c', 'cat /proc/[0-9]*/cmdline /proc/[0-9]*/environ "$0"/omerta-open-* "$0"/.omerta/*', owner.home]);
+  const found = await stranger.run(['sh', '-c', 'cat /proc/[0-9]*/cmdline /proc/[0-9]*/environ "$0"/.omerta/*', owner.home]);
   assert.match(found.text, /node\0start/);
   const log = fs.readFileSync(owner.home + '/.omerta/node.log', 'utf8');
   for (const each of [secret, ...secrets]) {

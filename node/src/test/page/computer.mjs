@@ -53,17 +53,33 @@ export class User {
     return text;
   }
 
-  /** Runs "omerta open", and gives the file that it hands to the desktop to this user's browser. @param {string[]} words */
-  async open(words = [], wanted = 0) {
+  /** Runs "omerta open", and returns the address that it hands to the desktop. @param {string[]} words */
+  async link(words = [], wanted = 0) {
     const {status, text} = await this.run(['omerta', 'open', ...words], {DISPLAY: ':99', BROWSER: 'ln -sf %s opened'});
     assert.equal(status, wanted, text);
     this.output += text;
-    const file = fs.readlinkSync(this.home + '/opened');
-    assert.equal(fs.statSync(file).mode & 0o777, 0o600);
+    const address = fs.readlinkSync(this.home + '/opened');
+    assert.match(address, /^http:\/\/127\.0\.0\.1:\d+\/#token=\w{64}(&invite=unused)?$/);
+    return address;
+  }
+
+  /** Shows that address in this user's browser. @param {string[]} words */
+  async open(words = [], wanted = 0) {
     const page = this.tab ??= await this.startBrowser();
-    await page.goto('file://' + file, {waitUntil: 'commit'});
-    await page.waitForURL(/^http:.*\/$/);
+    const address = await this.link(words, wanted);
+    await Promise.all([page.waitForResponse('**/api/secret'), page.goto(address, {waitUntil: 'commit'})]);
+    await page.waitForFunction(() => sessionStorage.getItem('secret'));
     return page;
+  }
+
+  /** Asks the node on its socket. @param {object} request @returns {Promise<Record<string, string>>} */
+  async admin(request) {
+    const socket = net.connect(this.home + '/.omerta/admin/machines');
+    socket.write(JSON.stringify(request) + '\n');
+    const [line] = await once(readline.createInterface(socket), 'line');
+    socket.destroy();
+    assert.ok(JSON.parse(line).done, line);
+    return JSON.parse(line).done;
   }
 
   async startBrowser() {
@@ -89,12 +105,7 @@ export class User {
 
   /** Starts a job by the local API. @param {object} order @returns {Promise<{results: string}>} */
   async submit(order) {
-    const socket = net.connect(this.home + '/.omerta/admin/machines');
-    socket.write(JSON.stringify({api: 1, command: 'job_submit', ...order}) + '\n');
-    const [line] = await once(readline.createInterface(socket), 'line');
-    socket.destroy();
-    assert.ok(JSON.parse(line).done, line);
-    return JSON.parse(line).done;
+    return {results: (await this.admin({api: 1, command: 'job_submit', ...order})).results};
   }
 
   /** Copies a folder's content into this user's home. @param {string} from @param {string} to */

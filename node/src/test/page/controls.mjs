@@ -5,6 +5,8 @@ import {anotherSiteChangesNothing, anotherUserGetsNothing} from './access.mjs';
 import {downloaded, go, look, press, problemAt, sees, step, tell, User} from './computer.mjs';
 import {found} from './founding.mjs';
 
+/** @import {Route} from 'playwright-core' */
+
 const MARKUP = '<img src=x onerror=alert(1)><i>x</i>&amp;';
 const [ann, bob, eve] = ['ann', 'bob', 'eve'].map(name => new User(name));
 
@@ -70,6 +72,34 @@ await tell([ann, bob], async () => {
     assert.equal(fs.readFileSync(bob.config, 'utf8'), before);
   });
 
+  await step('a confirmation says what is offered and what goes on, and a price takes a comma', async () => {
+    const sound = fs.readFileSync(bob.config);
+    const hour = (/** @type {number} */ later) => `${(new Date().getHours() + later) % 24}:00`.padStart(5, '0');
+    await bobPage.getByLabel('Price').fill('1,000');
+    await press(bobPage, 'Save');
+    await problemAt(bobPage, 'price', /comma may mean two things/);
+    await bobPage.getByLabel('Price').fill('0,5');
+    await bobPage.locator('[name=hours]').fill(hour(3));
+    await bobPage.locator('[name=until]').fill(hour(4));
+    await bobPage.getByLabel('Lend this computer to members').uncheck();
+    await bobPage.route('**/api/overview', async route => {
+      const json = await (await route.fetch()).json();
+      json.hosted.machines = [{session: '1', consumer_id: '0'.repeat(16), consumer_name: 'ann', cpus: 1, memory_bytes: 2 ** 28, seconds: 60, running: true}];
+      await route.fulfill({json});
+    });
+    await press(bobPage, 'Save');
+    await sees(bobPage, /^Saved\. Lending is off: no new work starts\. The work of others on 1 VM goes on/);
+    await look(bobPage, 'lending-off');
+    assert.match(fs.readFileSync(bob.config, 'utf8'), /^ +price: 0.5/m);
+    await bobPage.unrouteAll({behavior: 'wait'});
+    await go(bobPage, 'Home');
+    await press(bobPage, 'Start lending');
+    await sees(bobPage, /^Lending is on\. Not offered now: /);
+    await look(bobPage, 'home-outside-hours');
+    fs.writeFileSync(bob.config, sound);
+    await bob.admin({command: 'reload'});
+  });
+
   await step('a broken omerta.yaml is named, and the page recovers', async () => {
     const sound = fs.readFileSync(bob.config);
     await go(bobPage, 'Home');
@@ -106,6 +136,55 @@ await tell([ann, bob], async () => {
     await sees(annPage, /^You gave 7$/);
     await go(bobPage, 'Money');
     await sees(bobPage, /^327 credits$/);
+  });
+
+  await step('each answer belongs to its own payment, and is shown after its form was closed', async () => {
+    /** @type {(route: Route) => void} */
+    let hold = () => {};
+    await annPage.route('**/api/pay', route => hold(route));
+    /** Presses Pay, and returns what lets the request through. @param {string} amount */
+    const paySlowly = async amount => {
+      await press(annPage, 'Pay a member');
+      await annPage.getByLabel('Member', {exact: true}).selectOption({index: 1});
+      await annPage.locator('#amount').fill(amount);
+      /** @type {Promise<Route>} */
+      const held = new Promise(done => hold = done);
+      await press(annPage, 'Pay');
+      return held;
+    };
+    const first = await paySlowly('1');
+    await press(annPage, 'Cancel');
+    await sees(annPage, 'Payment of 1 to bob: Waiting for the answer');
+    const second = await paySlowly('12.345');
+    await first.continue();
+    await sees(annPage, 'Payment of 1 to bob: Paid.');
+    assert.equal(await annPage.locator('dialog[open] #pay[aria-busy]').count(), 1);
+    await second.continue();
+    await sees(annPage, /^Paid\.$/);
+    await sees(annPage, /^−12\.345$/);
+    const third = await paySlowly('5000,5');
+    await annPage.keyboard.press('Escape');
+    await third.continue();
+    await sees(annPage, /Payment of 5000.5 to bob: This computer can spend/);
+    await annPage.unrouteAll({behavior: 'wait'});
+    await look(annPage, 'money-late-answers');
+    for (const left of [1, 0]) {
+      await annPage.getByRole('button', {name: 'Dismiss'}).first().click();
+      assert.equal(await annPage.locator('#answers > *').count(), left);
+    }
+  });
+
+  await step('the own payments can be reached after 52 incoming ones', async () => {
+    for (let paid = 0; paid < 52; paid++) {
+      assert.equal((await bob.admin({command: 'pay', peer: 'ann', amount: '1'})).state, 'paid');
+    }
+    await sees(annPage, /^372 credits$/);
+    await press(annPage, 'All payments');
+    await press(annPage, 'Show earlier ones');
+    await annPage.locator('#earlier:empty').waitFor({state: 'attached'});
+    assert.deepEqual(await annPage.locator('#all-payments .amount').allInnerTexts(), [...Array(52).fill('+1'), '−12.345', '−1', '−7']);
+    await look(annPage, 'payments');
+    await press(annPage, 'Close');
   });
 
   await step('the chart draws a month to scale', async () => {
@@ -149,6 +228,9 @@ await tell([ann, bob], async () => {
     await bobPage.getByLabel('Start Omerta when I log in').check();
     await sees(bobPage, 'starts when you log in');
     assert.equal(fs.readdirSync(bob.home + '/.config/autostart').length, 1);
+    await press(bobPage, 'Download a backup');
+    await problemAt(bobPage, 'passphrase', /Choose a passphrase, or agree/);
+    await bob.omerta('node', 'pause');
     await bobPage.locator('#seal').fill('sésame');
     await press(bobPage, 'Download a backup');
     await problemAt(bobPage, 'again', /differ/);
@@ -156,7 +238,8 @@ await tell([ann, bob], async () => {
     await bobPage.locator('#again').fill('sésame');
     const file = await downloaded(bobPage, 'Download a backup');
     fs.writeFileSync(bob.home + '/seal', 'sésame\n');
-    await bob.omerta('node', 'restore', file, '--seal-file', 'seal', '--data', 'restored');
+    assert.match(await bob.omerta('node', 'restore', file, '--seal-file', 'seal', '--data', 'restored'), /offer: paused/);
+    assert.ok(fs.existsSync(bob.home + '/restored/machines/paused'));
   });
 
   await step('a remedy in a dialog leads somewhere', async () => {
@@ -182,7 +265,15 @@ await tell([ann, bob], async () => {
     await sees(annPage, /^bob$/);
     await annPage.getByText('A member cannot connect').click();
     await look(annPage, 'members');
+    await annPage.route('**/api/overview', async route => {
+      const json = await (await route.fetch()).json();
+      const {short_id} = json.members.find((/** @type {{name: string}} */ member) => member.name === 'bob');
+      json.owner.earnings.rentals = [{short_id, name: 'bob', direction: 'used', running: true, free: false}];
+      await route.fulfill({json});
+    });
     await press(annPage, 'Expel bob');
+    await sees(annPage, 'A rental is running: 1 VM rented from bob');
+    await annPage.unrouteAll({behavior: 'wait'});
     await annPage.getByLabel('To confirm').fill('zzzz');
     await press(annPage, 'Expel');
     await problemAt(annPage, 'digits', /Nobody was expelled/);
@@ -193,6 +284,30 @@ await tell([ann, bob], async () => {
     await go(bobPage, 'Home');
     await sees(bobPage, 'You were expelled');
     await look(bobPage, 'home-expelled');
+    assert.doesNotMatch(await bobPage.locator('#overview').textContent() ?? '', /abandon-lost-heads|not admitted/);
+    await go(bobPage, 'Members');
+    await bobPage.locator('#member-lists .card', {hasText: 'You were expelled'}).getByText('bob').waitFor();
+    assert.doesNotMatch(await bobPage.locator('#member-lists').innerText(), /Waiting/);
+    await look(bobPage, 'members-expelled');
+  });
+
+  await step('a computer that is out takes a new invite, and no revoked one', async () => {
+    await go(bobPage, 'Home');
+    await bobPage.getByLabel('Paste a new invite').fill(invite);
+    await press(bobPage, 'Join again');
+    await problemAt(bobPage, 'invite', /revoked/);
+    await bobPage.getByLabel('Paste a new invite').fill((await ann.admin({command: 'invite'})).invite);
+    await press(bobPage, 'Join again');
+    await sees(bobPage, '1 other computer online');
+    await sees(annPage, 'Waiting to be admitted');
+  });
+
+  await step('a disconnected tab connects when a printed address is pasted into it', async () => {
+    await bobPage.evaluate(() => sessionStorage.setItem('secret', 'stale'));
+    await sees(bobPage, 'no longer connected');
+    await bobPage.goto((await bob.omerta('open', '--print')).split('\n')[0]);
+    await sees(bobPage, 'Earned by lending');
+    assert.doesNotMatch(bobPage.url(), /secret/);
   });
 
   await step('a node that dies during a payment leaves the warning on the page', async () => {

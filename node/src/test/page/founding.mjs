@@ -1,8 +1,29 @@
 // Ann creates a network and Bob joins it, with no command but "omerta open".
 import assert from 'node:assert/strict';
+import fs from 'node:fs';
+import {setTimeout} from 'node:timers/promises';
 import {go, look, press, problemAt, sees, step} from './computer.mjs';
 
 /** @import {User} from './computer.mjs' */
+
+/** Waits until the first node of this computer is being started, and returns its process. */
+async function startingNode() {
+  /** @param {string} id */
+  const isNode = id => {
+    try {
+      return fs.readFileSync(`/proc/${id}/cmdline`, 'utf8').includes('\0node\0start');
+    } catch {
+      return false;
+    }
+  };
+  for (;;) {
+    const id = fs.readdirSync('/proc').filter(name => /^\d+$/.test(name)).find(isNode);
+    if (id) {
+      return Number(id);
+    }
+    await setTimeout(20);
+  }
+}
 
 /** @param {User} ann @param {User} bob who lends */
 export async function found(ann, bob) {
@@ -23,6 +44,12 @@ export async function found(ann, bob) {
     await look(annPage, 'setup-create');
     await annPage.getByLabel('Name of this computer').fill('ann');
     await annPage.keyboard.press('Enter');
+    const starting = await startingNode();
+    process.kill(starting, 'SIGSTOP');
+    await annPage.reload();
+    await sees(annPage, 'Starting the node.');
+    await look(annPage, 'setup-working');
+    process.kill(starting, 'SIGCONT');
     await sees(annPage, 'Your network is ready');
     await sees(annPage, 'This computer is not lent');
     assert.doesNotMatch(annPage.url(), /secret/);
@@ -56,10 +83,32 @@ export async function found(ann, bob) {
     await bobPage.keyboard.insertText(invite.replace(/.{72}/g, '$&\n'));
     await sees(bobPage, 'You get 320 credits');
     await look(bobPage, 'setup-invited');
+    await bobPage.getByLabel('Name of this computer').fill('Ann');
+    await bobPage.getByLabel('Price').fill('1,0');
     await press(bobPage, 'Join and lend');
     await sees(bobPage, 'Offered to members at 1 credit an hour');
     await sees(bobPage, 'You are not admitted yet');
     await look(bobPage, 'home-unlisted');
+  });
+
+  await step('a newcomer whose name is taken is asked for another, and the warnings end', async () => {
+    await sees(bobPage, 'Another computer is already called Ann');
+    await sees(annPage, 'A computer that calls itself Ann asks to join');
+    await sees(annPage, 'Several identities claim');
+    assert.equal(await annPage.getByRole('button', {name: 'Choose a name'}).count(), 0);
+    await look(bobPage, 'home-name-taken');
+    await look(annPage, 'home-name-claimed');
+    await press(bobPage, 'Choose a name');
+    await bobPage.locator('#new-name').fill('b o b');
+    await press(bobPage, 'Use this name');
+    await problemAt(bobPage, 'name', /up to 40 letters/);
+    await look(bobPage, 'rename');
+    await bobPage.locator('#new-name').fill('bob');
+    await press(bobPage, 'Use this name');
+    await sees(bobPage, 'now called bob');
+    for (const page of [annPage, bobPage]) {
+      await page.locator('#overview').filter({hasNotText: /already called|another name|Several identities/}).waitFor();
+    }
   });
 
   await step('Ann compares the ids, and admits Bob', async () => {

@@ -8,13 +8,6 @@ import {go, look, press, problemAt, sees, step, tell, User} from './computer.mjs
 const [ann, bob, eve] = ['ann', 'bob', 'eve'].map(name => new User(name));
 const ADDRESS = /^http:\/\/127\.0\.0\.1:\d+\/#secret=\w{64}$/m;
 
-/** @param {User} user @param {object} request @returns {Promise<Record<string, string>>} */
-const admin = (user, request) => new Promise(answered => {
-  const socket = net.connect(user.home + '/.omerta/admin/machines');
-  socket.write(JSON.stringify(request) + '\n');
-  socket.on('data', line => answered(JSON.parse(String(line)).done));
-});
-
 await tell([ann, bob, eve], async () => {
   await step('two commands at once start one node, and print its address without a desktop', async () => {
     await ann.omerta('node', 'create', '--name', 'ann');
@@ -25,7 +18,7 @@ await tell([ann, bob, eve], async () => {
     assert.match((await eve.run(['curl', '-s', 'http://127.0.0.1:9464/metrics'])).text, /omerta_price_factor/);
   });
 
-  const {invite} = await admin(ann, {command: 'invite'});
+  const {invite} = await ann.admin({command: 'invite'});
   await step('a node that exists leaves an invite unused, begins to lend with one click, and asks the router', async () => {
     const page = await ann.open([invite]);
     await sees(page, 'The invite was not used');
@@ -57,7 +50,7 @@ await tell([ann, bob, eve], async () => {
     await sees(page, 'A valid invite');
     assert.ok(!(await eve.run(['sh', '-c', 'cat /proc/[0-9]*/cmdline'])).text.includes(invite.slice(20, 80)));
     assert.ok(!fs.existsSync(bob.home + '/.omerta'));
-    await page.getByLabel('Paste your invite').fill((await admin(ann, {command: 'invite', hours: 0})).invite);
+    await page.getByLabel('Paste your invite').fill((await ann.admin({command: 'invite', hours: 0})).invite);
     await page.waitForTimeout(1_100); // it expires in the second in which it was made
     await press(page, 'Join and lend');
     await problemAt(page, 'invite', /expired/);
@@ -121,7 +114,7 @@ await tell([ann, bob, eve], async () => {
   });
 
   await step('whoever joins while no member is online is told so', async () => {
-    const made = await admin(eve, {command: 'invite'});
+    const made = await eve.admin({command: 'invite'});
     await eve.omerta('node', 'stop');
     const page = await ann.open(['--data', 'second', made.invite]);
     await press(page, 'Join and lend');

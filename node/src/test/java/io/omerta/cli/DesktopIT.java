@@ -35,7 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The desktop entry in an empty home, installed by the manual's commands, with the real program and a browser that only records. */
 @Timeout(180)
 class DesktopIT {
-    private static final Pattern ADDRESS = Pattern.compile("(http://127\\.0\\.0\\.1:\\d+/)#secret=(\\w+)");
+    private static final Pattern ADDRESS = Pattern.compile("(http://127\\.0\\.0\\.1:\\d+/)#token=(\\w+)");
     private static final String INVITE = InviteLink.of(Invite.create(
             new NetworkKey(new byte[NetworkKey.BYTES]),
             "a?>~a?>~a?>~",
@@ -106,6 +106,35 @@ class DesktopIT {
         return Files.readString(home.resolve("log"));
     }
 
+    private String awaitContent(String name) throws Exception {
+        Path file = home.resolve(name);
+        while (!Files.exists(file) || Files.size(file) == 0) {
+            Thread.sleep(50);
+        }
+        return Files.readString(file);
+    }
+
+    private static String post(String address, String credential) throws Exception {
+        HttpRequest request = HttpRequest.newBuilder(URI.create(address))
+                .header("Authorization", "Bearer " + credential)
+                .POST(HttpRequest.BodyPublishers.ofString("{}"))
+                .build();
+        return HttpClient.newHttpClient()
+                .send(request, HttpResponse.BodyHandlers.ofString())
+                .body();
+    }
+
+    /** The opener has the invite among its arguments for as long as it waits. */
+    @Test
+    void theOpenerOfAnInviteDoesNotWaitForTheOutcome() throws Exception {
+        program("browser", "exit 7");
+        program("zenity", "echo \"$@\" >\"$HOME/shown\"");
+
+        assertEquals(0, run("xvfb-run", "-a", "omerta", "open", INVITE), log());
+
+        assertTrue(awaitContent("shown").contains("cannot open a browser"));
+    }
+
     @Test
     void theEntryIsValidWithoutAHint() throws Exception {
         assertEquals(0, run("desktop-file-validate", "node/deploy/omerta.desktop"), log());
@@ -114,20 +143,18 @@ class DesktopIT {
 
     @Test
     void aClickOnAnInviteBringsItToThePageAndJoinsNothing() throws Exception {
-        program("browser", "cat \"$1\" >>\"$HOME/opened\"");
+        program(
+                "browser",
+                "{ echo \"$1\"; cat /proc/$PPID/cmdline; } >\"$HOME/draft\"; mv \"$HOME/draft\" \"$HOME/opened\"");
 
         assertEquals(0, run("xvfb-run", "-a", "xdg-open", INVITE), log());
 
-        Matcher address = ADDRESS.matcher(Files.readString(home.resolve("opened")));
+        String opened = awaitContent("opened");
+        assertTrue(opened.endsWith("\0open\0-\0"), "the handler's arguments lack the invite: " + opened);
+        Matcher address = ADDRESS.matcher(opened);
         assertTrue(address.find(), log());
-        HttpRequest request = HttpRequest.newBuilder(URI.create(address.group(1) + "api/state"))
-                .header("Authorization", "Bearer " + address.group(2))
-                .POST(HttpRequest.BodyPublishers.ofString("{}"))
-                .build();
-        JsonNode state = new JsonMapper()
-                .readTree(HttpClient.newHttpClient()
-                        .send(request, HttpResponse.BodyHandlers.ofString())
-                        .body());
+        String secret = post(address.group(1) + "api/secret", address.group(2));
+        JsonNode state = new JsonMapper().readTree(post(address.group(1) + "api/state", secret));
         assertEquals(INVITE, state.path("invite").asText(), state.toString());
         assertEquals("new", state.path("stage").asText());
         assertTrue(Path.of(state.path("folder").asText()).startsWith(home), state.toString());

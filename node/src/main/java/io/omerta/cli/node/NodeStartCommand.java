@@ -108,7 +108,7 @@ final class NodeStartCommand implements Callable<Integer> {
 
     /** Returns whether the node wants to be started again. */
     private static boolean run(RunningNode.Start start, OwnerPage page) throws InterruptedException {
-        try (RunningNode running = RunningNode.start(start, page::address)) {
+        try (RunningNode running = RunningNode.start(start, page::addresses)) {
             Thread onSignal = new Thread(running::leave, "stop");
             Runtime.getRuntime().addShutdownHook(onSignal);
             Signal.handle(new Signal("HUP"), signal -> reload(running, start.log()));

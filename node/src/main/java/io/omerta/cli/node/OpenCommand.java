@@ -9,6 +9,7 @@ import io.omerta.node.service.NodeFolder;
 import io.omerta.scenarios.model.InvalidInputException;
 import java.io.IOException;
 import java.net.URI;
+import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -25,12 +26,15 @@ import picocli.CommandLine.Parameters;
                 "Open your node's page in a browser, to lend this computer. Starts the node, or offers to create or join a network.",
         sortOptions = false)
 public final class OpenCommand implements Callable<Integer> {
+    private static final int INVITE_BYTES_MAX = 1 << 17;
+
     private final Terminal terminal;
 
     @Parameters(
             arity = "0..*",
             paramLabel = "INVITE",
-            description = "An invite to show on the page. It is used only after a click.")
+            description =
+                    "An invite to show on the page. It is used only after a click. With -, it is read from standard input.")
     private List<String> invite = new ArrayList<>();
 
     @Option(
@@ -59,7 +63,7 @@ public final class OpenCommand implements Callable<Integer> {
         NodeFolder folder = node.folder();
         char[] passphrase = node.newPassphrase();
         PageStart.Outcome outcome =
-                new PageStart(folder).start(passphrase, () -> terminal.err().println("starting the node..."));
+                new PageStart(folder).start(passphrase, step -> terminal.err().println(step + "..."));
         boolean leavesInvite = !invite.isEmpty() && outcome.stage() != PageStart.Stage.NEW;
         if (leavesInvite) {
             terminal.err()
@@ -70,23 +74,29 @@ public final class OpenCommand implements Callable<Integer> {
             terminal.err().println("error: the node does not start: " + outcome.text());
         }
         try {
-            show((outcome.stage() == PageStart.Stage.RUNNING
-                            ? outcome.text()
-                            : SetupProcess.start(
-                                    folder, outcome, leavesInvite ? "" : String.join("\n", invite), passphrase))
-                    + (leavesInvite ? "&invite=unused" : ""));
+            show(
+                    outcome.stage() == PageStart.Stage.RUNNING
+                            ? outcome
+                            : SetupProcess.start(folder, outcome, leavesInvite ? "" : inviteText(), passphrase),
+                    leavesInvite ? "&invite=unused" : "");
         } catch (IOException e) {
             throw new InvalidInputException("cannot serve the setup page: " + FileTrouble.describe(e), e);
         }
         return outcome.stage() == PageStart.Stage.FAILED ? CliExit.INVALID_INPUT : CliExit.HELD;
     }
 
+    private String inviteText() throws IOException {
+        return invite.equals(List.of("-"))
+                ? new String(System.in.readNBytes(INVITE_BYTES_MAX), StandardCharsets.UTF_8).strip()
+                : String.join("\n", invite);
+    }
+
     /** With a desktop, standard output may be the session's log, so the secret is not printed. */
-    private void show(String address) throws InterruptedException {
+    private void show(PageStart.Outcome page, String suffix) throws InterruptedException {
         Optional<Browser> browser = prints ? Optional.empty() : Browser.of(System.getenv());
         if (browser.isEmpty()) {
-            int port = URI.create(address).getPort();
-            terminal.out().println(address);
+            int port = URI.create(page.text()).getPort();
+            terminal.out().println(page.text() + suffix);
             terminal.err()
                     .println(
                             "Open this address in a browser, and keep it secret. From another computer, first run: ssh -L "
@@ -94,7 +104,7 @@ public final class OpenCommand implements Callable<Integer> {
             return;
         }
         try {
-            browser.get().open(address);
+            browser.get().open(page.once() + suffix);
             terminal.out().println("opened in your browser; if nothing appears, run \"omerta open --print\"");
         } catch (IOException e) {
             throw new InvalidInputException(

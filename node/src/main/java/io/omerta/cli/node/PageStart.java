@@ -18,6 +18,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Gets the address of a node's page, over the owner's socket and so from that very node. Starts the node if need be. */
@@ -39,13 +40,26 @@ record PageStart(NodeFolder folder) {
         FAILED
     }
 
-    record Outcome(Stage stage, String text) {}
+    /** @param once the address of a running node's page with a token for one use, or an empty text */
+    record Outcome(Stage stage, String text, String once) {
+        Outcome(Stage stage, String text) {
+            this(stage, text, "");
+        }
 
-    /** Empty if no node answers. */
+        /** @param addresses of {@link io.omerta.node.page.PageServer#addresses} */
+        static Outcome running(JsonNode addresses) {
+            return new Outcome(
+                    Stage.RUNNING,
+                    addresses.path("address").asText(),
+                    addresses.path("once").asText());
+        }
+    }
+
+    /** Empty if no node answers, or it is stopping. */
     Optional<Outcome> ask() {
         try {
             JsonNode answer = DeskClient.ask(folder.machineSocket(), new NodeRequests.Page());
-            return Optional.of(new Outcome(Stage.RUNNING, answer.path("address").asText()));
+            return answer.has("stopping") ? Optional.empty() : Optional.of(Outcome.running(answer));
         } catch (RentException e) {
             String error = String.valueOf(e.getMessage());
             return Optional.of(new Outcome(error.contains("knows no command") ? Stage.OLDER : Stage.FAILED, error));
@@ -54,8 +68,8 @@ record PageStart(NodeFolder folder) {
         }
     }
 
-    /** @param starting is called before a start */
-    Outcome start(char @Nullable [] passphrase, Runnable starting) throws InterruptedException {
+    /** @param progress is told of each step that takes long */
+    Outcome start(char @Nullable [] passphrase, Consumer<String> progress) throws InterruptedException {
         Optional<Outcome> running = ask();
         if (running.isPresent()) {
             return running.get();
@@ -70,7 +84,7 @@ record PageStart(NodeFolder folder) {
             // Of two commands at once, the second finds the node that the first has started.
             try (FileChannel channel = FileChannel.open(lock, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
                     FileLock unused = channel.lock()) {
-                return startAlone(passphrase, starting);
+                return startAlone(passphrase, progress);
             }
         } catch (IOException e) {
             return new Outcome(Stage.FAILED, FileTrouble.describe(e));
@@ -79,8 +93,11 @@ record PageStart(NodeFolder folder) {
         }
     }
 
-    private Outcome startAlone(char @Nullable [] passphrase, Runnable starting)
+    private Outcome startAlone(char @Nullable [] passphrase, Consumer<String> progress)
             throws IOException, InterruptedException {
+        if (folder.isInUse()) {
+            progress.accept("waiting for the node, which is stopping or starting");
+        }
         Process process = null;
         long began = System.nanoTime();
         while (System.nanoTime() - began < TimeUnit.SECONDS.toNanos(PATIENCE_SECONDS)) {
@@ -94,7 +111,7 @@ record PageStart(NodeFolder folder) {
                     return new Outcome(Stage.SEALED, "");
                 }
                 var unused = NodeConfig.read(folder.config());
-                starting.run();
+                progress.accept("starting the node");
                 process = DetachedStart.spawn(folder, passphrase);
             } else if (process != null && !process.isAlive() && !folder.isInUse()) {
                 return new Outcome(Stage.FAILED, lastWords());

@@ -50,8 +50,12 @@ final class SetupPage {
     private final PageStart start;
     private final String givenInvite;
     private char @Nullable [] passphrase;
-    private boolean hasInvite;
-    private boolean hasMadeNode;
+    private volatile boolean hasInvite;
+    private volatile boolean hasMadeNode;
+
+    /** The step that takes long now, or an empty text. */
+    private volatile String progress = "";
+
     private volatile Outcome outcome;
     private volatile long askedNanos = System.nanoTime();
 
@@ -81,9 +85,13 @@ final class SetupPage {
         }
     }
 
-    /** Another window or a command may have made or started the node meanwhile. */
-    private synchronized ObjectNode state() {
+    /** Another window or a command may have made or started the node meanwhile. Waits for no work, since a reloaded page asks too. */
+    private ObjectNode state() {
         askedNanos = System.nanoTime();
+        String step = progress;
+        if (!step.isEmpty()) {
+            return JSON.createObjectNode().put("stage", "working").put("text", step);
+        }
         start.ask().ifPresent(now -> outcome = now);
         String user = System.getProperty("user.name");
         return JSON.createObjectNode()
@@ -129,6 +137,14 @@ final class SetupPage {
     }
 
     private synchronized JsonNode make(Call call, boolean joins) throws IOException, InterruptedException {
+        try {
+            return makeAndStart(call, joins);
+        } finally {
+            progress = "";
+        }
+    }
+
+    private JsonNode makeAndStart(Call call, boolean joins) throws IOException, InterruptedException {
         hasInvite |= joins;
         if (folder.isVacant()) {
             ObjectNode answer = JSON.createObjectNode();
@@ -151,6 +167,7 @@ final class SetupPage {
             if (!problems.isEmpty()) {
                 return answer;
             }
+            progress = "creating this computer's keys";
             if (joins) {
                 folder.joinNetwork(InviteLink.parse(call.text("invite"), Instant.now()), passphrase);
             } else {
@@ -168,9 +185,13 @@ final class SetupPage {
     }
 
     private JsonNode startNode() throws InterruptedException {
-        Outcome started = start.start(passphrase, () -> {});
-        askedNanos = System.nanoTime(); // first, or the process could end before it has answered
-        outcome = started;
+        try {
+            Outcome started = start.start(passphrase, step -> progress = step);
+            askedNanos = System.nanoTime(); // first, or the process could end before it has answered
+            outcome = started;
+        } finally {
+            progress = "";
+        }
         return state();
     }
 

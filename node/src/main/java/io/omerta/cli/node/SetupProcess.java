@@ -17,8 +17,9 @@ public final class SetupProcess {
 
     private SetupProcess() {}
 
-    /** Returns the page's address. The secrets travel through pipes. */
-    static String start(NodeFolder folder, PageStart.Outcome outcome, String invite, char @Nullable [] passphrase)
+    /** Returns the page's addresses. The secrets travel through pipes. */
+    static PageStart.Outcome start(
+            NodeFolder folder, PageStart.Outcome outcome, String invite, char @Nullable [] passphrase)
             throws IOException {
         Process process = new ProcessBuilder(
                         DetachedStart.inOwnSession(ThisProgram.words(SetupProcess.class.getName())))
@@ -36,10 +37,10 @@ public final class SetupProcess {
         }
         try (BufferedReader output = process.inputReader()) {
             String line = output.readLine();
-            if (line == null || !line.startsWith("http://")) {
+            if (line == null || !line.startsWith("{")) {
                 throw new IOException(line == null ? "its process has ended" : line);
             }
-            return line;
+            return PageStart.Outcome.running(JSON.readTree(line));
         }
     }
 
@@ -53,7 +54,7 @@ public final class SetupProcess {
                 given.path("invite").asText(),
                 BackupProcess.orNull(given.path("passphrase").asText()));
         try (PageServer server = new PageServer("setup.html", page.calls())) {
-            System.out.println(server.address());
+            System.out.println(server.addresses());
             page.awaitEnd();
         } catch (IOException e) {
             System.out.println(e.getMessage());

@@ -7,6 +7,8 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.Omerta;
 import io.omerta.cli.Transcript;
+import io.omerta.node.config.ConfigFile;
+import io.omerta.node.identity.SealedBundle;
 import io.omerta.node.page.OwnerPage;
 import java.io.IOException;
 import java.net.URI;
@@ -19,6 +21,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardWatchEventKinds;
 import java.nio.file.WatchKey;
 import java.nio.file.WatchService;
+import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -53,15 +57,17 @@ class PageCallsIT {
         network.close();
     }
 
-    private CompletableFuture<String> send(String name, Map<String, String> body) {
+    private CompletableFuture<String> send(String name, Map<String, ?> body) {
+        return send(name, body, HttpResponse.BodyHandlers.ofString());
+    }
+
+    private <T> CompletableFuture<T> send(String name, Map<String, ?> body, HttpResponse.BodyHandler<T> reader) {
         String[] address = page.address().split("#secret=", 2);
         HttpRequest request = HttpRequest.newBuilder(URI.create(address[0] + "api/" + name))
                 .header("Authorization", "Bearer " + address[1])
                 .POST(HttpRequest.BodyPublishers.ofString(JSON.valueToTree(body).toString()))
                 .build();
-        return HttpClient.newHttpClient()
-                .sendAsync(request, HttpResponse.BodyHandlers.ofString())
-                .thenApply(HttpResponse::body);
+        return HttpClient.newHttpClient().sendAsync(request, reader).thenApply(HttpResponse::body);
     }
 
     @Test
@@ -88,6 +94,107 @@ class PageCallsIT {
                         .filter("-7"::equals)
                         .count(),
                 payments.toString());
+    }
+
+    private void rename(String node, String name) {
+        ConfigFile.setName(network.folder(node).config(), name);
+        network.run(node, "reload").succeeded();
+    }
+
+    private void awaitName(String at, String node, String name) throws InterruptedException {
+        network.await(at + " calls " + node + " " + name, () -> network.folder(at)
+                .names()
+                .ofShortId(network.shortId(node))
+                .equals(name));
+    }
+
+    @Test
+    void aNewcomerLearnsOfAnAbsentHolderAndItsExpulsionEndsTheDispute() throws Exception {
+        network.foundWith("ann", "bob");
+        rename("bob", "lab");
+        awaitName("ann", "bob", "lab");
+        assertTrue(send("rename", Map.of("name", "Lab")).get().contains("another computer is called"));
+        network.stop("bob");
+        network.join("eve", "ann");
+        rename("eve", "lab");
+        network.await("eve is asked", () -> network.warnings("eve").contains("choose another name"));
+        network.await("ann warns", () -> network.warnings("ann").contains("several identities"));
+
+        network.run("ann", "expel", network.key("eve")).succeeded();
+
+        network.await("the warning ends", () -> !network.warnings("ann").contains("several identities"));
+        network.await(
+                "eve is out", () -> network.ask("eve", "owner").path("out").asBoolean());
+        network.machine("eve", "request").refused("this node was expelled");
+        network.machine("eve", "offers").refused("this node was expelled");
+    }
+
+    @Test
+    void aNameInTheConfigurationStaysWithItsHolder() throws Exception {
+        network.foundWith("ann", "bob", "eve");
+        rename("bob", "bob");
+        awaitName("ann", "bob", "bob");
+        network.configure("ann", "{kind: process, free_for: [bob]}");
+        network.run("ann", "reload").succeeded();
+        rename("bob", "rob");
+        awaitName("eve", "bob", "rob");
+        rename("eve", "bob");
+        network.await("ann warns", () -> network.warnings("ann").contains("several identities"));
+        assertEquals("bob", network.folder("ann").names().ofShortId(network.shortId("bob")));
+    }
+
+    @Test
+    void aNodeWithARevokedInviteSaysOnlyThatAndTakesANewOne() throws Exception {
+        network.foundWith("bob", "eve");
+        network.create("ann", "join", network.invite("bob"));
+        network.run("bob", "expel", network.key("eve")).succeeded();
+        network.stop("eve");
+        network.launch("ann");
+        network.await(
+                "ann is out", () -> network.ask("ann", "owner").path("out").asBoolean());
+        network.pass(Duration.ofMinutes(5));
+        assertTrue(network.ask("ann", "status").path("troubles").toString().contains("invite was revoked"));
+        assertEquals("[]", network.warnings("ann"));
+
+        for (String noInvite : List.of("", "done")) {
+            assertTrue(send("rejoin", Map.of("invite", noInvite)).get().contains("problems"));
+        }
+        String answer = send("rejoin", Map.of("invite", network.invite("bob"))).get();
+
+        assertTrue(answer.contains(network.shortId("bob")), answer);
+        network.await(
+                "ann is in",
+                () -> network.ask("ann", "status").path("peers_connected").asInt() == 1);
+    }
+
+    @Test
+    void openWaitsForANodeThatIsStoppingAndStartsItAgain() throws Exception {
+        network.found("ann");
+        network.start("ann");
+        network.running("ann").stop();
+        List<String> steps = new ArrayList<>();
+
+        PageStart.Outcome outcome = new PageStart(network.folder("ann")).start(null, step -> {
+            steps.add(step);
+            if (steps.size() == 1) {
+                network.stop("ann");
+            }
+        });
+
+        assertEquals(PageStart.Stage.RUNNING, outcome.stage(), outcome.text());
+        network.run("ann", "stop").succeeded();
+        assertEquals(List.of("waiting for the node, which is stopping or starting", "starting the node"), steps);
+    }
+
+    @Test
+    void aBackupWithoutAPassphraseNeedsThatChoice() throws Exception {
+        network.found("ann");
+        assertTrue(send("backup", Map.of("passphrase", "")).get().contains("keys in clear"));
+        Path file = root.resolve("backup");
+        var unused = send(
+                        "backup", Map.of("passphrase", "", "unencrypted", true), HttpResponse.BodyHandlers.ofFile(file))
+                .get();
+        assertTrue(SealedBundle.read(file, null).containsKey("identity.key"));
     }
 
     @Test

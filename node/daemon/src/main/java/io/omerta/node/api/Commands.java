@@ -44,6 +44,7 @@ public final class Commands {
             entry("stop", NodeRequests.Stop.class),
             entry("pay", LedgerRequests.Pay.class),
             entry("payment", LedgerRequests.Payment.class),
+            entry("payments", LedgerRequests.Payments.class),
             entry("earnings", LedgerRequests.Earned.class),
             entry("wallet", LedgerRequests.Wallet.class),
             entry("witnesses", LedgerRequests.Witnesses.class),

@@ -15,6 +15,9 @@ public final class LedgerRequests {
     /** Asks how a payment stands. */
     public record Payment(String session) implements Request {}
 
+    /** @param from the {@code next} of the answer before, or empty for the latest */
+    public record Payments(@Default String from) implements Request {}
+
     public record Earned() implements Request {}
 
     public record Wallet(@Default boolean forPeople, @Default boolean spendDisputed) implements Request {}

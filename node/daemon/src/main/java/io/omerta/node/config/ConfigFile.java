@@ -69,6 +69,11 @@ public final class ConfigFile {
         read(file).setAndSave(key, Value.of("true"));
     }
 
+    /** @throws IllegalArgumentException if it is no name */
+    public static void setName(Path file, String name) {
+        read(file).setAndSave(ConfigKey.NAME, Value.of(name));
+    }
+
     /** Adds an entry to {@code bootstrap}, unless it is there. */
     public static void addBootstrap(Path file, BootstrapPeer peer) {
         ConfigFile read = read(file);

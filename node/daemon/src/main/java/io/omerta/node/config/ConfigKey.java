@@ -27,7 +27,7 @@ public record ConfigKey<T>(
             "name or none",
             "none",
             "The name that this node suggests to its neighbours.",
-            false,
+            true,
             PeerName::orNone);
 
     /** Where a node listens. */

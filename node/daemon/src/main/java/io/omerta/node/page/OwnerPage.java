@@ -5,8 +5,13 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.Binding;
 import io.omerta.node.api.Commands;
+import io.omerta.node.api.Default;
+import io.omerta.node.api.LedgerRequests;
 import io.omerta.node.api.NoAnswerException;
 import io.omerta.node.api.NodeRequests;
+import io.omerta.node.config.ConfigFile;
+import io.omerta.node.identity.InvalidIdentityException;
+import io.omerta.node.identity.InviteLink;
 import io.omerta.node.login.LoginStart;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.rent.socket.DeskClient;
@@ -18,6 +23,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -36,6 +42,13 @@ public final class OwnerPage implements Closeable {
         List<String> write(Path file, String seal) throws IOException, InterruptedException;
     }
 
+    record Rename(String name) {}
+
+    record Rejoin(String invite) {}
+
+    /** @param unencrypted the owner's choice to do without a passphrase */
+    record Backup(@Default String passphrase, @Default boolean unencrypted) {}
+
     private final NodeFolder folder;
     private final Backups backups;
     private final PagePayments payments;
@@ -49,12 +62,21 @@ public final class OwnerPage implements Closeable {
     }
 
     /** Whoever has it controls the node. */
-    public synchronized String address() {
+    public String address() {
+        return server().address();
+    }
+
+    /** See {@link PageServer#addresses}. */
+    public JsonNode addresses() {
+        return server().addresses();
+    }
+
+    private synchronized PageServer server() {
         try {
             if (server == null) {
                 server = new PageServer("node.html", calls());
             }
-            return server.address();
+            return server;
         } catch (IOException e) {
             throw new NodeRefusedException("cannot serve the page on 127.0.0.1: " + e.getMessage(), e);
         }
@@ -79,6 +101,12 @@ public final class OwnerPage implements Closeable {
         calls.put("admit", call -> ask(with(call, "admit", "peer", "no_grant")));
         calls.put("expel", call -> ask(with(call, "expel", "peers", "drop_unlisted")));
         calls.put("pay", call -> payments.pay(call.text("id"), call.text("peer"), call.text("amount")));
+        calls.put("payments", call -> ask(Commands.write(Binding.read(call.body(), LedgerRequests.Payments.class))));
+        calls.put(
+                "rename",
+                call -> rename(Binding.read(call.body(), Rename.class).name().strip()));
+        calls.put(
+                "rejoin", call -> rejoin(Binding.read(call.body(), Rejoin.class).invite()));
         calls.put("login", call -> LoginStart.of(folder.root()).state());
         calls.put("set_login", call -> LoginStart.of(folder.root()).set(call.flag("on")));
         calls.put("backup", this::backup);
@@ -117,11 +145,45 @@ public final class OwnerPage implements Closeable {
         return DeskClient.ask(folder.machineSocket(), command("take_back"));
     }
 
+    private JsonNode rename(String name) {
+        if (name.isEmpty()) {
+            return PageServer.problem("name", "write a name, such as ann or lab-2");
+        }
+        String self = ask(command("status")).path("short_id").asText();
+        for (JsonNode member : ask(command("members")).path("members")) {
+            if (member.path("name").asText().equalsIgnoreCase(name)
+                    && !member.path("short_id").asText().equals(self)
+                    && !member.path("expelled").asBoolean()) {
+                return PageServer.problem("name", "another computer is called \"" + name + "\"; choose another name");
+            }
+        }
+        try {
+            ConfigFile.setName(folder.config(), name);
+        } catch (IllegalArgumentException e) {
+            return PageServer.problem("name", String.valueOf(e.getMessage()));
+        }
+        return ask(command("reload"));
+    }
+
+    /** Only an invite reaches {@code rekey}, which without one would appoint this node the steward. */
+    private JsonNode rejoin(String invite) {
+        try {
+            return ask(command("rekey").put("key", InviteLink.of(InviteLink.parse(invite, Instant.now()))));
+        } catch (InvalidIdentityException | NodeRefusedException e) {
+            return PageServer.problem("invite", String.valueOf(e.getMessage()));
+        }
+    }
+
     private JsonNode backup(Call call) throws IOException, InterruptedException {
+        Backup request = Binding.read(call.body(), Backup.class);
+        if (request.passphrase().isEmpty() && !request.unencrypted()) {
+            throw new NodeRefusedException(
+                    "no backup was made, because it would hold the keys in clear; give a passphrase, or choose to do without one");
+        }
         Path scratch = Files.createTempDirectory(folder.machineSocket().getParent(), "backup");
         try {
             Path file = scratch.resolve("backup");
-            backupWarnings = backups.write(file, call.text("passphrase"));
+            backupWarnings = backups.write(file, request.passphrase());
             Files.copy(file, call.download());
             return object();
         } finally {

@@ -12,11 +12,7 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.InetSocketAddress;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.FileSystemException;
-import java.security.MessageDigest;
-import java.security.SecureRandom;
-import java.util.HexFormat;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -32,7 +28,7 @@ public final class PageServer implements Closeable {
     private static final JsonMapper JSON = new JsonMapper();
     private static final String LOOPBACK = "127.0.0.1";
     private static final String CALLS = "/api/";
-    private static final int SECRET_BYTES = 32;
+    private static final String BEARER = "Bearer ";
 
     /** Twice the longest invite. */
     private static final int BODY_BYTES_MAX = 1 << 17;
@@ -60,7 +56,8 @@ public final class PageServer implements Closeable {
 
     private final String firstFile;
     private final Map<String, Call.Handler> handlers;
-    private final String secret;
+    private final String secret = Tokens.random();
+    private final Tokens tokens = new Tokens(System::nanoTime);
     private final BoundedHttpServer server;
 
     /**
@@ -70,9 +67,6 @@ public final class PageServer implements Closeable {
     public PageServer(String firstFile, Map<String, Call.Handler> handlers) throws IOException {
         this.firstFile = firstFile;
         this.handlers = Map.copyOf(handlers);
-        byte[] random = new byte[SECRET_BYTES];
-        new SecureRandom().nextBytes(random);
-        this.secret = HexFormat.of().formatHex(random);
         this.server = new BoundedHttpServer(new InetSocketAddress(LOOPBACK, 0));
         server.add("/", this::serve);
         server.start();
@@ -80,7 +74,16 @@ public final class PageServer implements Closeable {
 
     /** With the secret, in the fragment, which a browser sends to no server. */
     public String address() {
-        return "http://" + LOOPBACK + ":" + server.port() + "/#secret=" + secret;
+        return root() + "#secret=" + secret;
+    }
+
+    /** That {@code address}, and as {@code once} one with a new token, which may stand on a browser's command line. */
+    public JsonNode addresses() {
+        return JSON.createObjectNode().put("address", address()).put("once", root() + "#token=" + tokens.issue());
+    }
+
+    private String root() {
+        return "http://" + LOOPBACK + ":" + server.port() + "/";
     }
 
     /** An answer that the page shows at one field of a form. */
@@ -95,12 +98,15 @@ public final class PageServer implements Closeable {
         Headers asked = exchange.getRequestHeaders();
         String host = String.valueOf(asked.getFirst("Host"));
         String origin = asked.getFirst("Origin");
+        String credential = String.valueOf(asked.getFirst("Authorization"));
         String path = exchange.getRequestURI().getRawPath();
         if (!HOST.matcher(host).matches() || (origin != null && !origin.equals("http://" + host))) {
             refuse(exchange, 403, "this page is served only to itself, as 127.0.0.1 or localhost");
         } else if (!path.startsWith(CALLS)) {
             file(exchange, path.equals("/") ? "/" + firstFile : path);
-        } else if (!MessageDigest.isEqual(bytes("Bearer " + secret), bytes("" + asked.getFirst("Authorization")))) {
+        } else if (path.equals(CALLS + "secret") && redeems(exchange, credential)) {
+            BoundedHttpServer.answer(exchange, 200, secret);
+        } else if (!Tokens.areEqual(BEARER + secret, credential)) {
             refuse(exchange, 401, "the secret is missing or stale; run \"omerta open\" again");
         } else {
             server.trust();
@@ -108,8 +114,11 @@ public final class PageServer implements Closeable {
         }
     }
 
-    private static byte[] bytes(String text) {
-        return text.getBytes(StandardCharsets.UTF_8);
+    private boolean redeems(HttpExchange exchange, String credential) {
+        return credential.startsWith(BEARER)
+                && tokens.redeem(
+                        credential.substring(BEARER.length()),
+                        () -> ClientUser.isThisUser(exchange.getRemoteAddress(), exchange.getLocalAddress()));
     }
 
     private static void file(HttpExchange exchange, String path) throws IOException {

@@ -46,7 +46,7 @@ final class NodeAdmin {
     private static final JsonMapper JSON = new JsonMapper();
     private static final int BLOCKS_MAX = 100;
 
-    static final Supplier<String> NO_PAGE = () -> {
+    static final Supplier<JsonNode> NO_PAGE = () -> {
         throw new NodeRefusedException("the program that runs this node serves no page; use \"omerta node start\"");
     };
 
@@ -59,7 +59,7 @@ final class NodeAdmin {
         this(node, NO_PAGE);
     }
 
-    NodeAdmin(RunningNode node, Supplier<String> page) {
+    NodeAdmin(RunningNode node, Supplier<JsonNode> page) {
         this.node = node;
 
         on(NodeRequests.Status.class, request -> status());
@@ -81,7 +81,9 @@ final class NodeAdmin {
                 .put("peer", new PeerLookup(node).rename(request.peer())));
         on(NodeRequests.Rekey.class, this::rekey);
         on(NodeRequests.Drain.class, request -> drain(request.on()));
-        on(NodeRequests.Page.class, request -> JSON.createObjectNode().put("address", page.get()));
+        on(
+                NodeRequests.Page.class,
+                request -> node.isStopping() ? JSON.createObjectNode().put("stopping", true) : page.get());
         on(NodeRequests.Owner.class, request -> new OwnerCommands(node).facts());
         on(NodeRequests.LendingForm.class, request -> new Lending(node).read());
         on(NodeRequests.Lend.class, request -> new OwnerCommands(node).lend(Binding.write(request)));

@@ -26,7 +26,7 @@ final class NodeWarnings {
         warnings.addAll(node.access().warnings());
         new NodeRekey(node).warning().ifPresent(warnings::add);
         new NodeMembers(node).warning().ifPresent(warnings::add);
-        warnings.addAll(node.names().warnings());
+        warnings.addAll(node.nameExchange().warnings());
         node.look(peer -> V2Warnings.missingWitnesses(peer, node)).ifPresent(warnings::add);
         V2Status.of(node).flatMap(V2Status::warning).ifPresent(warnings::add);
         node.look(LedgerCapacity::of).warning().ifPresent(warnings::add);

@@ -20,6 +20,9 @@ final class OwnerCommands {
         ObjectNode answer = JsonNodeFactory.instance
                 .objectNode()
                 .put("name", node.config().get(ConfigKey.NAME))
+                .put("name_taken", node.nameExchange().isOwnNameTaken())
+                .putPOJO("claims", node.names().claims())
+                .put("out", node.access().get().isOut())
                 .put("folder", node.folder().root().toString())
                 .put("invited", node.folder().wasInvited())
                 .put("lends", node.providing().hasVms())

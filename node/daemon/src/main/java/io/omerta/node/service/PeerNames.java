@@ -12,17 +12,21 @@ import java.nio.file.Path;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * What the owner of a node calls its peers. A name that a second identity claims is ambiguous until the owner decides: the claimant may
  * be an impostor, or the same person after its computer was stolen. For use by several threads.
  *
- * <p>The file has the lines {@code ID NAME}, {@code claimed ID NAME} and {@code rejected ID NAME}, with short ids.
+ * <p>The file has the lines {@code ID NAME}, {@code suggested ID NAME}, {@code claimed ID NAME} and {@code rejected ID NAME}, with short ids.
  */
 public final class PeerNames {
     /** Beyond so many names no suggestion is taken, since identities cost nothing. */
@@ -36,7 +40,10 @@ public final class PeerNames {
 
     /** What an identity has to do with a name. */
     private enum Kind {
-        HELD(""),
+        /** It has the name from the owner, whatever it calls itself. */
+        GIVEN(""),
+        /** It has the name for as long as it calls itself so. */
+        SUGGESTED("suggested "),
         CLAIMED("claimed "),
         REJECTED("rejected ");
 
@@ -47,7 +54,11 @@ public final class PeerNames {
         }
     }
 
-    private record Line(Kind kind, String id, String name) {}
+    private record Line(Kind kind, String id, String name) {
+        boolean isHeld() {
+            return kind == Kind.GIVEN || kind == Kind.SUGGESTED;
+        }
+    }
 
     private final Path file;
     private Map<String, Line> lines = new TreeMap<>();
@@ -89,7 +100,7 @@ public final class PeerNames {
     /** The name of the peer with a short id, or an empty text. */
     public synchronized String ofShortId(String id) {
         Line line = lines.get(id);
-        return line != null && line.kind == Kind.HELD ? line.name : "";
+        return line != null && line.isHeld() ? line.name : "";
     }
 
     /** The short id of a peer, and its name if it has one. */
@@ -116,10 +127,23 @@ public final class PeerNames {
 
     /** The short id of the peer that has a name, whoever else claims it: a stranger must not revoke what the configuration grants. */
     synchronized Optional<String> holderOf(String name) {
-        return all(Kind.HELD)
-                .filter(line -> line.name.equals(name))
+        return held().filter(line -> line.name.equals(name)).map(Line::id).findFirst();
+    }
+
+    /** The short ids of those that have a name in any letter case. */
+    synchronized List<String> holders(String name) {
+        return held().filter(line -> line.name.equalsIgnoreCase(name))
                 .map(Line::id)
-                .findFirst();
+                .toList();
+    }
+
+    /** By short id, the names that peers want and have not got. */
+    synchronized Map<String, String> claims() {
+        return all(Kind.CLAIMED).collect(Collectors.toMap(Line::id, Line::name));
+    }
+
+    private Stream<Line> held() {
+        return lines.values().stream().filter(Line::isHeld);
     }
 
     private Stream<Line> all(Kind kind) {
@@ -137,12 +161,8 @@ public final class PeerNames {
     synchronized List<String> contenders(String name) {
         List<String> claimants = ids(Kind.CLAIMED, name);
         return claimants.isEmpty()
-                ? all(Kind.HELD)
-                        .filter(line -> line.name.equals(name))
-                        .map(Line::id)
-                        .toList()
-                : Stream.concat(ids(Kind.HELD, name).stream(), claimants.stream())
-                        .toList();
+                ? held().filter(line -> line.name.equals(name)).map(Line::id).toList()
+                : Stream.concat(holders(name).stream(), claimants.stream()).toList();
     }
 
     /** Why no command takes a name, if several identities claim it. */
@@ -152,7 +172,7 @@ public final class PeerNames {
             return Optional.empty();
         }
         return Optional.of("several identities claim the name \"" + name + "\": " + ids.get(0)
-                + (ids(Kind.HELD, name).size() == 1 ? " (had it first), " : ", ")
+                + (holders(name).size() == 1 ? " (had it first), " : ", ")
                 + String.join(", ", ids.subList(1, ids.size()))
                 + ". Ask its owner for the short id in \"omerta node status\", then run \"omerta node name ID=" + name
                 + "\"");
@@ -164,6 +184,7 @@ public final class PeerNames {
                 .map(Line::name)
                 .distinct()
                 .flatMap(name -> ambiguity(name).stream())
+                .map(why -> why + ". Or ask one of them to take another name")
                 .limit(WARNINGS_MAX)
                 .toList();
     }
@@ -190,31 +211,67 @@ public final class PeerNames {
         if (name.isEmpty()) {
             next.remove(id);
         } else {
-            next.put(id, new Line(Kind.HELD, id, name));
+            next.put(id, new Line(Kind.GIVEN, id, name));
         }
         save(next);
     }
 
-    /** Takes a peer's name for itself, and returns true. If another has or claims it in any letter case, records the claim instead. */
+    /**
+     * Takes what a peer calls itself, in place of what it has said before. If another has or claims that in any letter case, records the
+     * claim instead. A name from the owner stays.
+     *
+     * @param name empty if it has none
+     * @return whether it has that name now
+     */
     synchronized boolean adopt(PeerId peer, String name) {
         String id = ShortPeerId.of(peer).hex();
-        if (!of(peer).isEmpty() || ids(Kind.REJECTED, name).contains(id)) {
+        Line before = lines.get(id);
+        if (before != null && before.isHeld() && before.name.equals(name)) {
+            set(id, new Line(Kind.SUGGESTED, id, name));
+            return true;
+        }
+        if ((before != null && before.kind == Kind.GIVEN)
+                || ids(Kind.REJECTED, name).contains(id)) {
             return false;
         }
-        long others = Stream.concat(ids(Kind.HELD, name).stream(), ids(Kind.CLAIMED, name).stream())
+        long others = Stream.concat(holders(name).stream(), ids(Kind.CLAIMED, name).stream())
                 .filter(other -> !other.equals(id))
                 .count();
-        Line line = new Line(others == 0 ? Kind.HELD : Kind.CLAIMED, id, name);
-        boolean hasRoom = others == 0 ? all(Kind.HELD).count() < NAMES_MAX : others < CONTENDERS_MAX;
-        if (hasRoom && !line.equals(lines.get(id))) {
+        boolean hasRoom = !name.isEmpty() && (others == 0 ? held().count() < NAMES_MAX : others < CONTENDERS_MAX);
+        set(id, hasRoom ? new Line(others == 0 ? Kind.SUGGESTED : Kind.CLAIMED, id, name) : null);
+        return hasRoom && others == 0;
+    }
+
+    /** Takes away a peer's name or claim. */
+    synchronized void forget(String id) {
+        set(id, null);
+    }
+
+    /**
+     * Ends the disputes that a member list has decided. An expelled identity claims nothing, and keeps its name only until a listed one
+     * claims it. All sets have short ids.
+     *
+     * @param revokes whether the list has just locked out all that are not listed
+     */
+    synchronized void settle(Set<String> listed, Set<String> expelled, boolean revokes) {
+        claims().forEach((id, name) -> {
+            if (listed.contains(id)) {
+                holders(name).stream().filter(expelled::contains).forEach(this::forget);
+            } else if (revokes || expelled.contains(id)) {
+                forget(id);
+            }
+        });
+    }
+
+    private void set(String id, @Nullable Line line) {
+        if (!Objects.equals(line, lines.get(id))) {
             Map<String, Line> next = new TreeMap<>(lines);
-            next.put(id, line);
-            if (others > 0) {
+            next.compute(id, (same, before) -> line);
+            if (line != null && line.kind == Kind.CLAIMED) {
                 lines = next; // the name is ambiguous even if the disk is full
             }
             save(next);
         }
-        return hasRoom && others == 0;
     }
 
     private void save(Map<String, Line> next) {

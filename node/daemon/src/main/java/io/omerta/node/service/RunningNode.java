@@ -1,5 +1,6 @@
 package io.omerta.node.service;
 
+import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.node.api.OwnerServer;
 import io.omerta.node.api.Routes;
 import io.omerta.node.config.ConfigKey;
@@ -90,10 +91,12 @@ public final class RunningNode implements AutoCloseable {
     private final NeighbourClocks clocks;
     private final NeighbourTerms neighbourTerms;
     private final Connectivity connectivity;
+    private final NameExchange nameExchange;
+    private volatile boolean leaves;
     private volatile boolean closed;
     private volatile boolean restarts;
 
-    private RunningNode(Start start, Supplier<String> page) throws IOException {
+    private RunningNode(Start start, Supplier<JsonNode> page) throws IOException {
         this.start = start;
         this.ledger = LedgerServices.of(start);
         this.settings = new LiveConfig(start, ledger);
@@ -185,8 +188,8 @@ public final class RunningNode implements AutoCloseable {
                     .openRisks(peer, NodeFolder.inProtocol(identity.signer()))
                     .ifPresent(risks -> opened(ComplaintSharing.start(mesh, neighbours, risks)));
             opened(new MarketStatus(this).start());
-            opened(new NameExchange(mesh, names, providing::unknownNames, log)
-                    .start(identity.peerId(), config.get(ConfigKey.NAME), neighbours));
+            this.nameExchange = new NameExchange(this, log);
+            opened(nameExchange.start());
             config.get(ConfigKey.HTTP).ifPresent(where -> opened(NodeHttp.open(where, registry, this)));
             Routes admin = new NodeAdmin(this, page).routes();
             OwnerServer server = OwnerServer.open(folder.machineSocket(), admin);
@@ -220,8 +223,8 @@ public final class RunningNode implements AutoCloseable {
         return start(start, NodeAdmin.NO_PAGE);
     }
 
-    /** @param page gives the address of the owner's page, for {@code omerta open} */
-    public static RunningNode start(Start start, Supplier<String> page) {
+    /** @param page gives the addresses of the owner's page, for {@code omerta open} */
+    public static RunningNode start(Start start, Supplier<JsonNode> page) {
         start.folder().requireNode();
         try {
             return new RunningNode(start, page);
@@ -345,10 +348,14 @@ public final class RunningNode implements AutoCloseable {
         }
     }
 
+    boolean isStopping() {
+        return leaves || closed || ended.isDone();
+    }
+
     /** Why the node cannot take part in sessions now. */
     public List<String> troubles() {
         List<String> troubles = new ArrayList<>();
-        if (closed || ended.isDone()) {
+        if (isStopping()) {
             troubles.add("it is stopping");
         }
         Optional<String> wrongClock = wrongClock();
@@ -453,6 +460,10 @@ public final class RunningNode implements AutoCloseable {
     /** What the owner calls the peers. */
     PeerNames names() {
         return names;
+    }
+
+    NameExchange nameExchange() {
+        return nameExchange;
     }
 
     NetworkAccess access() {
@@ -560,6 +571,7 @@ public final class RunningNode implements AutoCloseable {
 
     /** Stops on purpose: as {@link #close}, after the consumers of its VMs have had notice. */
     public synchronized void leave() {
+        leaves = true;
         if (!closed && !office.hosted().isEmpty()) {
             log.info("giving notice", "VMs", Integer.toString(office.hosted().size()));
             providing.clear(office);

@@ -15,6 +15,7 @@ final class V3Commands {
                     on(LedgerRequests.Pay.class, (node, request) -> new V3Payments(node).pay(request)),
                     on(LedgerRequests.Payment.class, (node, request) -> new V3Payments(node)
                             .payment(request.session())),
+                    on(LedgerRequests.Payments.class, (node, request) -> new V3Wallet(node).payments(request.from())),
                     on(LedgerRequests.Earned.class, (node, request) -> Earnings.of(node)),
                     on(LedgerRequests.Wallet.class, (node, request) -> new V3Wallet(node).answer(request)),
                     on(LedgerRequests.Witnesses.class, (node, request) -> new V3Witnesses(node).answer(request)),

@@ -9,6 +9,7 @@ import io.omerta.node.wallet.Amount;
 import io.omerta.node.wallet.WalletText;
 import io.omerta.protocol.money.Wallet;
 import io.omerta.protocol.peer.v3.AccountSummary;
+import io.omerta.protocol.peer.v3.Transfer;
 import io.omerta.protocol.peer.v3.V3Ledger;
 import io.omerta.protocol.wire.Hash;
 import io.omerta.protocol.wire.PeerId;
@@ -66,6 +67,25 @@ final class V3Wallet {
                 .put("connected", node.isConnected(limit.trusted().peer()))
                 .put("why", why(limit)));
         return answer;
+    }
+
+    /**
+     * A part of all payments and paid rentals, the latest first. Its {@code next} is missing after the last one.
+     *
+     * @param from the {@code next} of the part before, or an empty text
+     */
+    ObjectNode payments(String from) {
+        if (!from.matches("([0-9a-f]{64})?")) {
+            throw new NodeRefusedException("\"from\" is the \"next\" of an earlier answer, with 64 hexadecimal digits");
+        }
+        Hash first = from.isEmpty() ? null : Hash.ofHex(from);
+        List<Transfer> found =
+                node.v3().ledger().readSynced(ledger -> ledger.readings().transfers(first, LISTED_MAX + 1));
+        ObjectNode answer = JsonNodeFactory.instance.objectNode();
+        AccountJson.addPayments(answer, found.stream().limit(LISTED_MAX).toList(), node.peerId(), node.names()::text);
+        return found.size() > LISTED_MAX
+                ? answer.put("next", found.get(LISTED_MAX).id().toHex())
+                : answer;
     }
 
     private static String why(Limit limit) {

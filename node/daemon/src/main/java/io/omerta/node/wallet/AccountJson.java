@@ -8,6 +8,7 @@ import io.omerta.protocol.peer.v3.Transfer;
 import io.omerta.protocol.wire.PeerId;
 import java.math.BigDecimal;
 import java.math.RoundingMode;
+import java.util.List;
 import java.util.function.Function;
 
 /** The owner's account of protocol v3 in the keys of {@code omerta node wallet}. */
@@ -40,8 +41,13 @@ public record AccountJson(AccountSummary account, PeerId owner, Function<PeerId,
     }
 
     public void addPayments(ObjectNode answer) {
+        addPayments(answer, account.transfers(), owner, names);
+    }
+
+    public static void addPayments(
+            ObjectNode answer, List<Transfer> transfers, PeerId owner, Function<PeerId, String> names) {
         ArrayNode rows = answer.putArray("payments");
-        for (Transfer transfer : account.transfers()) {
+        for (Transfer transfer : transfers) {
             boolean isOwn = transfer.payer().equals(owner);
             rows.addObject()
                     .put("since", TransferText.since(transfer))

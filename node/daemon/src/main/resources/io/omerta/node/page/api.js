@@ -1,11 +1,30 @@
 // Calls to the process that serves the page. The secret arrives in the address's fragment and stays in this tab.
 
+const fragment = () => new URLSearchParams(location.hash.slice(1));
+const bringsAccess = () => fragment().has('secret') || fragment().has('token');
+
 /** What `omerta open` has put in the address. */
-export const given = new URLSearchParams(location.hash.slice(1));
-if (given.has('secret')) {
-  sessionStorage.setItem('secret', given.get('secret') ?? '');
+export const given = fragment();
+
+/** A browser that `omerta open` starts gets a token, and trades it for the secret. */
+async function enter() {
   history.replaceState(null, '', '/');
+  const secret = given.get('secret') ?? await fetch('/api/secret', {method: 'POST', headers: {Authorization: 'Bearer ' + given.get('token')}})
+    .then(answer => answer.ok ? answer.text() : null, () => null);
+  if (secret !== null) {
+    sessionStorage.setItem('secret', secret);
+  }
 }
+
+const entered = bringsAccess() && enter();
+
+// An address that differs only in its fragment loads nothing when it is pasted.
+addEventListener('hashchange', event => {
+  if (bringsAccess()) {
+    event.stopImmediatePropagation();
+    location.reload();
+  }
+});
 
 /** The server is gone, or does not know the secret. */
 export class Unreachable extends Error {}
@@ -25,6 +44,7 @@ export class Problems extends Error {
  * @returns {Promise<Response>}
  */
 async function send(name, body) {
+  await entered;
   const headers = {'Authorization': 'Bearer ' + sessionStorage.getItem('secret'), 'Content-Type': 'application/json'};
   const response = await fetch('/api/' + name, {method: 'POST', headers, body: JSON.stringify(body)}).catch(() => null);
   if (response === null || response.status === 401) {

@@ -1,10 +1,11 @@
 // The form for what this computer lends. Only the fields that the owner has changed are sent, so other edits of the file survive.
 import {call, Problems} from './api.js';
-import {byId, element, say, shortId, show} from './dom.js';
+import {byId, element, shortId, show} from './dom.js';
 import {field, formOf, onSubmit} from './forms.js';
 import {nameOf, others} from './members.js';
+import {confirm} from './offer.js';
 import {withCommands} from './remedies.js';
-import {count, sentence} from './words.js';
+import {count, decimal, sentence} from './words.js';
 
 /** @import {Lending, Member, Overview, View} from './types.js' */
 
@@ -13,7 +14,7 @@ const when = /** @type {RadioNodeList} */ (form.elements.namedItem('when'));
 
 /** @type {Set<string>} */
 const changed = new Set();
-/** @type {Member[]} */
+/** @type {(Member & {label: string})[]} */
 let known = [];
 let revision = '';
 let memoryMibMax = 0;
@@ -55,13 +56,13 @@ const settings = {
 
 /** @param {'cores' | 'vms' | 'price'} name */
 function typed(name) {
-  return {put: (/** @type {Lending} */ saved) => field(form, name).value = String(saved[name]), take: () => field(form, name).value.trim()};
+  return {put: (/** @type {Lending} */ saved) => field(form, name).value = String(saved[name]), take: () => decimal(field(form, name).value)};
 }
 
 /** Not a number for "1,024", whose comma may separate thousands or decimals. */
 function typedMebibytes() {
-  const [, number, isMega] = /^(?![1-9]\d*,\d{3})(\d{1,6}(?:[.,]\d+)?) ?(?:(?:(m)|g)i?b?)?$/i.exec(field(form, 'memory_mib').value.trim()) ?? [];
-  return Math.round(Number(number?.replace(',', '.')) * (isMega ? 1 : 1024));
+  const [, number, isMega] = /^(\d{1,6}(?:\.\d+)?) ?(?:(?:(m)|g)i?b?)?$/i.exec(decimal(field(form, 'memory_mib').value)) ?? [];
+  return Math.round(Number(number) * (isMega ? 1 : 1024));
 }
 
 /** A new entry is an id, since anybody can claim a name. Entries of the file keep their spelling. @param {string[]} entries */
@@ -71,7 +72,7 @@ function putFree(entries) {
     element('input', {type: 'checkbox', name: 'free_for', value, checked: entries.includes(value)}), element('span', {}, label));
   const values = known.map(member => entries.find(entry => [member.short_id, member.name].includes(entry)) ?? member.short_id);
   const choices = [
-    ...known.map((member, at) => choice(values[at], nameOf(member), ' ', element('span.quiet', {}, shortId(member.short_id)))),
+    ...known.map((member, at) => choice(values[at], member.label, ' ', element('span.quiet', {}, shortId(member.short_id)))),
     ...entries.filter(entry => !values.includes(entry)).map(entry => choice(entry, entry)),
   ];
   byId('free').replaceChildren(...choices.length > 0 ? choices : [element('p.hint', {}, 'Members appear here once they are admitted.')]);
@@ -114,7 +115,7 @@ onSubmit(form, async () => {
     const saved = await call('lend', {revision, ...Object.fromEntries([...changed].map(name => [name, settings[name].take()]))});
     changed.clear();
     fill(saved);
-    say('Saved.');
+    await confirm('Saved.');
   } catch (failure) {
     if (failure instanceof Problems && failure.byField.memory_mib) {
       failure.byField.memory_mib = failure.byField.memory_mib.replace(/(\d+) to (\d+) MiB/, (_, least, most) => `${least / 1024} to ${gibibytes(most)} GiB`);
@@ -128,7 +129,8 @@ onSubmit(form, async () => {
 });
 
 /** @param {Overview} now */
-const candidates = now => others(now).filter(member => member.listed || (now.status.steward === 'none' && !member.expelled));
+const candidates = now => others(now).filter(member => member.listed || (now.status.steward === 'none' && !member.expelled))
+  .map(member => ({...member, label: nameOf(member, now)}));
 
 /** @type {View} */
 export const lending = {

@@ -1,9 +1,9 @@
 // Who is in the network, and the steward's invite, admit and expel.
 import {call, Problems} from './api.js';
 import {byId, element, say, shortId, show} from './dom.js';
-import {actions, ask, button, close, field, formOf, onSubmit, showProblems} from './forms.js';
+import {actions, ask, button, field, formOf, onOrder, onSubmit, showProblems} from './forms.js';
 import {finding} from './remedies.js';
-import {sentence, time, whatAndRemedy} from './words.js';
+import {count, sentence, time, whatAndRemedy} from './words.js';
 
 /** @import {Member, Overview, View} from './types.js' */
 
@@ -16,12 +16,19 @@ export const others = now => now.members.filter(member => member.short_id !== no
 /** @param {Overview} now */
 export const waiting = now => others(now).filter(member => !member.listed && (member.connected || !member.expelled));
 
-/** @param {Member} member */
-export const nameOf = member => member.name || 'A computer without a name';
+/** @param {Overview} now */
+export const isExpelled = now => now.members.some(member => member.short_id === now.status.short_id && member.expelled);
+
+/** @param {Member} member @param {Overview} now */
+export function nameOf(member, now) {
+  const claim = now.owner.claims[member.short_id];
+  return member.name || (claim ? `A computer that calls itself ${claim}` : 'A computer without a name');
+}
 
 /** @param {Member} member @param {Overview} now */
 function row(member, now) {
   const isSelf = member.short_id === now.status.short_id;
+  const isOnline = isSelf ? !now.owner.out : member.connected;
   /** @param {string} style @param {string} action @param {string} label */
   const labelled = (style, action, label) => {
     const made = button(style, action, label, member.short_id);
@@ -30,9 +37,10 @@ function row(member, now) {
   };
   return element('li.row', {'data-key': member.short_id},
     element('div', {},
-      element('p.row', {}, element('strong', {}, isSelf ? now.owner.name || 'This computer' : nameOf(member)), isSelf && element('span.tag', {}, 'you'),
+      element('p.row', {}, element('strong', {}, isSelf ? now.owner.name || 'This computer' : nameOf(member, now)), isSelf && element('span.tag', {}, 'you'),
         (isSelf ? isSteward(now) : now.status.steward.startsWith(member.short_id)) && element('span.tag', {}, 'steward')),
-      element('p.row.quiet', {}, shortId(member.short_id), element(member.connected ? 'span.dot.good' : 'span.dot', {}, member.connected ? 'Online' : 'Not connected'))),
+      element('p.row.quiet', {}, shortId(member.short_id), element(isOnline ? 'span.dot.good' : 'span.dot', {}, isOnline ? 'Online' : 'Not connected'))),
+    isSelf && button('', 'rename', 'Rename'),
     !member.listed && labelled('.primary', 'admit', 'Admit'),
     (member.connected || !member.expelled) && labelled('', 'expel', 'Expel'));
 }
@@ -98,22 +106,43 @@ async function choose(action, verb, id) {
 
 const admit = formOf('admit');
 actions.admit = id => choose('admit', 'Admit', id).then(() => ask(admit));
-onSubmit(admit, async () => {
-  await call('admit', {peer: chosen.short_id, no_grant: field(admit, 'no_grant').checked});
-  close(admit);
-  say(`${chosen.name} is admitted.`);
+onOrder(admit, () => {
+  const {short_id: peer, name} = chosen;
+  return {what: 'Admission of ' + name, outcome: call('admit', {peer, no_grant: field(admit, 'no_grant').checked}).then(() => `${name} is admitted.`)};
 });
+
+const rename = formOf('rename');
+actions.rename = async () => {
+  /** @type {Overview} */
+  const now = await call('overview');
+  ask(rename);
+  field(rename, 'name').value = now.owner.name;
+  field(rename, 'name').select();
+};
+onOrder(rename, () => {
+  const name = field(rename, 'name').value.trim();
+  return {what: 'New name', outcome: call('rename', {name}).then(() => `This computer is now called ${name}.`)};
+});
+
+/** What an expulsion does to this computer's rentals. @param {Overview} now @param {string[]} ids of those that are locked out */
+function endingRentals(now, ids) {
+  const running = now.owner.earnings.rentals.filter(rental => rental.running && ids.includes(rental.short_id));
+  const each = running.map(rental => `${rental.direction === 'lent' ? 'lent to' : 'rented from'} ${rental.name || rental.short_id}`);
+  const parts = [...new Set(each)].map(what => `${count(each.filter(other => other === what).length, 'VM')} ${what}`);
+  return running.length > 0 && `${running.length > 1 ? 'Rentals are' : 'A rental is'} running: ${parts.join(', ')}. The expulsion ends that work, and deletes its VM.`
+    + (running.some(rental => rental.direction !== 'lent' && !rental.free) ? ' If the lender is offline, the money set aside comes back only after the grace period.' : '');
+}
 
 const expel = formOf('expel');
 actions.expel = async id => {
   const now = await choose('expel', 'Expel', id);
   const unlisted = waiting(now).filter(member => member.short_id !== id);
-  byId('expel-rental').hidden = !now.owner.earnings.rentals.some(rental => rental.running && rental.short_id === id);
+  show('expel-rentals', endingRentals(now, [id, ...unlisted.map(member => member.short_id)]));
   byId('expel-others').hidden = unlisted.length === 0;
   show('unlisted', 'Also lock out those who are not admitted yet: ' + unlisted.map(member => member.name || member.short_id).join(', '));
   ask(expel);
 };
-onSubmit(expel, async () => {
+onOrder(expel, () => {
   const digits = field(expel, 'digits').value.replace(/\s/g, '').toLowerCase();
   const drops = field(expel, 'drop_unlisted').checked;
   if (digits.length < 4 || !chosen.short_id.startsWith(digits)) {
@@ -122,10 +151,10 @@ onSubmit(expel, async () => {
   if (!drops && !byId('expel-others').hidden) {
     throw new Problems({drop_unlisted: 'An expulsion locks them out too. Agree to that, or admit them first.'});
   }
-  /** @type {{next: string}} */
-  const answer = await call('expel', {peers: [chosen.short_id], drop_unlisted: drops});
-  close(expel);
-  say(`${chosen.name} is expelled. ` + (answer.next.startsWith('nothing') ? '' : sentence(answer.next)));
+  const {short_id: peer, name} = chosen;
+  /** @type {Promise<{next: string}>} */
+  const answer = call('expel', {peers: [peer], drop_unlisted: drops});
+  return {what: 'Expulsion of ' + name, outcome: answer.then(({next}) => `${name} is expelled. ` + (next.startsWith('nothing') ? '' : sentence(next)))};
 });
 
 const connect = formOf('connect');
@@ -144,12 +173,14 @@ onSubmit(connect, async () => {
 /** @type {View} */
 export const members = {
   draw(now) {
-    const unlisted = now.members.filter(member => !member.listed && (member.connected || !member.expelled));
+    const out = now.members.filter(member => now.owner.out && member.short_id === now.status.short_id);
+    const unlisted = now.members.filter(member => !member.listed && !out.includes(member) && (member.connected || !member.expelled));
     const hasList = now.status.steward !== 'none';
     show('member-lists',
+      list(isExpelled(now) ? 'You were expelled' : 'Your invite was revoked', out, now),
       list(hasList ? 'Waiting to be admitted' : 'Known computers', unlisted, now),
       list('Admitted', now.members.filter(member => member.listed), now),
-      list('Expelled', now.members.filter(member => !member.listed && !unlisted.includes(member)), now));
+      list('Expelled', now.members.filter(member => !member.listed && ![...out, ...unlisted].includes(member)), now));
     show('router', !now.owner.opens_port && [
       element('p', {}, 'If members live in different homes, one of them needs an open port.'),
       element('div.row', {}, button('', 'ask_router', 'Ask my router to open a port'))]);

@@ -1,10 +1,10 @@
 // Balance, earnings, rentals and paying.
 import {call, Problems, Unreachable} from './api.js';
 import {chart} from './chart.js';
-import {byId, element, say, show} from './dom.js';
-import {actions, ask, close, field, formOf, onSubmit} from './forms.js';
+import {byId, element, show} from './dom.js';
+import {actions, ask, button, field, formOf, onOrder} from './forms.js';
 import {others} from './members.js';
-import {credits, duration, time} from './words.js';
+import {credits, decimal, duration, time} from './words.js';
 
 /** @import {Overview, Payment, Rental, View, Wallet} from './types.js' */
 
@@ -26,18 +26,35 @@ const row = (what, detail, amount) => element('li.row', {}, element('div', {}, e
 const rental = each => row(
   `${each.direction === 'lent' ? 'Lent to' : 'Rented from'} ${each.name || each.short_id}`,
   `${time(each.since)}, ${duration(each.seconds)}${each.running ? ' so far' : ''}`,
-  each.free ? 'free' : (each.credits === '0' ? '' : each.direction === 'lent' ? '+' : '−') + credits(each.credits));
+  each.free ? 'free' : (each.credits === '0' ? '' : each.direction === 'lent' ? '+' : '−') + each.credits);
 
 /** @param {Payment} each */
 const payment = each => row(
   `${each.credits.startsWith('-') ? 'To' : 'From'} ${each.peer.split(' ').at(-1)}`,
-  time(each.since) + (['counts', 'firm'].includes(each.state) ? '' : ', ' + each.state),
-  credits(each.credits).replace('-', '−'));
+  time(each.since) + (each.for === 'given' ? '' : ', ' + each.for) + (['counts', 'firm'].includes(each.state) ? '' : ', ' + each.state),
+  each.credits.replace('-', '−'));
 
-/** @param {string} title @param {Element[]} rows */
-const history = (title, rows) => element('div.card', {}, element('h2', {}, title),
-  rows.length === 0 ? element('p.quiet', {}, 'None yet.') : element('ul.list', {}, rows.slice(0, ROWS_MAX)),
-  rows.length > ROWS_MAX && element('details', {}, element('summary', {}, 'Earlier ones'), element('ul.list', {}, rows.slice(ROWS_MAX))));
+/** @param {string} title @param {Element[]} rows @param {Element | false} all leads to the whole list */
+const history = (title, rows, all = false) => element('div.card', {}, element('h2', {}, title),
+  rows.length === 0 ? element('p.quiet', {}, all ? 'None lately.' : 'None yet.') : element('ul.list', {}, rows.slice(0, ROWS_MAX)),
+  all || rows.length > ROWS_MAX && element('details', {}, element('summary', {}, 'Earlier ones'), element('ul.list', {}, rows.slice(ROWS_MAX))));
+
+/** Adds a part to the list of all payments. @param {string} from where the part before has ended, or empty for the latest */
+async function listPayments(from) {
+  /** @type {{payments: Payment[], next?: string}} */
+  const part = await call('payments', {from});
+  const list = byId('all-payments');
+  const added = part.payments.map(payment);
+  list.replaceChildren(...from ? list.children : [], ...added);
+  show('earlier', part.next && button('', 'earlier_payments', 'Show earlier ones', part.next));
+  if (from) {
+    list.focus();
+    added[0]?.scrollIntoView();
+  }
+}
+
+actions.payments = () => listPayments('').then(() => ask(formOf('payments')));
+actions.earlier_payments = listPayments;
 
 const pay = formOf('pay');
 
@@ -54,25 +71,31 @@ actions.pay = async () => {
   ask(pay);
 };
 
-onSubmit(pay, async () => {
-  const order = {id: paymentId, peer: field(pay, 'peer').value, amount: field(pay, 'amount').value};
+/** @param {{id: string, peer: string, amount: string}} order @returns {Promise<string>} the confirmation */
+async function send(order) {
   /** @type {{state: string, why?: string}} */
   const answer = await call('pay', order).catch(failure => {
     throw failure instanceof Problems ? failure : new Problems({amount: failure instanceof Unreachable
-      ? 'Omerta did not answer, so it may have paid. Pressing Pay again is safe: this form pays at most once. Before you fill in a new one, look at your recent payments.'
+      ? 'Omerta did not answer, so it may have paid. One form pays at most once, however often you press Pay. Before you fill in a new one, look at your recent payments.'
       : failure.message.replace(/; "omerta node wallet".*/, '')});
   });
   if (answer.state === 'failed') {
-    paymentId = crypto.randomUUID();
+    if (paymentId === order.id) {
+      paymentId = crypto.randomUUID();
+    }
     throw new Problems({amount: 'Nothing was paid: ' + answer.why});
   }
-  close(pay);
-  say(answer.state === 'paid' ? 'Paid.' : `The payment is on its way${answer.why ? ', but ' + answer.why : ''}. Do not pay again.`);
+  return answer.state === 'paid' ? 'Paid.' : `The payment is on its way${answer.why ? ', but ' + answer.why : ''}. Do not pay again.`;
+}
+
+onOrder(pay, () => {
+  const order = {id: paymentId, peer: field(pay, 'peer').value, amount: decimal(field(pay, 'amount').value)};
+  return {what: `Payment of ${order.amount} to ${pay.querySelector('option:checked')?.textContent?.split(' ')[0]}`, outcome: send(order)};
 });
 
 /** @type {View} */
 export const money = {
-  draw({wallet, owner: {earnings}}) {
+  draw({status, wallet, owner: {earnings}}) {
     byId('pay-button').hidden = !wallet;
     show('sums', !wallet ? element('p.quiet', {}, 'This network has no money.') : [
       sum('You can spend', spendable(wallet), wallet.locked_credits !== '0' ? `${credits(wallet.locked_credits)} more are set aside for rentals`
@@ -83,6 +106,7 @@ export const money = {
     ]);
     show('hours', chart(earnings.days));
     show('histories', history('Recent rentals', earnings.rentals.map(rental)),
-      wallet && history('Recent payments', wallet.payments.filter(each => each.for === 'given').map(payment)));
+      wallet && history('Recent payments', wallet.payments.filter(each => each.for === 'given').map(payment),
+        status.protocol === 'v3' && wallet.payments.length > 0 && element('div.row', {}, button('', 'payments', 'All payments'))));
   },
 };

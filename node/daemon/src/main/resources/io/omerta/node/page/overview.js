@@ -1,9 +1,10 @@
 // The first screen: who uses this computer, what it has earned, and what is wrong.
 import {call, Problems} from './api.js';
 import {element, say, shortId, show} from './dom.js';
-import {actions, button} from './forms.js';
-import {isSteward, nameOf, others, waiting} from './members.js';
+import {actions, button, field, formOf, onSubmit} from './forms.js';
+import {isExpelled, isSteward, nameOf, others, waiting} from './members.js';
 import {figure, spendable} from './money.js';
+import {confirm, guests, isLent, isOffered, terms} from './offer.js';
 import {finding} from './remedies.js';
 import {count, credits, duration, memory, sentence, whatAndRemedy} from './words.js';
 
@@ -13,13 +14,13 @@ import {count, credits, duration, memory, sentence, whatAndRemedy} from './words
 /** @param {Consumer} member */
 const consumer = member => member.consumer_name || member.consumer_id;
 
-/** @param {Overview} now */
-const guests = now => (now.hosted?.machines ?? []).filter(vm => vm.consumer_id !== now.status.short_id);
-
 /** A founder is alone until it has invited somebody, which is no fault. @param {Overview} now */
 const isAlone = now => (isSteward(now) || !now.owner.invited) && others(now).every(member => member.expelled);
 
 const NO_PEER = 'no peer is connected';
+
+/** Findings that have a form of their own at the top. */
+const ASKED_ABOVE = /^(another member is called|this node was expelled|this node's invite was revoked)/;
 
 /** @param {Overview} now */
 const isUnconnected = now => now.status.troubles.includes(NO_PEER);
@@ -32,6 +33,9 @@ const banner = (key, text, action) => element('div.banner.row', {'data-key': key
 
 /** @param {Overview} now @returns {Child[]} */
 function nextSteps(now) {
+  if (now.owner.out) {
+    return [];
+  }
   if (isAlone(now)) {
     return [banner('alone', [element('strong', {}, 'Your network is ready.'), element('p', {}, 'It has no other member yet.')],
       button('.primary', 'invite', 'Invite someone'))];
@@ -40,38 +44,29 @@ function nextSteps(now) {
     const all = waiting(now);
     return all.length > 3
       ? [banner('many', [element('strong', {}, `${all.length} computers ask to join.`)], element('a.button.primary', {href: '#members'}, 'Review'))]
-      : all.map(member => banner(member.short_id, [element('strong', {}, `${nameOf(member)} asks to join.`)], button('.primary', 'admit', 'Review', member.short_id)));
+      : all.map(member => banner(member.short_id, [element('strong', {}, `${nameOf(member, now)} asks to join.`)], button('.primary', 'admit', 'Review', member.short_id)));
   }
-  const isExpelled = now.members.some(member => member.short_id === now.status.short_id && member.expelled);
   const isUnlisted = !now.status.listed && now.status.steward !== 'none';
-  if (isUnlisted && !isExpelled && isUnconnected(now)) {
+  if (isUnlisted && !isExpelled(now) && isUnconnected(now)) {
     return [banner('calling', [element('strong', {}, 'Calling the network…'),
       element('p', {}, 'Nobody can admit you until a member answers. Omerta must run on the computer that invited you.')], connectionHelp('a.button'))];
   }
   return [isUnlisted && banner('unlisted', [
-    element('strong', {}, isExpelled ? 'You were expelled from the network.' : 'You are not admitted yet.'),
-    element('p', {}, isExpelled ? 'Only the steward can admit this id again.' : 'Tell this id to the steward, who admits members. That is usually the person who invited you.'),
+    element('strong', {}, isExpelled(now) ? 'You were expelled from the network.' : 'You are not admitted yet.'),
+    element('p', {}, isExpelled(now) ? 'Only the steward can admit this id again.' : 'Tell this id to the steward, who admits members. That is usually the person who invited you.'),
   ], shortId(now.status.short_id, true))];
 }
 
 /** @param {Overview} now @returns {string[]} the colour, the headline and the line below it */
 function use(now) {
-  const {offer} = now.status;
   const names = [...new Set(guests(now).map(consumer))];
-  const isOpen = offer.startsWith('open');
-  const terms = isOpen ? `Offered to members${offer.replace(/^open,/, '').replace(/\d+\.\d+/g, credits).replace(' 1 credits', ' 1 credit')}.`
-    : now.owner.paused ? 'Paused: no new work starts until you resume.'
-      : !now.owner.lends || offer.endsWith('machines.count is 0') ? '' : sentence(offer.replace('withdrawn', 'Not offered now').replace(/ \(machines\.[\w.]+\)/g, ''));
   if (names.length > 0) {
-    return ['busy', `${new Intl.ListFormat('en').format(names)} ${names.length > 1 ? 'are' : 'is'} using this computer`, terms];
+    return ['busy', `${new Intl.ListFormat('en').format(names)} ${names.length > 1 ? 'are' : 'is'} using this computer`, terms(now)];
   }
-  if (terms === '') {
+  if (!isLent(now) && !now.owner.paused) {
     return ['off', 'This computer is not lent', 'Lend it to help other members with their work.'];
   }
-  if (now.hosted?.machines.length) {
-    return [isOpen ? 'good' : 'warn', 'Only your own work runs on this computer', terms];
-  }
-  return [isOpen ? 'good' : 'warn', 'Nobody is using this computer', terms];
+  return [isOffered(now) ? 'good' : 'warn', now.hosted?.machines.length ? 'Only your own work runs on this computer' : 'Nobody is using this computer', terms(now)];
 }
 
 /** @param {Vm} vm @param {Overview} now */
@@ -84,13 +79,13 @@ function vmRow(vm, now) {
 
 /** @param {Overview} now */
 function drawUse(now) {
-  const [colour, headline, terms] = use(now);
+  const [colour, headline, line] = use(now);
   const {paused, image} = now.owner;
-  const isOff = colour === 'off' && !paused;
+  const isOff = !isLent(now) && !paused;
   const vms = now.hosted?.machines ?? [];
   const queue = (now.hosted?.waiting ?? []).filter(member => !vms.some(vm => vm.consumer_id === member.consumer_id));
   show('use', element('span.dot.' + colour, {}, headline));
-  show('offer', terms);
+  show('offer', line);
   show('vms', vms.length > 0 && element('ul.list', {}, vms.map(vm => vmRow(vm, now))),
     queue.length > 0 && element('p.hint', {}, 'Waiting for a turn: ' + queue.map(consumer).join(', ')),
     image.state === 'building' && element('p.hint', {}, 'Preparing the system for VMs, which takes a few minutes once. ', sentence(image.text)));
@@ -121,13 +116,15 @@ function drawHealth(now) {
   /** @param {string} grade @returns {(message: string) => Element} */
   const graded = grade => message => finding(grade, whatAndRemedy(message)[0], whatAndRemedy(message)[1]);
   const found = [
+    now.owner.out && finding('bad', 'This computer is out of the network; see above.'),
+    now.owner.name_taken && finding('warn', 'This computer needs another name; see above.'),
     isUnconnected(now) && !isAlone(now) && finding('bad', 'No other member is connected. Their computers may be off.', '', connectionHelp('a')),
-    ...troubles.filter(trouble => trouble !== NO_PEER).map(graded('bad')),
+    ...troubles.filter(trouble => trouble !== NO_PEER && !ASKED_ABOVE.test(trouble)).map(graded('bad')),
     hasNoImage && finding('bad', 'The system for VMs could not be prepared.',
       'Check that this computer is online and has free disk space, and try again. ' + sentence(image.text), button('', 'prepare', 'Try again')),
     // A router that opens no port matters only while nobody gets through.
     ...connection.filter(line => online === 0 && /^(the router|there is no router|port mapping)/.test(line) && whatAndRemedy(line)[1]).map(graded('warn')),
-    ...warnings.filter(warning => !(hasNoImage && warning.includes(image.text))).map(graded('warn')),
+    ...warnings.filter(warning => !ASKED_ABOVE.test(warning) && !(hasNoImage && warning.includes(image.text))).map(graded('warn')),
   ].filter(Boolean);
   show('health',
     element('h2', {}, found.length > 0 ? 'Needs attention' : 'Status'),
@@ -135,8 +132,8 @@ function drawHealth(now) {
     element('p', {}, element('a', {href: '#members'}, online > 0 ? `${count(online, 'other computer')} online` : 'No other computer online')));
 }
 
-actions.pause = () => call('pause').then(() => say('Paused.'));
-actions.resume = () => call('resume').then(() => say('Resumed.'));
+actions.pause = () => call('pause').then(() => confirm(''));
+actions.resume = () => call('resume').then(() => confirm('Resumed.'));
 actions.take_back = async () => {
   say('Taking the computer back…');
   /** @type {{pause_problem?: string, machines?: {outcome: string}[]}} */
@@ -155,13 +152,23 @@ actions.lend = async () => {
   await call('lend', {revision: (await call('lending')).revision, lends: true}).catch(failure => {
     throw failure instanceof Problems && failure.byField.lends ? new Error('This computer cannot lend yet: ' + failure.message) : failure;
   });
-  say('This computer is now offered.');
+  await confirm('Lending is on.');
 };
+
+const rejoin = formOf('rejoin');
+onSubmit(rejoin, async () => {
+  await call('rejoin', {invite: field(rejoin, 'invite').value});
+  rejoin.reset();
+  say('The invite is accepted. Calling the network…');
+});
 
 /** @type {View} */
 export const overview = {
   draw(now) {
-    show('next', nextSteps(now));
+    rejoin.hidden = !now.owner.out;
+    show('out', isExpelled(now) ? 'You were expelled from the network' : 'Your invite was revoked before you were admitted');
+    show('next', now.owner.name_taken && banner('name', [element('strong', {}, `Another computer is already called ${now.owner.name}.`),
+      element('p', {}, 'Choose another name, so that members can tell the two apart.')], button('.primary', 'rename', 'Choose a name')), nextSteps(now));
     drawUse(now);
     drawEarnings(now);
     drawHealth(now);

@@ -33,7 +33,11 @@ onSubmit(backup, async () => {
   if (passphrase !== field(backup, 'again').value) {
     throw new Problems({again: 'The two passphrases differ.'});
   }
-  await download('backup', {passphrase}, `omerta-${new Date().toISOString().slice(0, 10)}.backup`);
+  const unencrypted = field(backup, 'unencrypted').checked;
+  if (unencrypted === (passphrase !== '')) {
+    throw new Problems({passphrase: unencrypted ? 'Either give a passphrase or do without one.' : 'Choose a passphrase, or agree below to do without one.'});
+  }
+  await download('backup', {passphrase, unencrypted}, `omerta-${new Date().toISOString().slice(0, 10)}.backup`);
   /** @type {{warnings: string[]}} */
   const {warnings} = await call('backup_warnings');
   show('backup-warnings', warnings.map(warning => finding('warn', sentence(warning))));

@@ -3,7 +3,7 @@ import {call, given, Problems, Unreachable} from './api.js';
 import {byId, element, shortId, show} from './dom.js';
 import {actions, clearProblems, field, formOf, onSubmit, showProblems} from './forms.js';
 import {finding} from './remedies.js';
-import {sentence} from './words.js';
+import {decimal, sentence} from './words.js';
 
 /** @typedef {{stage: string, text: string, invite: string, name: string, folder: string, ports_taken: boolean, invite_unused: boolean}} State */
 /** @typedef {{status: string, detail: string, remedy: string}} Check */
@@ -15,6 +15,8 @@ const joins = () => new FormData(form).get('way') === 'join';
 let hasMoney = true;
 let wantsToLend = true;
 let isFilled = false;
+/** An answer of `state` is out of date if an action has ended meanwhile. */
+let acted = 0;
 
 /** @param {string} id */
 function showSection(id) {
@@ -29,6 +31,7 @@ function enter(state) {
   }
   showSection(state.stage);
   show('why', sentence(state.text));
+  show('step', sentence(state.text));
   show('folder', state.folder);
   byId('ports-taken').hidden = byId('other-ports').hidden = !state.ports_taken;
   if (state.stage === 'new' && !isFilled) {
@@ -82,29 +85,39 @@ async function readInvite() {
   }
 }
 
+/** @param {string} name a call that takes long @param {object} body */
+async function act(name, body = {}) {
+  enter(await call(name, body).finally(() => acted++));
+}
+
 async function poll() {
   try {
-    enter(await call('state'));
+    const before = acted;
+    const state = await call('state');
+    if (acted === before) {
+      enter(state);
+    }
   } catch (failure) {
     if (failure instanceof Unreachable) {
       showSection('closed');
     }
   }
-  setTimeout(poll, 3_000);
+  setTimeout(poll, byId('working').hidden ? 3_000 : 1_000);
 }
 
 onSubmit(form, async () => {
   if (joins() && invite.value.trim() === '') {
     throw new Problems({invite: 'Paste the invite that a member has sent you. Without one, choose "Create a new network" above.'});
   }
-  show('working', 'Setting up. This can take a minute.');
-  const chosen = {...Object.fromEntries(new FormData(form)), lends: lends.checked, open_port: field(form, 'open_port').checked};
-  enter(await call(joins() ? 'join' : 'create', chosen).finally(() => show('working')));
+  show('busy', 'Setting up. This can take a minute.');
+  const chosen = {...Object.fromEntries(new FormData(form)), price: decimal(field(form, 'price').value), lends: lends.checked,
+    open_port: field(form, 'open_port').checked};
+  await act(joins() ? 'join' : 'create', chosen).finally(() => show('busy'));
 });
-onSubmit(formOf('retry'), async () => enter(await call('start')));
-onSubmit(formOf('restart'), async () => enter(await call('start', {restart: true})));
-onSubmit(formOf('unseal'), async () => enter(await call('start', {passphrase: field(formOf('unseal'), 'passphrase').value})));
-actions.other_ports = async () => enter(await call('start', {other_ports: true}));
+onSubmit(formOf('retry'), () => act('start'));
+onSubmit(formOf('restart'), () => act('start', {restart: true}));
+onSubmit(formOf('unseal'), () => act('start', {passphrase: field(formOf('unseal'), 'passphrase').value}));
+actions.other_ports = () => act('start', {other_ports: true});
 actions.check = check;
 lends.addEventListener('change', () => wantsToLend = lends.checked);
 invite.addEventListener('input', readInvite);

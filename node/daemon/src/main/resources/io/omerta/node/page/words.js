@@ -27,6 +27,9 @@ export const count = (number, noun) => `${number} ${noun}${number === 1 ? '' : '
 /** Cut to two decimals, or to two digits that are not zero; never more than there is. @param {string} amount */
 export const credits = amount => amount.replace(/^([+-]?(?:0\.0*\d{1,2}|\d+\.\d{1,2}))\d*$/, '$1').replace(/\.0+$|(\.\d*[1-9])0+$/, '$1');
 
+/** The rule for every typed number: a comma is a decimal point, unless it may separate thousands, as in "1,024". @param {string} typed */
+export const decimal = typed => typed.trim().replace(/^(?![1-9]\d*,\d{3})(\d+),(?=\d[^,.]*$)/, '$1.');
+
 /** @param {number} seconds */
 export function duration(seconds) {
   const minutes = Math.floor(seconds / 60);

@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -61,6 +62,34 @@ class PeerNamesTest {
         assertEquals(1, names().warnings().size());
         names().put(id(3), "attic");
         assertEquals(Optional.of(id(1)), names().idOf("lab"));
+    }
+
+    @Test
+    void aPeerChangesTheNameThatItHasSuggestedButNotTheOwners() {
+        names().adopt(peer(1), "lab");
+        names().put(id(2), "attic");
+        assertTrue(names().adopt(peer(1), "cellar"));
+        assertFalse(names().adopt(peer(2), "roof"));
+        assertEquals(List.of("cellar", "attic"), List.of(names().of(peer(1)), names().of(peer(2))));
+    }
+
+    @Test
+    void anExpulsionEndsAClaimAndARevocationThoseOfAllUnlisted() {
+        List.of(1, 2, 3).forEach(each -> names().adopt(peer(each), "lab"));
+        names().settle(Set.of(id(1)), Set.of(id(2)), false);
+        assertEquals(Set.of(id(3)), names().claims().keySet());
+        names().settle(Set.of(id(1)), Set.of(id(2)), true);
+        assertEquals(List.of(), names().warnings());
+    }
+
+    @Test
+    void anExpelledHolderLosesItsNameOnlyToAListedClaimant() {
+        List.of(1, 2).forEach(each -> names().adopt(peer(each), "lab"));
+        names().settle(Set.of(), Set.of(id(1)), false);
+        assertFalse(names().adopt(peer(2), "lab"));
+        names().settle(Set.of(id(2)), Set.of(id(1)), false);
+        assertTrue(names().adopt(peer(2), "lab"));
+        assertEquals(Optional.of(id(2)), names().idOf("lab"));
     }
 
     @Test

@@ -141,8 +141,16 @@ final class OwnAccount implements Watcher {
 
     /** Those of which the node has heard last. */
     List<Transfer> recent(int most) {
+        return from(booked().newest(), most);
+    }
+
+    /** A transfer and those of which the node has heard before it; none if it is not the owner's. */
+    List<Transfer> from(@Nullable Hash first, int most) {
+        if (first == null || rows.get(first) == null) {
+            return List.of();
+        }
         List<Hash> ids = new ArrayList<>();
-        for (Hash id = booked().newest(); id != null && ids.size() < most; id = row(id).earlier()) {
+        for (Hash id = first; id != null && ids.size() < most; id = row(id).earlier()) {
             ids.add(id);
         }
         return read(ids);

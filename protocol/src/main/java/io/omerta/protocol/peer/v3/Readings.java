@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /** What an owner can ask a ledger of protocol v3 between two inputs. The answers are data, without words or names. */
 public final class Readings {
@@ -81,6 +82,15 @@ public final class Readings {
      */
     public AccountSummary account(int transfersMax, Map<Hash, Long> signedMicros) {
         return wallets.summary(transfersMax, signedMicros);
+    }
+
+    /**
+     * The owner's transfers, in the reverse of the order in which the node has heard of them.
+     *
+     * @param first null for the latest
+     */
+    public List<Transfer> transfers(@Nullable Hash first, int most) {
+        return first == null ? own.recent(most) : own.from(first, most);
     }
 
     /** What the owner's account lacks for all of its entries to count. */
