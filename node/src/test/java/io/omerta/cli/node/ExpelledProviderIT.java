@@ -8,7 +8,10 @@ import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.Binding;
 import io.omerta.node.machine.Guests;
 import io.omerta.node.rent.Wish;
+import io.omerta.node.rent.payment.MeteredPayment;
+import io.omerta.node.rent.payment.Payment;
 import io.omerta.node.rent.socket.DeskClient;
+import io.omerta.protocol.wire.Hash;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -52,6 +55,36 @@ class ExpelledProviderIT {
             network.admit("ann", "bob");
             assertTrue(network.machine("bob", "offers").succeeded().contains("free lease"));
             assertTrue(network.machine("bob", "offers", "--json").succeeded().contains("\"seconds_max\" : 18000"));
+        }
+    }
+
+    @Test
+    void aRestoredLenderThatIsExpelledDuringARentalClosesItsLock() throws Exception {
+        try (LocalNetwork network = new LocalNetwork(temporary)) {
+            network.foundWith("ann", "bob");
+            String backup = temporary.resolve("backup").toString();
+            network.run("bob", "backup", backup).succeeded();
+            network.stop("bob");
+            Files.move(network.folder("bob").root(), temporary.resolve("lost"));
+            network.run("bob", "restore", backup).succeeded();
+            network.start("bob");
+            network.passUntil(
+                    "bob trades again",
+                    () -> network.running("bob").peer().listening().isEmpty()
+                            && network.running("ann")
+                                    .peer()
+                                    .book()
+                                    .conflict(network.id("bob"))
+                                    .isEmpty());
+            Payment payment = new MeteredPayment(network.running("ann").peer(), peer -> true);
+            Hash session = SessionRental.begin(network.running("ann"), network.id("bob"))
+                    .session();
+            network.await("the VM runs", () -> payment.standing(session).stage() == Payment.Stage.RUNNING);
+
+            network.run("ann", "expel", network.key("bob")).succeeded();
+
+            assertEquals(Payment.Stage.OVER, payment.standing(session).stage());
+            assertEquals("0", network.credits("ann", "locked"));
         }
     }
 

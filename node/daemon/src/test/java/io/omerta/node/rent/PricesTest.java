@@ -252,7 +252,9 @@ class PricesTest {
         offers(2, 900 * Credits.MICROS, 1);
         JobFleet fleet = new JobFleet(tenant, folder.resolve("socket"), ANY);
 
-        assertEquals(List.of(new Fleet.Place(usual, 1, Credits.MICROS)), fleet.places());
+        assertEquals(
+                List.of(new Fleet.Place(usual, 1, Credits.MICROS, Credits.price(Credits.MICROS, 60), false)),
+                fleet.places());
 
         offers(1, 900 * Credits.MICROS, 1);
         assertThrows(RentException.class, () -> fleet.rent(usual, line -> {}));
