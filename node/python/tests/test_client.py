@@ -1,6 +1,9 @@
+import socket
+import threading
+
 import pytest
 
-from omerta import Node, NodeUnavailableError, OmertaError
+from omerta import Node, NodeUnavailableError, OmertaError, _connection
 
 
 def test_a_stopped_node_says_how_to_start_it(tmp_path):
@@ -60,3 +63,27 @@ def test_a_notice_is_logged_during_a_command_and_can_be_asked_for(fake, caplog):
     assert vm.run("true").stdout == ""
     assert [(each.levelname, each.message) for each in caplog.records] == [("WARNING", notice["text"])]
     assert vm.notice() == notice
+
+
+def test_a_node_that_is_starting_is_unavailable(fake):
+    fake.answers["images"] = lambda request: [{"error": "the node is not ready yet", "kind": "unavailable"}]
+    with pytest.raises(NodeUnavailableError, match="not ready yet"):
+        Node(fake.folder).images()
+
+
+def test_a_frozen_node_ends_the_wait(fake, monkeypatch):
+    monkeypatch.setattr(_connection, "_PATIENCE_SECONDS", 0.1)
+    with socket.socket(socket.AF_UNIX) as frozen:
+        frozen.bind(str(fake.folder / "frozen"))
+        frozen.listen(1)
+        for _ in range(3):  # until its backlog is full
+            with pytest.raises(NodeUnavailableError, match="answers nothing|no node answers"):
+                _connection.ask(fake.folder / "frozen", "list")
+
+
+def test_a_long_request_goes_on_while_the_node_answers_others(fake, monkeypatch):
+    monkeypatch.setattr(_connection, "_PATIENCE_SECONDS", 4.0)
+    probed = threading.Event()
+    fake.answers["alive"] = lambda request: probed.set() or [{"done": {}}]
+    fake.answers["images"] = lambda request: probed.wait() and [{"done": {"images": []}}]
+    assert Node(fake.folder).images() == []

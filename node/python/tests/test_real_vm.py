@@ -37,9 +37,9 @@ def test_an_unknown_api_version_is_refused(node):
 @pytest.mark.parametrize(
     ("command", "fields", "message"),
     [
-        ("request", {"micros_per_hour_max": "2 credits"}, "must be an integer"),
-        ("pool", {"micros_max": 0, "machine": {"micros_per_hour_max": "0,5"}}, "must be an integer"),
-        ("pool", {"micros_max": 0}, 'needs the object "machine"'),
+        ("extend", {"id": "ab", "micros_per_hour_max": "2 credits"}, '"micros_per_hour_max" must be an integer'),
+        ("pool", {"line": "true", "micros_max": "0,5"}, '"micros_max" must be an integer'),
+        ("pool", {"line": "true", "micros_max": 0}, '"machine" is missing'),
     ],
 )
 def test_a_malformed_request_is_refused(node, command, fields, message):
@@ -53,7 +53,7 @@ def test_a_pool_checks_its_image_and_size_and_ends_with_its_connection(node):
         node.pool("true", budget=0, image="absent")
     with node.pool("true", budget=0, memory_mib=192) as pool, pytest.raises(OmertaError, match="0 to 200"):
         pool.scale(201)
-    until(lambda: ask(node._socket, "swarm_view", id=pool.status.id)["state"] == "ended")
+    until(lambda: ask(node._socket, "job", id=pool.status.id)["state"] == "ended")
 
 
 def test_arguments_and_bytes_pass_unchanged(vm):

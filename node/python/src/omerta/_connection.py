@@ -4,6 +4,7 @@ import json
 import logging
 import os
 import socket
+import struct
 import tempfile
 from collections.abc import Callable
 from contextlib import closing, suppress
@@ -12,6 +13,8 @@ from typing import Any
 
 API_VERSION = 1
 _SOCKET_PATH_BYTES_MAX = 100
+_PATIENCE_SECONDS = 20.0
+_FROZEN = "the node answers nothing, and may still carry out this request; it is suspended, or its computer overloaded"
 
 Json = dict[str, Any]
 log = logging.getLogger("omerta")
@@ -22,11 +25,43 @@ class OmertaError(Exception):
 
 
 class NodeUnavailableError(OmertaError):
-    """The node is not running, or stopped during a request."""
+    """The node is not running, is starting, busy or frozen, or stopped during a request."""
 
 
 class VMLostError(OmertaError):
     """The VM is over, or has not answered for 35 s. A silent VM stays rented until it is released."""
+
+
+_ERRORS: dict[str, type[OmertaError]] = {
+    "vm_lost": VMLostError,
+    "unavailable": NodeUnavailableError,
+    "overdue": NodeUnavailableError,
+}
+
+
+def _connect(client: socket.socket, path: Path) -> None:
+    # With a timeout of Python's, a connection would fail at once while the node's backlog is full.
+    client.settimeout(None)
+    seconds, micros = divmod(int(_PATIENCE_SECONDS * 1e6), 1_000_000)
+    client.setsockopt(socket.SOL_SOCKET, socket.SO_SNDTIMEO, struct.pack("ll", seconds, micros))
+    if len(bytes(path)) <= _SOCKET_PATH_BYTES_MAX:
+        client.connect(bytes(path))
+        return
+    with tempfile.TemporaryDirectory(dir="/tmp") as short:
+        os.symlink(path, f"{short}/socket")
+        client.connect(f"{short}/socket")
+
+
+def _is_frozen(path: Path) -> bool:
+    with socket.socket(socket.AF_UNIX) as probe:
+        try:
+            _connect(probe, path)
+            probe.settimeout(_PATIENCE_SECONDS * 3 / 4)
+            probe.sendall(b'{"command": "alive"}\n')
+            probe.recv(1)
+        except OSError as error:  # a node that is gone ends the other connection too
+            return isinstance(error, TimeoutError | BlockingIOError)
+    return False
 
 
 class Connection:
@@ -34,38 +69,48 @@ class Connection:
 
     def __init__(self, path: Path, command: str, /, **fields: object) -> None:
         request = json.dumps({"api": API_VERSION, "command": command, **fields}, allow_nan=False)
+        self._path = path
         self._socket = socket.socket(socket.AF_UNIX)
-        self._socket.settimeout(None)
-        self._lines = self._socket.makefile("rb")
+        self._received = bytearray()
         self._said = ""
         try:
-            self._connect(path)
-            self._socket.sendall(request.encode() + b"\n")
+            _connect(self._socket, path)
+            with suppress(BrokenPipeError, ConnectionResetError):  # the node has hung up, and may have said why
+                self._socket.sendall(request.encode() + b"\n")
         except OSError as error:
             self.close()
+            if isinstance(error, BlockingIOError):
+                raise NodeUnavailableError(_FROZEN) from error
             remedy = "run as the node's user" if isinstance(error, PermissionError) else 'run "omerta node start"'
             raise NodeUnavailableError(f"no node answers at {path} ({error.strerror}); {remedy}") from error
+        self._socket.settimeout(_PATIENCE_SECONDS / 4)
 
-    def _connect(self, path: Path) -> None:
-        if len(bytes(path)) <= _SOCKET_PATH_BYTES_MAX:
-            self._socket.connect(bytes(path))
-            return
-        with tempfile.TemporaryDirectory(dir="/tmp") as short:
-            os.symlink(path, f"{short}/socket")
-            self._socket.connect(f"{short}/socket")
+    def _line(self) -> bytearray:
+        """Wait for as long as the node answers anything at all: it keeps the deadline of a request itself."""
+        searched = 0
+        while (end := self._received.find(b"\n", searched)) < 0:
+            searched = len(self._received)
+            try:
+                piece = self._socket.recv(1 << 16)
+            except TimeoutError:
+                if _is_frozen(self._path):
+                    raise NodeUnavailableError(_FROZEN) from None
+                continue
+            except OSError:  # reset, or closed by another thread
+                piece = b""
+            if not piece:
+                raise NodeUnavailableError('the node closed the connection; see "omerta node status"')
+            self._received += piece
+        line = self._received[:end]
+        del self._received[: end + 1]
+        return line
 
     def receive(self) -> Json:
         """Return the next message. Progress is logged, and an error is raised."""
         while True:
-            line = b""
-            with suppress(OSError, ValueError):  # reset, or closed by another thread
-                line = self._lines.readline()
-            if not line.endswith(b"\n"):
-                raise NodeUnavailableError('the node closed the connection; see "omerta node status"')
-            message: Json = json.loads(line)
+            message: Json = json.loads(self._line())
             if "error" in message:
-                kind = VMLostError if message.get("kind") == "vm_lost" else OmertaError
-                raise kind(_printable(message["error"]))
+                raise _ERRORS.get(message.get("kind", ""), OmertaError)(_printable(message["error"]))
             if "say" not in message:
                 return message
             if message["say"] != self._said:  # the node repeats what it waits for
@@ -80,7 +125,6 @@ class Connection:
     def close(self) -> None:
         with suppress(OSError):
             self._socket.shutdown(socket.SHUT_RDWR)  # also wakes a thread that reads
-        self._lines.close()
         self._socket.close()
 
 

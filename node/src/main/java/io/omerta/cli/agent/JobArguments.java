@@ -1,5 +1,6 @@
 package io.omerta.cli.agent;
 
+import io.omerta.node.api.Binding;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.swarm.RequestFields;
 import io.omerta.node.api.JobPolicy;
@@ -75,7 +76,7 @@ final class JobArguments {
                 .optionalFlag(BackgroundCalls.ARGUMENT, "Return the job's id at once, for swarm_status."));
     }
 
-    static JobPolicy policy(ToolArguments arguments) {
+    private static JobPolicy policy(ToolArguments arguments) {
         return JobPolicy.parse(
                 arguments.flag("queue"),
                 !arguments.has("tries"),
@@ -94,8 +95,8 @@ final class JobArguments {
                 .put("machines", arguments.number("machines", 4))
                 .put("tries", arguments.number("tries", JobOrder.DEFAULT_TRIES))
                 .put("micros_max", MachineTools.credits(arguments, "sum"));
-        order.set("plan", plan(arguments).toJson());
-        order.set("policy", policy(arguments).toJson());
+        order.set("plan", Binding.write(plan(arguments)));
+        order.set("policy", Binding.write(policy(arguments)));
         return order.set("machine", machine);
     }
 

@@ -2,6 +2,11 @@ package io.omerta.cli.agent;
 
 import static io.omerta.node.swarm.ResultFiles.copyAll;
 
+import io.omerta.node.api.NoAnswerException;
+import io.omerta.node.api.Request;
+import io.omerta.node.api.JobRequests;
+import io.omerta.node.api.JobRequests.SubmitJob;
+import io.omerta.node.api.JobRequests.Sources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.api.Binding;
@@ -88,7 +93,7 @@ final class JobTools {
                         false,
                         new ToolInput().text("job", "Its id, from swarm_run."),
                         (arguments, say) ->
-                                report(ask("swarm_end", mine(arguments))).toPrettyString()));
+                                report(end( mine(arguments))).toPrettyString()));
     }
 
     /** Lets a tool see the money that finished jobs have left over. */
@@ -96,7 +101,7 @@ final class JobTools {
         return new AgentTool(tool.name(), tool.description(), tool.readOnly(), tool.input(), (arguments, say) -> {
             for (String job : spending.openJobs()) {
                 try {
-                    settle(ask("swarm_view", job));
+                    settle(view( job));
                 } catch (RentException forgotten) {
                     spending.jobSettled(job, OptionalLong.empty());
                 }
@@ -119,9 +124,13 @@ final class JobTools {
         return !view.path("state").asText().equals("running");
     }
 
-    private JsonNode ask(String command, String job) throws IOException {
-        return DeskClient.ask(socket, DeskClient.command(command).put("id", job));
-    }
+    private JsonNode view(String job) throws IOException {
+return DeskClient.ask(socket, new JobRequests.ViewJob(job, 0, 0));
+}
+
+private JsonNode end(String job) throws IOException {
+return DeskClient.ask(socket, new JobRequests.EndJob(job));
+}
 
     private String mine(ToolArguments arguments) throws IOException {
         String job = arguments.text("job");
@@ -142,7 +151,7 @@ final class JobTools {
             return (submitted.leftOut().isEmpty() ? answer : submitted.leftOut().addTo(answer)).toPrettyString();
         } catch (InterruptedException | ClosedByInterruptException cancelled) {
             boolean unused = Thread.interrupted();
-            settle(ask("swarm_end", submission.await().job()));
+            settle(end( submission.await().job()));
             throw cancelled;
         }
     }
@@ -156,7 +165,7 @@ final class JobTools {
         String name = GuestCommand.newName();
         String reservation = "reserved " + name;
         Path archive = socket.resolveSibling("inputs" + name + ".draft").toAbsolutePath();
-        try (DeskClient node = DeskClient.open(socket)) {
+        try {
             LeftOut leftOut = LeftOut.NONE;
             if (!arguments.texts("inputs").isEmpty()) {
                 leftOut = pack(
@@ -164,16 +173,24 @@ final class JobTools {
                         archive,
                         arguments.has("job") ? List.of("job-" + mine(arguments)) : List.of());
                 order.put("inputs", archive.toString());
-                order.set("sources", Submission.sources(out.results(), arguments.texts("inputs")));
+                order.set("sources", Binding.write(Sources.of(out.results(), arguments.texts("inputs"))));
             }
-            spending.reserveSum(reservation, micros);
-            String job = node.ask(order, line -> {}).path("id").asText();
-            spending.jobStarted(reservation, job, micros);
-            return new Submitted(job, leftOut);
+            Request request = arguments.has("job") ? Binding.read(order, JobRequests.RetryJob.class) : Binding.read(order, SubmitJob.class);
+            try (DeskClient node = DeskClient.open(socket)) {
+                spending.reserveSum(reservation, micros);
+                String job = node.ask(request, line -> {}).path("id").asText();
+                spending.jobStarted(reservation, job, micros);
+                return new Submitted(job, leftOut);
+            }
         } catch (RentException refused) {
             spending.dropped(reservation); // not after a broken connection: the job may have started
             throw refused;
-        } finally {
+} catch (NoAnswerException e) {
+if (!e.mayTakeEffect()) {
+spending.dropped(reservation);
+}
+throw e;
+} finally {
             Files.deleteIfExists(archive);
         }
     }
@@ -192,24 +209,22 @@ final class JobTools {
                 .request());
         arguments.texts("providers").forEach(machine.putArray("from")::add); // the node knows names of offline ones too
         if (!arguments.has("job")) {
-            // An older node would ignore the policy; it refuses job_submit.
-            return DeskClient.command(JobArguments.policy(arguments).hasOptions() ? "job_submit" : "swarm_submit")
-                    .setAll(JobArguments.fields(arguments, machine));
+            return JobArguments.fields(arguments, machine);
         }
         String job = mine(arguments);
-        String cost = ask("swarm_view", job).path("credits_at_most").asText("0");
+        String cost = view( job).path("credits_at_most").asText("0");
         if (micros < Amount.micros(cost)) { // the new sum takes the place of the old one in the agents' limit
             throw new ToolException("the sum includes the job's cost so far, up to " + cost + " credits; raise it");
         }
         ObjectNode retry =
-                DeskClient.command("job_retry").put("id", job).setAll(JobArguments.changes(arguments, machine));
+                JobArguments.changes(arguments, machine).put("id", job);
         return arguments.flag("stored_inputs") ? retry.put("stored_inputs", true) : retry;
     }
 
     private ObjectNode follow(String job, long seconds, Consumer<String> say) throws IOException, InterruptedException {
         long began = System.nanoTime();
         String said = "";
-        JsonNode view = ask("swarm_view", job);
+        JsonNode view = view( job);
         while (!isOver(view) && System.nanoTime() - began < TimeUnit.SECONDS.toNanos(seconds)) {
             String progress = "job " + job + ": " + view.path("ends").size() + " of " + view.path("tasks")
                     + " tasks done. " + view.path("waiting_for").asText();
@@ -218,7 +233,7 @@ final class JobTools {
                 said = progress;
             }
             Thread.sleep(POLL_MILLIS);
-            view = ask("swarm_view", job);
+            view = view( job);
         }
         return report(view);
     }

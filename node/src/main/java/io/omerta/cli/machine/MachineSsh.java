@@ -1,5 +1,6 @@
 package io.omerta.cli.machine;
 
+import io.omerta.node.api.VmRequests;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
@@ -39,7 +40,7 @@ public record MachineSsh(Path socket, String id, String key) {
     private static final long LOOK_SECONDS = 2;
 
     static MachineSsh to(MachineDeskOptions desk, String id) {
-        JsonNode found = desk.ask(DeskClient.command("find").put("id", id));
+        JsonNode found = desk.ask(new VmRequests.Find(id));
         return new MachineSsh(
                 desk.folder().machineSocket(),
                 found.path("id").asText(),

@@ -23,24 +23,16 @@ public final class MachineDeskOptions {
         return node.folder();
     }
 
-    public JsonNode ask(JsonNode command) {
-        return ask(command, line -> {});
-    }
-
-    /**
-     * Has a command carried out by the running node.
-     *
-     * @param say takes a line for each step
-     */
-    public JsonNode ask(JsonNode command, Consumer<String> say) {
-        return ask(folder(), Commands.read(command), say);
-    }
-
     public JsonNode ask(Request request) {
         return ask(request, line -> {});
     }
 
-    public JsonNode ask(Request request, Consumer<String> say) {
+    /**
+ * Has a command carried out by the running node.
+ *
+ * @param say takes a line for each step
+ */
+public JsonNode ask(Request request, Consumer<String> say) {
         return ask(folder(), request, say);
     }
 
@@ -66,7 +58,7 @@ public final class MachineDeskOptions {
     }
 
     /** Has a command carried out, and keeps its connection until the work is done. */
-    public int hold(JsonNode command, Holding work) throws InterruptedException {
+    public int hold(Request command, Holding work) throws InterruptedException {
         return withClient(folder(), client -> work.of(client, client.ask(command, line -> {})));
     }
 

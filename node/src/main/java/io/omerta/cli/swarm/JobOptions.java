@@ -1,5 +1,6 @@
 package io.omerta.cli.swarm;
 
+import io.omerta.node.api.JobRequests.Sources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -184,9 +185,7 @@ final class JobOptions {
         if (count == null && plan.arguments().isEmpty()) {
             throw new InvalidInputException("the job has no tasks; give --count N or --args-from FILE");
         }
-        // An older node would ignore a plan or policy that it does not know; it refuses an unknown command.
-        String name = policy().hasOptions() ? "job_submit" : plan.equals(TaskPlan.NONE) ? "swarm_run" : "swarm_submit";
-        return DeskClient.command(name).setAll(fields(line, plan, node, warn));
+        return fields(line, plan, node, warn);
     }
 
     /** Only the fields that were given, for a retry. */
@@ -229,8 +228,8 @@ final class JobOptions {
                     + " other; leave it out, or rent each VM with \"omerta machine request --network\"");
         }
         order.set("machine", machine);
-        order.set("plan", plan.toJson());
-        order.set("policy", policy().toJson());
+        order.set("plan", Binding.write(plan));
+        order.set("policy", Binding.write(policy()));
         limit(order);
         if (plan.arguments().isEmpty()
                 && taskCount > 1
@@ -291,7 +290,7 @@ final class JobOptions {
                 Stream.concat(earlierResults.stream(), Stream.ofNullable(out)).toList());
         ObjectNode filter = request.putObject("filter");
         spec.findOption("--exclude").<List<String>>getValue().forEach(filter.putArray("exclude")::add);
-        request.set("sources", Submission.sources(base, tasks.inputs()));
+        request.set("sources", Binding.write(Sources.of(base, tasks.inputs())));
         request.put("inputs", archive.toString());
         return Optional.of(archive);
     }

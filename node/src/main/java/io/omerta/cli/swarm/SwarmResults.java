@@ -1,5 +1,6 @@
 package io.omerta.cli.swarm;
 
+import io.omerta.node.api.JobRequests;
 import com.fasterxml.jackson.databind.JsonNode;
 import io.omerta.cli.options.MachineDeskOptions;
 import io.omerta.cli.terminal.CliExit;
@@ -96,10 +97,7 @@ final class SwarmResults {
         long waited = 0;
         while (true) {
             try {
-                return desk.ask(DeskClient.command("swarm_view")
-                        .put("id", id)
-                        .put("ends", ends.size())
-                        .put("lines", lines));
+                return desk.ask(new JobRequests.ViewJob(id, ends.size(), lines));
             } catch (NodeRefusedException e) {
                 if (!(e.getCause() instanceof IOException)) {
                     throw e; // it has answered

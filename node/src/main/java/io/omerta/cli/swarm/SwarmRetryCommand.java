@@ -1,5 +1,7 @@
 package io.omerta.cli.swarm;
 
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.JobRequests;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.cli.options.MachineDeskOptions;
@@ -56,7 +58,7 @@ final class SwarmRetryCommand implements Callable<Integer> {
         ObjectNode changes = options.changes(command, desk.folder(), terminal.err()::println);
         SwarmResults results = new SwarmResults(terminal, desk, options.out());
         Supplier<JsonNode> view =
-                () -> desk.ask(DeskClient.command("swarm_view").put("id", id));
+                () -> desk.ask(new JobRequests.ViewJob(id, 0, 0));
         results.requireFreeFolder(view);
         options.keepFilter(view);
         if (usesStoredInputs) {
@@ -66,7 +68,7 @@ final class SwarmRetryCommand implements Callable<Integer> {
 
         options.addOut(changes);
         JsonNode job =
-                desk.ask(Commands.read(changes.put("command", "job_retry").put("id", id)));
+                desk.ask(Binding.read(changes.put("id", id), JobRequests.RetryJob.class));
         inputs.ifPresent(archive -> archive.toFile().delete());
         terminal.err()
                 .println("job " + job.path("id").asText() + ": "

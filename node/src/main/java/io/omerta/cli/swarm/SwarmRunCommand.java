@@ -1,5 +1,7 @@
 package io.omerta.cli.swarm;
 
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.JobRequests.SubmitJob;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -58,7 +60,7 @@ final class SwarmRunCommand implements Callable<Integer> {
                 begun.completeOnTimeout("", BEGINNING_SECONDS, TimeUnit.SECONDS).join()));
         order.put("held", !options.isQueued() && !options.isDetached());
         try {
-            return desk.hold(order, (connection, job) -> {
+            return desk.hold(Binding.read(order, SubmitJob.class), (connection, job) -> {
                 String id = job.path("id").asText();
                 begun.complete(id);
                 inputs.ifPresent(archive -> archive.toFile().delete());

@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.api.Binding;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.node.api.JobPolicy;
@@ -86,7 +87,7 @@ class JobToolsTest {
                     Map.of("command", "true", "sum", "6", "queue", true, "verify", "0.5", "repeat", List.of("slow")));
             assertEquals(
                     new JobPolicy(true, true, 0.5, false, true),
-                    JobPolicy.of(node.last("job_submit").path("policy")));
+                    Binding.read(node.last("job_submit").path("policy"), JobPolicy.class));
             call("swarm_end", Map.of("job", "job1"));
 
             assertRetryRefused("other", "1", "you have no job");
@@ -99,7 +100,7 @@ class JobToolsTest {
                     new JsonMapper()
                             .readTree(
                                     """
-                    {"command": "job_retry", "id": "job1", "micros_max": 2000000, "machine": {"cpus": 4, "allow": ["none"]}}"""),
+                    {"command": "job_retry", "id": "job1", "stored_inputs": false, "micros_max": 2000000, "machine": {"cpus": 4, "allow": ["none"]}}"""),
                     node.last("job_retry"));
         }
     }

@@ -216,9 +216,9 @@ class MachineToolsTest {
         node.refuse("");
         assertEquals("4", json("swarm_run", job).path("credits_left").asText());
         assertEquals(
-                6 * Credits.MICROS, node.last("swarm_submit").path("micros_max").asLong());
+                6 * Credits.MICROS, node.last("job_submit").path("micros_max").asLong());
         assertEquals(
-                "local:8080", node.last("swarm_submit").at("/machine/allow/0").asText());
+                "local:8080", node.last("job_submit").at("/machine/allow/0").asText());
         assertRefused("4 are left", "swarm_run", job);
         assertRefused("you have no job", "swarm_end", Map.of("job", "job"));
         assertEquals(
@@ -230,7 +230,7 @@ class MachineToolsTest {
     void aCancelledCallEndsItsJob() {
         Thread.currentThread().interrupt();
         assertThrows(Exception.class, () -> call("swarm_run", Map.of("command", "true", "sum", "1")));
-        assertEquals("job1", node.last("swarm_end").path("id").asText());
+        assertEquals("job1", node.last("job_end").path("id").asText());
     }
 
     private void assertRefused(String reason, String tool, Map<String, Object> arguments) {

@@ -135,12 +135,12 @@ final class StandInDesk implements AutoCloseable {
                 }
                 done.put("renewing", false);
             }
-            case "swarm_submit", "job_submit", "job_retry", "swarm_view", "swarm_end" -> {
+            case "job_submit", "job_retry", "job", "job_end" -> {
                 if (!refusal.isEmpty()) {
                     return done.put("error", refusal);
                 }
                 done.put("id", "job1")
-                        .put("state", asked.containsKey("swarm_end") ? "ended" : "running")
+                        .put("state", asked.containsKey("job_end") ? "ended" : "running")
                         .put("credits", "0.5")
                         .put("credits_at_most", "0.5")
                         .put("settled", true);

@@ -3,6 +3,7 @@ package io.omerta.cli.swarm;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.api.Binding;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.ArrayNode;
@@ -92,7 +93,7 @@ class SwarmCommandsTest {
                 Stream.of("/line", "/count", "/tries", "/machine/cpus")
                         .map(key -> order.at(key).asText())
                         .toList());
-        TaskPlan plan = TaskPlan.of(order.path("plan"));
+        TaskPlan plan = Binding.read(order.path("plan"), TaskPlan.class);
         assertEquals(List.of("a b", "c"), plan.arguments());
         assertEquals(Map.of("A", "1.10", "B", "x=y"), plan.environment());
         assertEquals("0/a\n", Files.readString(folder.resolve("got/0/a")));
@@ -221,12 +222,12 @@ class SwarmCommandsTest {
     }
 
     @Test
-    void aPolicyUsesACommandThatOlderNodesRefuse() {
+    void aPolicyIsSentWithTheJob() {
         run("swarm run --count 2 --out ~/got --queue --verify 25% --repeat slow,failed -- true");
         assertEquals("job_submit", requests.get(0).path("command").asText());
         assertEquals(
                 new JobPolicy(true, true, 0.25, true, true),
-                JobPolicy.of(requests.get(0).path("policy")));
+                Binding.read(requests.get(0).path("policy"), JobPolicy.class));
     }
 
     @ParameterizedTest

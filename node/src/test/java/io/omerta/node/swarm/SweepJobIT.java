@@ -4,6 +4,8 @@ import static io.omerta.node.swarm.ChecksumWork.await;
 import static org.junit.jupiter.api.Assertions.assertDoesNotThrow;
 import static org.junit.jupiter.api.Assertions.assertEquals;
 
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.VmRequests.Rent;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -55,9 +57,9 @@ class SweepJobIT {
                                 1,
                                 request.get("micros_max").asLong(),
                                 false,
-                                request.get("machine"),
+                                Binding.read(request.get("machine"), Rent.class),
                                 0,
-                                TaskPlan.of(request.get("plan"))),
+                                Binding.read(request.get("plan"), TaskPlan.class)),
                         Path.of(request.get("inputs").asText()));
                 await(() -> job.state() == Job.State.DONE && job.isIdle());
             });

@@ -88,18 +88,7 @@ public final class Commands {
             entry("pool", JobRequests.StartPool.class),
             entry("pool_scale", JobRequests.ScalePool.class));
 
-    /** Other names that the command line sends. */
-    private static final Map<String, String> ALIASES = Map.of(
-            "swarm_run",
-            "job_submit",
-            "swarm_submit",
-            "job_submit",
-            "swarm_retry",
-            "job_retry",
-            "swarm_view",
-            "job",
-            "swarm_end",
-            "job_end");
+    
 
     private static final Map<Class<?>, String> NAMES =
             RECORDS.entrySet().stream().collect(Collectors.toUnmodifiableMap(Map.Entry::getValue, Map.Entry::getKey));
@@ -129,7 +118,7 @@ public final class Commands {
             throw new InvalidRequestException("a request is an object with the string \"command\"");
         }
         String command = json.get("command").asText();
-        Class<? extends Request> type = RECORDS.get(ALIASES.getOrDefault(command, command));
+        Class<? extends Request> type = RECORDS.get(command);
         if (type == null) {
             throw new InvalidRequestException("this node knows no command \"" + Binding.shown(command) + "\""
                     + Binding.nearest(command, all().keySet()));

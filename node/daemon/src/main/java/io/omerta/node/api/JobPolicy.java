@@ -23,7 +23,7 @@ public record JobPolicy(
         @Default boolean repeatFailed,
         @Default boolean repeatSlow) {
     /** The policy of a job that was stored without one. */
-    public static final JobPolicy NONE = of(MissingNode.getInstance());
+    public static final JobPolicy NONE = new JobPolicy(false, false, 0, false, false);
 
     public JobPolicy {
         if (!(verify >= 0 && verify <= 1)) {
@@ -54,29 +54,5 @@ public record JobPolicy(
         return new JobPolicy(queue, defaultTries, share, kinds.contains("failed"), kinds.contains("slow"));
     }
 
-    /** Reads what {@link #toJson} writes. Every field is optional. */
-    public static JobPolicy of(JsonNode json) {
-        return new JobPolicy(
-                json.path("queue").asBoolean(),
-                json.path("default_tries").asBoolean(),
-                json.has("verify") ? json.path("verify").asDouble(Double.NaN) : 0,
-                json.path("repeat_failed").asBoolean(),
-                json.path("repeat_slow").asBoolean());
-    }
-
-    /** Whether the owner has asked for something that a node without policies would silently ignore. */
-    public boolean hasOptions() {
-        return queue || verify > 0 || repeatFailed || repeatSlow;
-    }
-
-    /** The form that is sent to a node and stored with its job. */
-    public ObjectNode toJson() {
-        return JsonNodeFactory.instance
-                .objectNode()
-                .put("queue", queue)
-                .put("default_tries", defaultTries)
-                .put("verify", verify)
-                .put("repeat_failed", repeatFailed)
-                .put("repeat_slow", repeatSlow);
-    }
+    
 }

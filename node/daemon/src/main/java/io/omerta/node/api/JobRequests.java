@@ -1,5 +1,6 @@
 package io.omerta.node.api;
 
+import java.nio.file.Path;
 import com.fasterxml.jackson.annotation.JsonAnyGetter;
 import com.fasterxml.jackson.annotation.JsonAnySetter;
 import com.fasterxml.jackson.databind.JsonNode;
@@ -32,18 +33,34 @@ public final class JobRequests {
             @Default JobPolicy policy,
             @Nullable InputFiles files,
             @Nullable String inputs,
-            @Nullable Filter filter,
-            @Nullable Sources sources,
+            @Default Filter filter,
+            @Default Sources sources,
             @Default String out,
             @Default List<String> resultFolders,
-            @Default boolean held)
-            implements Request {}
+            @Default boolean held) implements Request {
+        /** The same with its files packed. */
+        public SubmitJob packed(Path archive, Filter leftOut, Sources origin) {
+            return new SubmitJob(line, each, count, machines, tries, microsMax, away, machine, plan, policy, null, archive.toString(), leftOut, origin, out, resultFolders, held);
+        }
+    }
 
     /** What was left out of packed inputs. */
-    public record Filter(@Default List<String> exclude) {}
+    public record Filter(@Default List<String> exclude) {
+public static final Filter NONE = new Filter(List.of());
+}
 
-    /** Where packed inputs came from. */
-    public record Sources(@Default String local, @Default List<String> paths) {}
+    /**
+     * Where packed inputs came from.
+     *
+     * @param local the folder at which the paths start; empty if it is not known
+     */
+    public record Sources(@Default String local, @Default List<String> paths) {
+        public static final Sources NONE = new Sources("", List.of());
+
+        public static Sources of(Path base, List<String> paths) {
+            return new Sources(base.toAbsolutePath().normalize().toString(), paths);
+        }
+    }
 
     /**
      * @param local the absolute path of the folder where the paths start

@@ -4,7 +4,7 @@ import java.io.IOException;
 import java.util.List;
 
 /** A node runs, but has neither carried out a request nor found fault with it. The message says why, and is for people. */
-public final class NoAnswerException extends IOException {
+public final class NoAnswerException extends IOException implements KindOfError {
     private static final long serialVersionUID = 1;
 
     /** The {@code kind} of an error line whose request was not begun: the node is starting, stopping or busy. */
@@ -15,7 +15,24 @@ public final class NoAnswerException extends IOException {
 
     public static final List<String> KINDS = List.of(UNAVAILABLE, OVERDUE);
 
+    private final String kind;
+
+    /** For a request that was not begun. */
     public NoAnswerException(String message) {
+        this(UNAVAILABLE, message);
+    }
+
+    public NoAnswerException(String kind, String message) {
         super(message);
+        this.kind = kind;
+    }
+
+    @Override
+    public String kind() {
+        return kind;
+    }
+
+    public boolean mayTakeEffect() {
+        return kind.equals(OVERDUE);
     }
 }

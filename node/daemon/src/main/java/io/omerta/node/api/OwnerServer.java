@@ -5,7 +5,7 @@ import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import io.omerta.node.api.Routes.Route;
 import io.omerta.node.file.FileTrouble;
 import io.omerta.node.ops.OwnersSocket;
-import io.omerta.node.rent.VmLostException;
+
 import java.io.Closeable;
 import java.io.IOException;
 import java.nio.channels.ServerSocketChannel;
@@ -167,9 +167,7 @@ public final class OwnerServer implements Closeable {
 
     private static void fail(Client client, Throwable e) {
         client.fail(
-                e instanceof NoAnswerException
-                        ? NoAnswerException.UNAVAILABLE
-                        : e instanceof VmLostException ? VmLostException.KIND : "",
+                e instanceof KindOfError known ? known.kind() : "",
                 e instanceof FileSystemException trouble
                         ? FileTrouble.describe(trouble)
                         : Objects.requireNonNullElse(e.getMessage(), e.toString()));

@@ -26,16 +26,19 @@ import java.util.TreeMap;
 public record TaskPlan(
         @Default boolean ownFolder,
         @Default List<String> outputs,
-        @Default("" + (1L << 30)) long outputBytesMax,
+        @Default("" + TaskPlan.OUTPUT_BYTES_USUAL) long outputBytesMax,
         @Default @JsonProperty("env") Map<String, String> environment,
         @Default String setup,
         @Default List<String> arguments,
         @Default String checkpoint,
-        @Default("120") long checkpointSeconds,
+        @Default("" + TaskPlan.CHECKPOINT_SECONDS_USUAL) long checkpointSeconds,
         @Default long taskSeconds,
         @Default boolean cacheInputs) {
-    /** A bare command. */
-    public static final TaskPlan NONE = of(MissingNode.getInstance());
+    static final long OUTPUT_BYTES_USUAL = 1L << 30;
+static final long CHECKPOINT_SECONDS_USUAL = 120;
+
+/** A bare command. */
+    public static final TaskPlan NONE = new TaskPlan(false, List.of(), TaskPlan.OUTPUT_BYTES_USUAL, Map.of(), "", List.of(), "", TaskPlan.CHECKPOINT_SECONDS_USUAL, 0);
 
     /** Linux allows 128 KiB in one argument, and quoting adds to a text. */
     private static final int TEXT_MAX = 16_000;
@@ -134,49 +137,5 @@ public record TaskPlan(
         }
     }
 
-    /**
-     * Reads what {@link #toJson} writes. Every field is optional.
-     *
-     * @throws IllegalArgumentException with what is allowed
-     */
-    public static TaskPlan of(JsonNode json) {
-        Map<String, String> environment = new TreeMap<>();
-        json.path("env")
-                .properties()
-                .forEach(each -> environment.put(each.getKey(), each.getValue().asText()));
-        return new TaskPlan(
-                json.path("own_folder").asBoolean(),
-                texts(json.path("outputs")),
-                json.path("output_bytes_max").asLong(1L << 30),
-                environment,
-                json.path("setup").asText(),
-                texts(json.path("arguments")),
-                json.path("checkpoint").asText(),
-                json.path("checkpoint_seconds").asLong(120),
-                json.path("task_seconds").asLong(),
-                json.path("cache_inputs").asBoolean());
-    }
-
-    private static List<String> texts(JsonNode list) {
-        List<String> texts = new ArrayList<>();
-        list.forEach(item -> texts.add(item.asText()));
-        return texts;
-    }
-
-    /** The form that is sent to a node and stored with its job. */
-    public ObjectNode toJson() {
-        ObjectNode json = JsonNodeFactory.instance
-                .objectNode()
-                .put("own_folder", ownFolder)
-                .put("output_bytes_max", outputBytesMax)
-                .put("setup", setup)
-                .put("checkpoint", checkpoint)
-                .put("checkpoint_seconds", checkpointSeconds)
-                .put("task_seconds", taskSeconds)
-                .put("cache_inputs", cacheInputs);
-        outputs.forEach(json.putArray("outputs")::add);
-        arguments.forEach(json.putArray("arguments")::add);
-        environment.forEach(json.putObject("env")::put);
-        return json;
-    }
+    
 }

@@ -118,7 +118,7 @@ public final class VmRequests {
 
     public record Upload(String id, String local, String path) implements Request {}
 
-    public record Download(String id, String path, String local, @Default("" + (1L << 30)) long bytesMax)
+    public record Download(String id, String path, String local, @Default("" + TaskPlan.OUTPUT_BYTES_USUAL) long bytesMax)
             implements Request {}
 
     /** Fetches the small image. */

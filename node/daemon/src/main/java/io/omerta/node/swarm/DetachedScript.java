@@ -1,5 +1,7 @@
 package io.omerta.node.swarm;
 
+import io.omerta.node.api.Binding;
+import io.omerta.node.api.VmRequests.Rent;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import java.util.List;
 
@@ -28,7 +30,7 @@ public final class DetachedScript {
                 1,
                 0,
                 false,
-                MissingNode.getInstance(),
+                Binding.read(Binding.salvaged(MissingNode.getInstance(), Rent.class), Rent.class),
                 0);
         return "cat >" + input + " || exit\n" + new TaskScript(order).queue(List.of(ONLY))
                 + "n=0; until [ -f %s ] && [ -f %s ]; do [ $((n += 1)) -lt 300 ] || exit 1; sleep 0.1; done"

@@ -23,7 +23,7 @@ final class FolderScript {
     FolderScript(JobOrder order) {
         this.plan = order.plan();
         this.root = "omerta_work=/tmp/.omerta-" + order.id() + "/work\n"
-                + (order.machine().path("scratch_bytes").asLong() > 0
+                + (order.machine().scratchBytes() > 0
                         ? "[ ! -w /scratch ] || omerta_work=/scratch/.omerta-" + order.id() + "\n"
                         : "");
     }

@@ -81,7 +81,7 @@ final class InputChanges {
         Submission from = order.submission();
         Path base = Path.of(from.inputBase());
         List<String> globs = new ArrayList<>(List.of("job-" + order.id()));
-        order.filter().path("exclude").valueStream().map(JsonNode::asText).forEach(globs::add);
+        globs.addAll(order.filter().exclude());
         Set<Path> skipped = new HashSet<>();
         skipped.add(files.results().resolve("../../..").toRealPath());
         for (String folder : from.resultFolders()) {

@@ -1,5 +1,7 @@
 package io.omerta.node.swarm;
 
+import io.omerta.node.api.VmRequests.Rent;
+import io.omerta.node.api.JobRequests.Filter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -25,9 +27,9 @@ import java.util.stream.Stream;
  * @param tries how often a task is begun whose machine is lost
  * @param microsMax most that all machines may cost
  * @param away whether the tasks are given to the machines beforehand, so that they go on without this node
- * @param machine what the machines are to be like, as the fleet understands it
+ * @param machine what the machines are to be like
  * @param sinceMillis when it was asked for, since 1970
- * @param filter what was left out of the inputs, kept for whoever packs new ones: {@code exclude}
+ * @param filter what was left out of the inputs, kept for whoever packs new ones
  */
 public record JobOrder(
         String id,
@@ -38,11 +40,11 @@ public record JobOrder(
         int tries,
         long microsMax,
         boolean away,
-        JsonNode machine,
+        Rent machine,
         long sinceMillis,
         TaskPlan plan,
         JobPolicy policy,
-        JsonNode filter,
+        Filter filter,
         Submission submission) {
     /** More would not fit into memory with all that is known of each. */
     public static final int COUNT_MAX = 100_000;
@@ -53,7 +55,7 @@ public record JobOrder(
     public static final String ARGUMENT_WARNING =
             "warning: each argument is appended to the last line of the script, even inside a comment; write \"$OMERTA_ARG\" where it belongs";
 
-    private static final JsonMapper JSON = new JsonMapper();
+    
     static final int MACHINES_MAX = 200;
     private static final int TRIES_MAX = 100;
 
@@ -77,11 +79,11 @@ public record JobOrder(
             int tries,
             long microsMax,
             boolean away,
-            JsonNode machine,
+            Rent machine,
             long sinceMillis,
             TaskPlan plan,
             JobPolicy policy,
-            JsonNode filter) {
+            Filter filter) {
         this(
                 id,
                 count,
@@ -109,7 +111,7 @@ public record JobOrder(
             int tries,
             long microsMax,
             boolean away,
-            JsonNode machine,
+            Rent machine,
             long sinceMillis,
             TaskPlan plan) {
         this(
@@ -125,7 +127,7 @@ public record JobOrder(
                 sinceMillis,
                 plan,
                 JobPolicy.NONE,
-                MissingNode.getInstance());
+                Filter.NONE);
     }
 
     /** A job of bare commands. */
@@ -138,7 +140,7 @@ public record JobOrder(
             int tries,
             long microsMax,
             boolean away,
-            JsonNode machine,
+            Rent machine,
             long sinceMillis) {
         this(id, count, command, each, machines, tries, microsMax, away, machine, sinceMillis, TaskPlan.NONE);
     }
@@ -153,19 +155,16 @@ public record JobOrder(
 
     /** The order without its arguments and its VMs' user data, which can be large. Enough to list the job and to match offers. */
     JobOrder brief() {
-        return with(microsMax, machineWithout("user_data"), plan.withoutArguments(), submission);
+        return with(microsMax, machine.withoutUserData(), plan.withoutArguments(), submission);
     }
 
     /** Equal for jobs that the same offers suit. */
     String demand() {
-        return (away + " " + machineWithout("user_data", "allow")).intern();
+        return (away + " " + machine.withoutUserData().withAllow(List.of())).intern();
     }
 
-    private JsonNode machineWithout(String... fields) {
-        return machine instanceof ObjectNode all ? all.deepCopy().without(List.of(fields)) : machine;
-    }
 
-    private JobOrder with(long micros, JsonNode vm, TaskPlan tasks, Submission origin) {
+    private JobOrder with(long micros, Rent vm, TaskPlan tasks, Submission origin) {
         return new JobOrder(
                 id,
                 count,
@@ -201,7 +200,7 @@ public record JobOrder(
                 isPool ? 0 : machines,
                 tries,
                 microsMax,
-                machine.path("seconds").asLong(3_600),
+                machine.seconds(),
                 policy.verify(),
                 seed,
                 tickMillis,
@@ -245,60 +244,22 @@ public record JobOrder(
                 plan.environment(),
                 plan.setup(),
                 plan.checkpoint(),
-                machine.path("image").asText(),
-                machine.path("architecture").asText(),
-                machine.path("user_data").asText(),
-                machine.path("allow").valueStream().toList());
+                machine.image(),
+                machine.architecture(),
+                machine.userData(),
+                machine.allow());
     }
 
     void write(Path file) throws IOException {
-        DurableFile.writePrivate(file, stored());
+        DurableFile.writePrivate(file, StoredJob.bytes(this));
     }
 
     /** The size of its file. */
     long bytes() throws IOException {
-        return stored().length;
-    }
+        return StoredJob.bytes(this).length;
+}
 
-    private byte[] stored() throws IOException {
-        ObjectNode json = JSON.createObjectNode()
-                .put("id", id)
-                .put("count", count)
-                .put("command", command)
-                .put("each", each)
-                .put("machines", machines)
-                .put("tries", tries)
-                .put("micros_max", microsMax)
-                .put("away", away)
-                .put("since_millis", sinceMillis);
-        json.set("machine", machine);
-        json.set("plan", plan.toJson());
-        json.set("policy", policy.toJson());
-        json.set("filter", filter);
-        json.setAll(submission.toJson());
-        return JSON.writerWithDefaultPrettyPrinter().writeValueAsBytes(json);
-    }
-
-    static JobOrder read(Path file) throws IOException {
-        JsonNode json = JSON.readTree(file.toFile());
-        try {
-            return new JobOrder(
-                    json.path("id").asText(),
-                    json.path("count").asInt(),
-                    json.path("command").asText(),
-                    json.path("each").asText(),
-                    json.path("machines").asInt(),
-                    json.path("tries").asInt(),
-                    json.path("micros_max").asLong(),
-                    json.path("away").asBoolean(),
-                    json.path("machine"),
-                    json.path("since_millis").asLong(),
-                    TaskPlan.of(json.path("plan")),
-                    JobPolicy.of(json.path("policy")),
-                    json.path("filter"),
-                    Submission.of(json));
-        } catch (IllegalArgumentException e) {
-            throw new IOException(file + ": not a valid job: " + e.getMessage(), e);
-        }
-    }
+static JobOrder read(Path file) throws IOException {
+return StoredJob.read(file);
+}
 }

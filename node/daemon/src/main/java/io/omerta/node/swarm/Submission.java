@@ -1,5 +1,6 @@
 package io.omerta.node.swarm;
 
+import io.omerta.node.api.JobRequests.Sources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -17,11 +18,11 @@ import java.util.List;
  */
 public record Submission(
         long number, String out, String inputBase, List<String> inputPaths, List<String> resultFolders) {
-    public static final Submission NONE = of(MissingNode.getInstance());
+    public static final Submission NONE = new Submission(0, "", "", List.of(), List.of());
 
     public Submission {
         inputPaths = List.copyOf(inputPaths);
-        resultFolders = List.copyOf(resultFolders);
+        resultFolders = resultFolders.stream().distinct().toList();
         for (String folder : List.of(out, inputBase)) {
             if (!folder.isEmpty() && !Path.of(folder).isAbsolute()) {
                 throw new IllegalArgumentException("a job's folders must be absolute paths, not " + folder);
@@ -29,37 +30,12 @@ public record Submission(
         }
     }
 
-    /** Reads {@code number}, {@code out}, {@code sources} and {@code result_folders} of a request or a stored job. All are optional. */
-    public static Submission of(JsonNode json) {
-        return new Submission(
-                json.path("number").asLong(),
-                json.path("out").asText(""),
-                json.at("/sources/local").asText(""),
-                json.at("/sources/paths").valueStream().map(JsonNode::asText).toList(),
-                json.path("result_folders")
-                        .valueStream()
-                        .map(JsonNode::asText)
-                        .distinct()
-                        .toList());
+    public Submission(long number, String out, Sources sources, List<String> resultFolders) {
+        this(number, out, sources.local(), sources.paths(), resultFolders);
     }
 
-    /** The field {@code sources} for inputs that were packed from these paths. */
-    public static ObjectNode sources(Path base, List<String> paths) {
-        return sources(base.toAbsolutePath().normalize().toString(), paths);
-    }
-
-    private static ObjectNode sources(String base, List<String> paths) {
-        ObjectNode json = JsonNodeFactory.instance.objectNode().put("local", base);
-        paths.forEach(json.putArray("paths")::add);
-        return json;
-    }
-
-    /** The fields that {@link #of} reads. */
-    public ObjectNode toJson() {
-        ObjectNode json =
-                JsonNodeFactory.instance.objectNode().put("number", number).put("out", out);
-        resultFolders.forEach(json.putArray("result_folders")::add);
-        return json.set("sources", sources(inputBase, inputPaths));
+    public Sources sources() {
+        return new Sources(inputBase, inputPaths);
     }
 
     Submission numbered(long next) {

@@ -114,9 +114,9 @@ class AttemptRunIT {
                         1,
                         0,
                         false,
-                        MissingNode.getInstance(),
+                        TestOrders.VM,
                         0,
-                        TaskPlan.of(new JsonMapper().readTree(plan.replace('\'', '"')))),
+                        TestOrders.part(new JsonMapper().readTree(plan.replace('\'', '"')), TaskPlan.class)),
                 new JobFolder(Files.createDirectories(folder.resolve("results"))));
         return follow(FIRST);
     }

@@ -63,7 +63,7 @@ class JobFilesIT {
     }
 
     private void start(int count, String command, String plan) throws IOException {
-        start(count, command, TaskPlan.of(new JsonMapper().readTree(plan.replace('\'', '"'))));
+        start(count, command, TestOrders.part(new JsonMapper().readTree(plan.replace('\'', '"')), TaskPlan.class));
     }
 
     private void start(int count, String command, TaskPlan plan) throws IOException {
@@ -77,7 +77,7 @@ class JobFilesIT {
                         3,
                         sum,
                         detached,
-                        MissingNode.getInstance(),
+                        TestOrders.VM,
                         System.currentTimeMillis(),
                         plan),
                 inputs);
@@ -248,7 +248,7 @@ class JobFilesIT {
                 old.resolve("job.json"),
                 """
     {"id":"abc","count":2,"command":"pwd","each":"","machines":1,"tries":3,"micros_max":9000000,
-     "away":false,"since_millis":1,"machine":{}}""");
+     "away":false,"since_millis":1,"machine":{"seconds":3600}}""");
         Files.writeString(
                 old.resolve("tasks"),
                 """

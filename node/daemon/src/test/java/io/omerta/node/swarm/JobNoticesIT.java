@@ -4,6 +4,7 @@ import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.api.JobRequests.Filter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -93,12 +94,12 @@ class JobNoticesIT {
                         1,
                         Long.MAX_VALUE,
                         isDetached,
-                        MissingNode.getInstance(),
+                        TestOrders.VM,
                         0,
-                        TaskPlan.of(json),
-                        JobPolicy.of(json),
-                        MissingNode.getInstance(),
-                        Submission.of(json)),
+                        TestOrders.part(json, TaskPlan.class),
+                        TestOrders.part(json, JobPolicy.class),
+                        Filter.NONE,
+                        TestOrders.submission(json)),
                 null);
     }
 

@@ -45,7 +45,7 @@ class JobTest {
 
     private void start(int count, String command, int machines, long microsMax, boolean away) throws IOException {
         JobOrder order = new JobOrder(
-                "abc", count, command, "'task {i}'", machines, 3, microsMax, away, MissingNode.getInstance(), 0);
+                "abc", count, command, "'task {i}'", machines, 3, microsMax, away, TestOrders.VM, 0);
         job = Job.start(order, Files.createDirectories(folder.resolve("job")), fleet, TICK_MILLIS);
     }
 

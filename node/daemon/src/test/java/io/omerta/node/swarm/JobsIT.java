@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.api.JobRequests.Filter;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
@@ -95,12 +96,12 @@ class JobsIT {
                 3,
                 json.path("sum").asLong(Long.MAX_VALUE),
                 false,
-                MissingNode.getInstance(),
+                TestOrders.VM,
                 0, // the order must not depend on the clock
-                TaskPlan.of(json),
-                JobPolicy.of(json),
-                MissingNode.getInstance(),
-                Submission.of(json));
+                TestOrders.part(json, TaskPlan.class),
+                TestOrders.part(json, JobPolicy.class),
+                Filter.NONE,
+                TestOrders.submission(json));
     }
 
     private KeptJob begin(String id, String command, String options) throws IOException {

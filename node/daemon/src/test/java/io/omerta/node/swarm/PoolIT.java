@@ -40,7 +40,7 @@ class PoolIT {
                 1,
                 micros,
                 false,
-                MissingNode.getInstance(),
+                TestOrders.VM,
                 System.currentTimeMillis()));
         pool.scale(size, Set.of());
     }

@@ -139,7 +139,7 @@ class TaskBookTest {
             book.sync();
         }
 
-        new JobStore(new JobOrder("abc", 1, "true", "", 1, 1, 0, false, MissingNode.getInstance(), 0), folder).close();
+        new JobStore(new JobOrder("abc", 1, "true", "", 1, 1, 0, false, TestOrders.VM, 0), folder).close();
 
         for (String name : names) {
             assertEquals("new", Files.readString(results.resolve(name)));

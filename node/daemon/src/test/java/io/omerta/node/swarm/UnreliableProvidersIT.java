@@ -5,6 +5,7 @@ import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
+import io.omerta.node.api.JobRequests.Filter;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import com.fasterxml.jackson.databind.node.MissingNode;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -69,11 +70,11 @@ class UnreliableProvidersIT {
                 3,
                 100_000_000,
                 detached,
-                MissingNode.getInstance(),
+                TestOrders.VM,
                 0,
-                TaskPlan.of(json),
-                JobPolicy.of(json.put("default_tries", true)),
-                MissingNode.getInstance());
+                TestOrders.part(json, TaskPlan.class),
+                TestOrders.part(json.put("default_tries", true), JobPolicy.class),
+                Filter.NONE);
     }
 
     private void start(int providers, int count, String command, String options) throws IOException {

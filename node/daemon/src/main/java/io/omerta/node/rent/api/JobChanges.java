@@ -1,40 +1,48 @@
 package io.omerta.node.rent.api;
 
+import io.omerta.node.api.Binding;
+import java.util.Map;
+import io.omerta.node.api.JobRequests.SubmitJob;
+import io.omerta.node.api.JobRequests.Sources;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
 import io.omerta.node.rent.RentException;
 import io.omerta.node.swarm.JobOrder;
+import io.omerta.node.swarm.Submission;
 
 /** Applies the fields of a retry to the order of its job. */
 final class JobChanges {
     private JobChanges() {}
 
     /** The request that would submit the changed job. A list is replaced, and variables are added. */
-    static JsonNode apply(JobOrder order, JsonNode changes) {
-        ObjectNode request = JsonNodeFactory.instance
-                .objectNode()
-                .put("count", order.count())
-                .put("line", order.command())
-                .put("each", order.each())
-                .put("machines", order.machines())
-                .put("tries", order.tries())
-                .put("micros_max", order.microsMax())
-                .put("away", order.away());
-        request.set("machine", order.machine().deepCopy());
-        request.set("plan", order.plan().toJson());
-        request.set("policy", order.policy().toJson());
-        request.set("filter", order.filter().deepCopy());
-        request.setAll(order.submission().toJson());
-        if (changes.has("inputs")) {
-            request.remove("sources"); // those of the old inputs
-        }
-        merge(request, changes);
-        if (request.path("count").asInt() != order.count()) {
+    static SubmitJob apply(JobOrder order, Map<String, JsonNode> changes) {
+        Submission submission = order.submission();
+        ObjectNode request = Binding.write(new SubmitJob(
+                order.command(),
+                order.each(),
+                order.count(),
+                order.machines(),
+                order.tries(),
+                order.microsMax(),
+                order.away(),
+                order.machine(),
+                order.plan(),
+                order.policy(),
+                null,
+                null,
+                order.filter(),
+                changes.containsKey("inputs") ? Sources.NONE : submission.sources(),
+                submission.out(),
+                submission.resultFolders(),
+                false));
+        merge(request, request.objectNode().setAll(changes));
+        SubmitJob changed = Binding.read(request, SubmitJob.class);
+        if (changed.count() != order.count()) {
             throw new RentException("the job " + order.id() + " has " + order.count() + " tasks, not "
-                    + request.path("count") + "; for other tasks, start a new job");
+                    + changed.count() + "; for other tasks, start a new job");
         }
-        return request;
+        return changed;
     }
 
     private static void merge(ObjectNode target, JsonNode changes) {

@@ -1,5 +1,6 @@
 package io.omerta.node.rent.api;
 
+import io.omerta.node.api.Binding;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
 import com.fasterxml.jackson.databind.node.ObjectNode;
@@ -107,8 +108,9 @@ final class JobViews {
         if (wait != null && wait.why().equals(view.waitingFor())) {
             answer.put("waiting_since", Instant.ofEpochMilli(wait.sinceMillis()).toString());
         }
-        answer.set("filter", order.filter());
-        answer.setAll(order.submission().toJson().retain("sources", "result_folders"));
+        answer.set("filter", Binding.write(order.filter()));
+        order.submission().resultFolders().forEach(answer.putArray("result_folders")::add);
+answer.set("sources", Binding.write(order.submission().sources()));
         answer.putPOJO("ends", lazily(view.ends(), end -> members.identify(end.toJson(order), "provider")));
         ArrayNode providers = answer.putArray("providers");
         job.providers()

@@ -92,9 +92,7 @@ final class LocalApi {
                 .prompt(VmRequests.Version.class, request -> object().put("api", Commands.VERSION)
                         .put("ready", readiness.isReady().getAsBoolean()))
                 .prompt(VmRequests.Images.class, request -> images())
-                .lasting(SubmitJob.class, this::submit)
-                .lasting(JobRequests.RetryJob.class, this::submit)
-                .and(swarms.routes())
+                .and(swarms.routes(new JobInputs(nodeFolder)))
                 .and(onVms, this::requireReady);
     }
 
@@ -105,10 +103,7 @@ final class LocalApi {
         }
     }
 
-    private @Nullable JsonNode submit(Request job, Client client) throws Exception {
-        JsonNode request = Commands.write(job);
-        return request.has("files") ? withFiles(request, client) : swarms.answer(request, client);
-    }
+    
 
     private JsonNode upload(VmRequests.Upload request, Client client) throws Exception {
         GuestFiles files = new GuestFiles(telling(client), machine(request.id()));
@@ -129,18 +124,7 @@ final class LocalApi {
         return JsonNodeFactory.instance.objectNode();
     }
 
-    private static String text(JsonNode request, String key) {
-        if (!request.path(key).isTextual()) {
-            throw new RentException("the request needs the string \"" + key + "\"");
-        }
-        return request.get(key).asText();
-    }
-
-    private static Path local(JsonNode files) {
-        return local(text(files, "local"));
-    }
-
-    private static Path local(String text) {
+    static Path local(String text) {
         Path path = Path.of(text);
         if (!path.isAbsolute()) {
             throw new RentException("\"local\" must be an absolute path, not " + path);
@@ -151,42 +135,6 @@ final class LocalApi {
     private String machine(String id) {
         machines.retain(consumer.rentals().list().stream().map(Rented::id).collect(Collectors.toSet()));
         return consumer.rentals().tenancy(id).rented.id();
-    }
-
-    /** Packs the input files of a job, and passes the request on. */
-    private @Nullable JsonNode withFiles(JsonNode request, Client client) throws Exception {
-        JsonNode files = request.path("files");
-        List<String> excludes = excludes(request);
-        ObjectNode packed = request.deepCopy();
-        excludes.forEach(packed.putObject("filter").putArray("exclude")::add);
-        packed.set("sources", Submission.sources(local(files), texts(files.path("paths"))));
-        Path archive = Files.createTempFile(nodeFolder, "inputs", ".draft");
-        try {
-            LeftOut leftOut = InputArchive.write(
-                            archive, local(files), texts(files.path("paths")), excludes, List.of(nodeFolder))
-                    .leftOut();
-            if (!leftOut.isEmpty()) {
-                client.line(leftOut.text()); // a held job is answered before this method goes on
-            }
-            JsonNode job = swarms.answer(packed.put("inputs", archive.toString()), client);
-            return job instanceof ObjectNode view ? leftOut.addTo(view) : job;
-        } catch (IllegalArgumentException e) {
-            throw new RentException(String.valueOf(e.getMessage()), e);
-        } finally {
-            Files.deleteIfExists(archive);
-        }
-    }
-
-    /** Those of the request; a retry without any keeps the job's. */
-    private List<String> excludes(JsonNode request) {
-        if (request.path("files").has("exclude") || !request.has("id")) {
-            return texts(request.at("/files/exclude"));
-        }
-        return texts(swarms.find(text(request, "id")).brief().filter().path("exclude"));
-    }
-
-    private static List<String> texts(JsonNode list) {
-        return list.valueStream().map(JsonNode::asText).toList();
     }
 
     private JsonNode images() throws IOException {
@@ -243,12 +191,11 @@ final class LocalApi {
             throw new RentException("a pool needs a spending limit, \"micros_max\"; 0 takes only free VMs");
         }
 
-        ObjectNode job = Commands.write(request)
-                .put("count", Pool.STARTS_MAX)
+        ObjectNode job = Binding.write(request).put("count", Pool.STARTS_MAX)
                 .put("machines", 1)
                 .put("tries", 1)
-                .put("away", false);
-        Pool pool = jobs.beginPool(swarms.order(job));
+                ;
+        Pool pool = jobs.beginPool(swarms.order(Binding.read(job, SubmitJob.class), ""));
         pools.put(pool.id(), pool);
         try (pool) {
             while (true) {

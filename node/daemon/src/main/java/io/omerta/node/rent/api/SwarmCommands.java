@@ -1,5 +1,7 @@
 package io.omerta.node.rent.api;
 
+import java.util.stream.Stream;
+import io.omerta.node.api.JobRequests.SubmitJob;
 import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.node.ArrayNode;
 import com.fasterxml.jackson.databind.node.JsonNodeFactory;
@@ -50,9 +52,14 @@ final class SwarmCommands {
         this.views = new JobViews(members);
     }
 
-    /** Those that need no inputs packed. */
-    Routes routes() {
+    Routes routes(JobInputs inputs) {
         return new Routes()
+                .lasting(SubmitJob.class, (request, client) -> inputs.packing(request, client, packed -> submit(packed, client)))
+                .lasting(JobRequests.RetryJob.class, (request, client) -> {
+                    KeptJob job = find(request.id());
+                    SubmitJob changed = JobChanges.apply(job.order(), request.changes());
+                    return inputs.packing(changed, client, packed -> retry(job, request, packed, client));
+                })
                 .lasting(
                         JobRequests.HoldJob.class,
                         (request, client) -> hold(find(request.id()), Long.MAX_VALUE, client))
@@ -69,15 +76,13 @@ final class SwarmCommands {
                 .prompt(JobRequests.ForgetJob.class, request -> forget(find(request.id())));
     }
 
-    /** Submits or retries a job; see {@link Routes.Lasting#answer}. */
-    @Nullable
-    JsonNode answer(JsonNode request, Client client) throws IOException {
-        if (request.has("id")) {
-            return retry(find(request.path("id").asText()), request);
-        }
-        JobOrder order = order(request);
-        KeptJob job = jobs.begin(order, inputs(request, order));
-        return request.path("held").asBoolean() ? hold(job, 0, client) : views.of(job, 0, 0);
+    private @Nullable JsonNode submit(SubmitJob request, Client client) throws IOException {
+        JobOrder order = order(request, QUEUE_HINT);
+        return begun(jobs.begin(order, inputs(request, order)), request, client);
+    }
+
+    private @Nullable JsonNode begun(KeptJob job, SubmitJob request, Client client) throws IOException {
+        return request.held() ? hold(job, 0, client) : views.of(job, 0, 0);
     }
 
     /** Answers, and ends the job when the client disconnects. A node that stops has closed its jobs before, so they go on. */
@@ -95,11 +100,18 @@ final class SwarmCommands {
         return null;
     }
 
-    /** Checks a request for a job against the images and offers, before any money is locked. */
-    JobOrder order(JsonNode request) throws IOException {
+    /**
+     * Checks a request for a job against the images and offers, before any money is locked.
+     *
+     * @param hint follows the message that no offer suits
+     */
+    JobOrder order(SubmitJob request, String hint) throws IOException {
+        if (!request.machine().network().isEmpty()) {
+            throw new RentException("\"machine.network\": the VMs of a job or pool have a network of their own; leave it out");
+        }
         JobOrder order = read(
                 request, String.format(Locale.ROOT, "%08x", new SecureRandom().nextInt()), System.currentTimeMillis());
-        requireOffer(order, request.path("command").asText().equals("pool") ? "" : QUEUE_HINT);
+        requireOffer(order, hint);
         requireAffordable(order, 0);
         return order;
     }
@@ -109,9 +121,7 @@ final class SwarmCommands {
         EgressRules.of(wish.allow());
         tenant.image(wish);
         long providers = order.machine()
-                .path("from")
-                .valueStream()
-                .map(provider -> Members.shortId(provider.asText()))
+                .from().stream().map(Members::shortId)
                 .distinct()
                 .count();
         if (providers == 1 && order.policy().verify() > 0) {
@@ -120,7 +130,7 @@ final class SwarmCommands {
         }
         if (!order.policy().queue()) {
             members.requireIn();
-            Wish named = wishes.read(WishReader.stored(order.machine()));
+            Wish named = wishes.read(order.machine());
             List<Offer> offers = tenant.offers();
             long suiting =
                     offers.stream().filter(offer -> offer.wouldSuit(named)).count();
@@ -142,53 +152,40 @@ final class SwarmCommands {
         }
     }
 
-    private JobOrder read(JsonNode request, String id, long sinceMillis) {
-        if (!request.path("machine").isObject()) {
-            throw new RentException("a job needs the object \"machine\", with the fields of the command \"request\"");
-        }
-        ObjectNode machine = request.path("machine").deepCopy();
-        ArrayNode from = machine.putArray("from"); // ids that are understood while nobody can be reached
-        for (JsonNode provider : request.at("/machine/from")) {
-            from.add(
-                    request.at("/policy/queue").asBoolean()
-                            ? wishes.idEvenIfOffline(provider.asText())
-                            : wishes.provider(provider.asText()).toHex());
-        }
+    private JobOrder read(SubmitJob request, String id, long sinceMillis) {
+        boolean queues = request.policy().queue();
+        List<String> from = request.machine().from().stream() // ids that are understood while nobody can be reached
+                .map(provider -> queues ? wishes.idEvenIfOffline(provider) : wishes.provider(provider).toHex())
+                .toList();
         // The command of any other job is there to write its results.
-        boolean outlivesCommand =
-                request.at("/policy/queue").asBoolean() || request.path("away").asBoolean();
-        ObjectNode folders = machine.objectNode();
-        folders.set("sources", request.get("sources"));
-        folders.set("out", outlivesCommand ? request.get("out") : null);
-        ArrayNode resultFolders = folders.putArray("result_folders");
-        request.path("result_folders").forEach(resultFolders::add);
-        if (!request.path("out").asText("").isEmpty()) {
-            resultFolders.add(request.get("out"));
-        }
+        boolean outlivesCommand = queues || request.away();
+        List<String> resultFolders = Stream.concat(request.resultFolders().stream(), Stream.of(request.out()))
+                .filter(folder -> !folder.isEmpty())
+                .toList();
         try {
             return new JobOrder(
                     id,
-                    request.path("count").asInt(),
-                    request.path("line").asText(),
-                    request.path("each").asText(),
-                    request.path("machines").asInt(),
-                    request.path("tries").asInt(),
-                    request.path("micros_max").asLong(Long.MAX_VALUE),
-                    request.path("away").asBoolean(),
-                    machine,
+                    request.count(),
+                    request.line(),
+                    request.each(),
+                    request.machines(),
+                    request.tries(),
+                    request.microsMax(),
+                    request.away(),
+                    request.machine().withFrom(from),
                     sinceMillis,
-                    TaskPlan.of(request.path("plan")),
-                    JobPolicy.of(request.path("policy")),
-                    request.path("filter"),
-                    Submission.of(folders));
+                    request.plan(),
+                    request.policy(),
+                    request.filter(),
+                    new Submission(0, outlivesCommand ? request.out() : "", request.sources(), resultFolders));
         } catch (IllegalArgumentException e) {
             throw new RentException(String.valueOf(e.getMessage()), e);
         }
     }
 
-    private @Nullable Path inputs(JsonNode request, JobOrder order) throws IOException {
+    private @Nullable Path inputs(SubmitJob request, JobOrder order) throws IOException {
         Wish wish = wishes.readForAnyProvider(order.machine());
-        Path inputs = request.has("inputs") ? Path.of(request.path("inputs").asText()) : null;
+        Path inputs = request.inputs() == null ? null : Path.of(request.inputs());
         long room = wish.size().scratchBytes() > 0
                 ? wish.size().scratchBytes()
                 : wish.size().memoryBytes();
@@ -200,24 +197,16 @@ final class SwarmCommands {
         return inputs;
     }
 
-    private ObjectNode retry(KeptJob job, JsonNode request) throws IOException {
-        JobOrder order = read(
-                JobChanges.apply(job.order(), request), job.id(), job.brief().sinceMillis());
-        if (request.has("machine") || request.has("policy")) {
+    private @Nullable JsonNode retry(KeptJob job, JobRequests.RetryJob request, SubmitJob changed, Client client) throws IOException {
+        JobOrder order = read(changed, job.id(), job.brief().sinceMillis());
+        if (request.changes().containsKey("machine") || request.changes().containsKey("policy")) {
             requireOffer(order, QUEUE_HINT);
         }
         requireAffordable(order, job.cost().micros());
-        return views.of(
-                jobs.retry(
-                        job,
-                        order,
-                        inputs(request, order),
-                        request.path("stored_inputs").asBoolean()),
-                0,
-                0);
+        return begun(jobs.retry(job, order, inputs(changed, order), request.storedInputs()), changed, client);
     }
 
-    KeptJob find(String id) {
+    private KeptJob find(String id) {
         List<KeptJob> meant = jobs.all().stream()
                 .filter(job -> !id.isEmpty() && job.id().startsWith(id.toLowerCase(Locale.ROOT)))
                 .toList();

@@ -62,7 +62,7 @@ public final class JobFleet implements Fleet {
                 tenant,
                 socket,
                 new WishReader(tenant).readForAnyProvider(order.machine()).in(order),
-                order.machine().path("from").valueStream().map(JsonNode::asText).toList());
+                order.machine().from());
     }
 
     private JobFleet(ConsumerService tenant, Path socket, Wish wish, List<String> named) {

@@ -48,7 +48,7 @@ public final class JobFleets implements Fleets {
             return members.ownExclusion();
         }
         List<String> named =
-                order.machine().path("from").valueStream().map(JsonNode::asText).toList();
+                order.machine().from();
         if (named.isEmpty() && offers.isEmpty()) {
             return (tenant.connected().isEmpty() ? "no peer is connected" : "no connected peer offers VMs now")
                     + "; the job waits until a provider comes online or resumes";

@@ -60,14 +60,11 @@ public final class WishReader {
     }
 
     /** The same without its list of providers, who therefore need not be online. */
-    public Wish readForAnyProvider(JsonNode request) {
-        return read(stored(request).withFrom(List.of()));
+    public Wish readForAnyProvider(Rent request) {
+        return read(request.withFrom(List.of()));
     }
 
-    /** The {@code machine} of a job. */
-    public static Rent stored(JsonNode machine) {
-        return Binding.read(Binding.salvaged(machine, Rent.class), Rent.class);
-    }
+    
 
     /** The short id of a provider that is given by it or by name; otherwise the key. */
     public String idEvenIfOffline(String nameOrId) {

@@ -98,7 +98,7 @@ public final class DeskClient implements Closeable {
             } else if (answer.has("error")) {
                 String why = printable(answer.get("error").asText());
                 if (NoAnswerException.KINDS.contains(answer.path("kind").asText())) {
-                    throw new NoAnswerException(why);
+                    throw new NoAnswerException(answer.path("kind").asText(), why);
                 }
                 throw answer.path("kind").asText().equals(VmLostException.KIND)
                         ? new VmLostException(why)
