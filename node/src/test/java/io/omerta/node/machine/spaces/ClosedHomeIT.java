@@ -9,6 +9,7 @@ import com.fasterxml.jackson.databind.JsonNode;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.omerta.cli.Omerta;
 import io.omerta.node.machine.Guests;
+import io.omerta.node.portmap.Miniupnpd;
 import io.omerta.node.service.NodeFolder;
 import io.omerta.node.shell.ShellWord;
 import java.nio.charset.StandardCharsets;
@@ -17,11 +18,13 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -55,6 +58,14 @@ class ClosedHomeIT {
 
     private final List<ProcessHandle> nodes = new ArrayList<>();
     private Spaces spaces;
+
+    @BeforeEach
+    void begin() throws Exception {
+        String obstacle = Spaces.obstacle();
+        assumeTrue(obstacle.isEmpty(), obstacle);
+        Files.writeString(folder.resolve("resolv.conf"), "nameserver 192.168.77.1\nsearch family.example.net\n");
+        Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n198.51.100.99 staging.example.org\n");
+    }
 
     @AfterEach
     void end() throws Exception {
@@ -131,14 +142,27 @@ class ClosedHomeIT {
     }
 
     @Test
+    @Timeout(600)
+    void aNodeWithoutPeersKeepsTheAddressesThatWereAdvertisedMappedOrGivenInAnInvite() throws Exception {
+        spaces = Spaces.twoHomes();
+        spaces.start('b', Miniupnpd.command(folder, "wan", "lan"));
+        run('b', "until ss -lun | grep -q :5351; do sleep 0.1; done");
+        omerta(HOME, "node create");
+        Files.writeString(folder.resolve("bob/omerta.yaml"), "listen:\n  advertise: ['203.0.113.5:9999']\n");
+        omerta(HOME, "node start --detach");
+        omerta(HOME, "node invite staging.example.org --open-port");
+        omerta(HOME, "node stop");
+
+        assertEquals(
+                Set.of("203.0.113.5 ADVERTISED", "198.51.100.99 INVITE", Miniupnpd.PUBLIC_PREFIX + "2.2 MAPPED"),
+                Set.copyOf(Files.readAllLines(folder.resolve("bob/rented/own-addresses"))));
+    }
+
+    @Test
     @Timeout(900)
     void aVmReachesAndResolvesNothingOfTheHomeAndItsRentalListsThePublicServer() throws Exception {
-        String obstacle = Spaces.obstacle();
-        assumeTrue(obstacle.isEmpty(), obstacle);
         Guests.qemu();
         Guests.require(Guests.succeeds("busybox", "true"), "this needs Debian's package busybox");
-        Files.writeString(folder.resolve("resolv.conf"), "nameserver 192.168.77.1\nsearch family.example.net\n");
-        Files.writeString(folder.resolve("hosts"), "127.0.0.1 localhost\n198.51.100.99 staging.example.org\n");
         spaces = Spaces.home();
         for (String server : List.of("b web", "b names", "l web", "i web")) {
             Process process = spaces.java(server.charAt(0), server.substring(2), folder.toString());
