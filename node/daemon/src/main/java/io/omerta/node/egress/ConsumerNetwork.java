@@ -44,7 +44,7 @@ public final class ConsumerNetwork {
         this.localNames = localNames;
         this.routes = routes;
         this.warn = warn;
-        this.addresses = new PublicAddresses(folder.resolve("own-addresses"));
+        this.addresses = new PublicAddresses(folder.resolve("own-addresses"), warn);
     }
 
     /** @param folder of the rentals */
@@ -87,7 +87,6 @@ public final class ConsumerNetwork {
     /** Writes what has changed. What fails is tried again by the next call. */
     public synchronized void save() {
         try {
-            Files.createDirectories(folder);
             addresses.save();
             for (Map.Entry<Hash, Stored> each : records.entrySet()) {
                 Stored stored = each.getValue();

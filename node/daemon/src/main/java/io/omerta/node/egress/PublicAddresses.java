@@ -14,6 +14,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.Consumer;
 
 /**
  * The public IPv4 addresses that are, or may be, this node's own. One report is enough, since a provider that lies must not be able to
@@ -39,7 +40,7 @@ public final class PublicAddresses {
 
     private boolean isChanged;
 
-    PublicAddresses(Path file) throws IOException {
+    PublicAddresses(Path file, Consumer<String> warn) throws IOException {
         this.file = file;
         try {
             for (String line : Files.readAllLines(file, StandardCharsets.ISO_8859_1)) {
@@ -49,7 +50,7 @@ public final class PublicAddresses {
         } catch (NoSuchFileException none) {
             // Nothing has been learnt yet.
         } catch (IllegalArgumentException e) {
-            throw new IOException(file + " is damaged; delete it, and the node learns its addresses again", e);
+            warn.accept(file + " is damaged, so the node learns its public addresses again");
         }
         isChanged = false;
     }
@@ -104,6 +105,7 @@ public final class PublicAddresses {
                     (source, all) -> all.forEach(address -> lines.add(Addressing.text(address) + " " + source)));
         }
         try {
+            Files.createDirectories(file.getParent());
             DurableFile.write(file, lines);
         } catch (IOException e) {
             synchronized (this) {

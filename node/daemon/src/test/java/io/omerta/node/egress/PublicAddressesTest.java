@@ -2,12 +2,13 @@ package io.omerta.node.egress;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
-import static org.junit.jupiter.api.Assertions.assertThrows;
 import static org.junit.jupiter.api.Assertions.assertTrue;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -17,13 +18,14 @@ class PublicAddressesTest {
     private static final int ROUTER = Network.parse("203.0.113.1").address();
     private static final int FALSE = Network.parse("198.51.100.0").address();
 
+    private final List<String> warnings = new ArrayList<>();
     private Path file;
     private PublicAddresses addresses;
 
     @BeforeEach
     void open(@TempDir Path folder) throws IOException {
         file = folder.resolve("own-addresses");
-        addresses = new PublicAddresses(file);
+        addresses = new PublicAddresses(file, warnings::add);
     }
 
     private long falseOnes() {
@@ -35,7 +37,7 @@ class PublicAddressesTest {
         addresses.seenFrom("liar", Addressing.address(ROUTER));
         addresses.seenFrom("honest", Addressing.address(ROUTER));
         addresses.save();
-        addresses = new PublicAddresses(file);
+        addresses = new PublicAddresses(file, warnings::add);
 
         IntStream.range(0, 256).forEach(i -> addresses.seenFrom("liar", Addressing.address(FALSE + i)));
 
@@ -67,12 +69,10 @@ class PublicAddressesTest {
     }
 
     @Test
-    void aDamagedFileIsNamedWithTheRemedy() throws IOException {
-        Files.writeString(file, "203.0.113\n");
+    void aDamagedFileIsReportedAndKeepsNoNodeFromStarting() throws IOException {
+        Files.writeString(file, "203.0.113.1 MAPPED\n203.0.113\n");
 
-        String message =
-                assertThrows(IOException.class, () -> new PublicAddresses(file)).getMessage();
-
-        assertTrue(message.startsWith(file + " is damaged; delete it"), message);
+        assertTrue(new PublicAddresses(file, warnings::add).contains(ROUTER));
+        assertTrue(warnings.get(0).startsWith(file + " is damaged"));
     }
 }
